@@ -23,7 +23,7 @@ from hooks import __version__
 from hooks.cli.completion import complete
 from hooks.cli.shared.utf8 import use_utf8
 
-GROUPS = MappingProxyType(
+COMMAND_GROUPS = MappingProxyType(
     {
         "daily use": {
             "deploy": "turn a chart, a kustomization or plain files into a Component, and wait until it is Ready",
@@ -65,12 +65,12 @@ GROUPS = MappingProxyType(
     }
 )
 """Commands with their help. The module has underscores for hyphens, and a trailing one if the name is a keyword."""
-COMMANDS = MappingProxyType({name: text for group in GROUPS.values() for name, text in group.items()})
+COMMANDS = MappingProxyType({name: text for group in COMMAND_GROUPS.values() for name, text in group.items()})
 _NOT_FOR_COMPONENTS = ("undelete", "import", "simulator", "probe", "release", "completion", "generate", "new-kind")
 """The commands that `kubectl component` lacks."""
-_PLUGIN = re.compile(r"kubectl(?P<completes>_complete)?-(?P<name>[a-z]+)")
+_PLUGIN_NAME = re.compile(r"kubectl(?P<completes>_complete)?-(?P<name>[a-z]+)")
 """The names under which kubectl calls a plugin, and asks it to complete arguments. pyproject.toml lists ours."""
-_WITH_VALUE = ("-n", "--namespace", "--context", "--kubeconfig", "-o", "--output", "--operator")
+_OPTIONS_WITH_VALUE = ("-n", "--namespace", "--context", "--kubeconfig", "-o", "--output", "--operator")
 """Options that people put before the command. Their value is no command, even if it has the name of one."""
 
 
@@ -78,16 +78,16 @@ def main(argv: Sequence[str] | None = None) -> int:
     """Runs one command and returns its exit code. Invalid arguments exit with 2, or the module's `USAGE_ERROR`."""
     if argv is None:
         use_utf8()
-    words = list(sys.argv[1:] if argv is None else argv)
-    plugin = _PLUGIN.fullmatch(Path(sys.argv[0]).name)
+    arguments = list(sys.argv[1:] if argv is None else argv)
+    plugin = _PLUGIN_NAME.fullmatch(Path(sys.argv[0]).name)
     program = f"kubectl {plugin['name']}" if plugin else "aruba-hooks"
-    components = program == "kubectl component"
-    offered = {name: text for name, text in COMMANDS.items() if not (components and name in _NOT_FOR_COMPONENTS)}
-    about = "Commands for Components" if components else "Kubernetes operators for Aruba Cloud and for Components"
+    for_components = program == "kubectl component"
+    offered = {name: text for name, text in COMMANDS.items() if not (for_components and name in _NOT_FOR_COMPONENTS)}
+    about = "Commands for Components" if for_components else "Kubernetes operators for Aruba Cloud and for Components"
     parser = ArgumentParser(
         prog=program,
         usage="%(prog)s [-h] [--version] COMMAND ...",
-        description=f"{about}\n\n{_overview(offered)}",
+        description=f"{about}\n\n{_format_overview(offered)}",
         epilog="Each command has examples: %(prog)s COMMAND --help",
         formatter_class=RawDescriptionHelpFormatter,
     )
@@ -96,34 +96,34 @@ def main(argv: Sequence[str] | None = None) -> int:
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND", prog=program, help=SUPPRESS)
     subparsers = {name: commands.add_parser(name, description=text) for name, text in offered.items()}
     for_kubectl = bool(plugin and plugin["completes"])
-    if for_kubectl or words[:1] == ["__complete"]:
-        words = words if for_kubectl else words[1:]
-        words = _command_first(words[:-1]) + words[-1:]
-        if words[1:] and words[0] in offered:
-            parser = subparsers[words[0]]
-            _load(words[0], parser)
-        return complete(parser, words, for_kubectl=for_kubectl)
-    words = _command_first(words)
-    if not words or words[0] not in offered:
-        parser.parse_args(words)
+    if for_kubectl or arguments[:1] == ["__complete"]:
+        arguments = arguments if for_kubectl else arguments[1:]
+        arguments = _move_command_first(arguments[:-1]) + arguments[-1:]
+        if arguments[1:] and arguments[0] in offered:
+            parser = subparsers[arguments[0]]
+            _load_command(arguments[0], parser)
+        return complete(parser, arguments, for_kubectl=for_kubectl)
+    arguments = _move_command_first(arguments)
+    if not arguments or arguments[0] not in offered:
+        parser.parse_args(arguments)
         return 2
-    module = _load(words[0], subparsers[words[0]])
-    if components:
-        subparsers[words[0]].set_defaults(operator="component")
+    module = _load_command(arguments[0], subparsers[arguments[0]])
+    if for_components:
+        subparsers[arguments[0]].set_defaults(operator="component")
     try:
-        args = parser.parse_args(words)
-    except SystemExit as ended:
-        raise SystemExit(ended.code and getattr(module, "USAGE_ERROR", ended.code)) from None
+        args = parser.parse_args(arguments)
+    except SystemExit as error:
+        raise SystemExit(error.code and getattr(module, "USAGE_ERROR", error.code)) from None
     if hasattr(args, "local"):
-        from hooks.cli.shared.local_cluster import choose  # noqa: PLC0415 - only for commands that use a cluster
+        from hooks.cli.shared.local_cluster import select_cluster  # noqa: PLC0415 - only for commands that use a cluster
 
-        if fault := choose(args, os.environ):
-            print(f"{args.command}: {fault}", file=sys.stderr)
+        if error_message := select_cluster(args, os.environ):
+            print(f"{args.command}: {error_message}", file=sys.stderr)
             return int(getattr(module, "USAGE_ERROR", 2))
     return int(module.run(args))
 
 
-def _overview(offered: Container[str]) -> str:
+def _format_overview(offered: Container[str]) -> str:
     """Returns the commands by group. argparse can only list them in one block."""
     width = max(get_terminal_size().columns - 2, 40)
     return "\n\n".join(
@@ -133,22 +133,22 @@ def _overview(offered: Container[str]) -> str:
             for name, text in group.items()
             if name in offered
         )
-        for title, group in GROUPS.items()
+        for title, group in COMMAND_GROUPS.items()
         if any(name in offered for name in group)
     )
 
 
-def _command_first(words: list[str]) -> list[str]:
+def _move_command_first(arguments: list[str]) -> list[str]:
     """Moves the command before the options that precede it: kubectl accepts `-n team get`, so people expect it."""
-    for index, word in enumerate(words):
-        if word in ("-h", "--help", "--version"):
+    for index, argument in enumerate(arguments):
+        if argument in ("-h", "--help", "--version"):
             break
-        if not word.startswith("-") and not (index and words[index - 1] in _WITH_VALUE):
-            return [word, *words[:index], *words[index + 1 :]]
-    return words
+        if not argument.startswith("-") and not (index and arguments[index - 1] in _OPTIONS_WITH_VALUE):
+            return [argument, *arguments[:index], *arguments[index + 1 :]]
+    return arguments
 
 
-def _load(command: str, parser: ArgumentParser) -> ModuleType:
+def _load_command(command: str, parser: ArgumentParser) -> ModuleType:
     """Imports the module of a command, and adds its arguments and examples to its parser."""
     module = import_module(f"hooks.cli.{command.replace('-', '_')}{'_' * iskeyword(command)}")
     module.add_arguments(parser)

@@ -13,7 +13,7 @@ from datetime import UTC, datetime
 from random import Random
 from typing import Any, Protocol
 
-__all__ = ["Clock", "Random", "SystemClock", "seeded", "unpredictable"]
+__all__ = ["Clock", "Random", "SystemClock", "seeded_random", "system_random"]
 
 
 class Clock(Protocol):
@@ -38,17 +38,17 @@ class SystemClock:
         await asyncio.sleep(seconds)
 
 
-def seeded(seed: int) -> Random:
+def seeded_random(seed: int) -> Random:
     """Returns a source that gives the same numbers for the same seed."""
     return random.Random(seed)
 
 
-def unpredictable() -> Random:
+def system_random() -> Random:
     """Returns a source for jitter and names in production."""
     return random.Random(secrets.randbits(64))
 
 
-async def ended(task: asyncio.Future[Any], seconds: float | None = None) -> bool:
+async def wait_for_task(task: asyncio.Future[Any], seconds: float | None = None) -> bool:
     """Waits for a task without ever cancelling it, like `asyncio.wait` at half the cost. Says whether it has ended."""
     if task.done():
         return True

@@ -10,33 +10,33 @@ from typing import Any
 
 import helm_python
 
-TOP = Path(__file__).parents[1]
-CHART = TOP / "helm" / "aruba-cloud-operator"
+REPO_ROOT = Path(__file__).parents[1]
+CHART = REPO_ROOT / "helm" / "aruba-cloud-operator"
 NAMESPACE = "aruba-system"
-COMPONENT = ("component-system", "component-operator", TOP / "helm" / "component-operator")
-"""Namespace, release and chart of the Component operator, as arguments of `rendered`."""
+COMPONENT = ("component-system", "component-operator", REPO_ROOT / "helm" / "component-operator")
+"""Namespace, release and chart of the Component operator, as arguments of `render_chart`."""
 
 Object = dict[str, Any]
 
 
-def mixed(one: Mapping[str, Any], other: Mapping[str, Any]) -> Object:
+def merge_values(base: Mapping[str, Any], overrides: Mapping[str, Any]) -> Object:
     """Merges values like Helm: members of mappings replace each other."""
-    made = copy.deepcopy(dict(one))
-    for key, value in other.items():
-        inner = made.get(key)
-        made[key] = mixed(inner, value) if isinstance(inner, dict) and isinstance(value, Mapping) else value
-    return made
+    merged = copy.deepcopy(dict(base))
+    for key, value in overrides.items():
+        inner = merged.get(key)
+        merged[key] = merge_values(inner, value) if isinstance(inner, dict) and isinstance(value, Mapping) else value
+    return merged
 
 
 @cache
-def loaded(chart: Path = CHART) -> helm_python.Chart:
+def load_chart(chart: Path = CHART) -> helm_python.Chart:
     """Loads the chart once."""
     return helm_python.Chart.load(str(chart))
 
 
-def rendered(
+def render_chart(
     values: Mapping[str, Any], namespace: str = NAMESPACE, name: str = "aruba", chart: Path = CHART
 ) -> dict[str, str]:
     """Returns the text of each file. Checks the schema like `helm template`, and raises Helm's errors."""
-    loaded(chart).validate_schema(dict(values))
-    return loaded(chart).render(dict(values), name=name, namespace=namespace)
+    load_chart(chart).validate_schema(dict(values))
+    return load_chart(chart).render(dict(values), name=name, namespace=namespace)

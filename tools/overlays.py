@@ -21,28 +21,32 @@ import yaml
 
 from hooks.aruba.kinds import discover
 from hooks.manifests.text import to_yaml
-from tools.charts import COMPONENT, TOP, Object, mixed, rendered
+from tools.charts import COMPONENT, REPO_ROOT, Object, merge_values, render_chart
 
 FOLDER = "metacontroller/overlays"
 IMAGE_NAME = "aruba-cloud-operator"
 """The name that `images:` in a kustomization replaces."""
-HEAD = "# Written by `python -m tools.overlays --write` from the chart: do not edit.\n"
-_HELMS = re.compile(r"^ *(app\.kubernetes\.io/managed-by|helm\.sh/chart): .*\n", re.MULTILINE)
+BANNER = "# Written by `python -m tools.overlays --write` from the chart: do not edit.\n"
+_HELM_LABELS = re.compile(r"^ *(app\.kubernetes\.io/managed-by|helm\.sh/chart): .*\n", re.MULTILINE)
 _BLANK = re.compile(r"^[ \t]*\n", re.MULTILINE)
-ORDER = (
+TEMPLATE_ORDER = (
     "serviceaccount", "rbac", "configmap", "admission", "service", "networkpolicy", "deployment", "poddisruptionbudget",
     "monitoring", "compositecontrollers",
 )  # fmt: skip
 """The templates in an order that is easy to read. No object comes before one that it needs."""
 
-_ALL: Object = {
+_BASE_VALUES: Object = {
     "image": {"repository": IMAGE_NAME},
     "crds": {"enabled": False},
     "config": {"existingSecret": "aruba-operator-secret"},
     "hookAuth": {"token": {"existingSecret": "aruba-hook-token"}},
 }
-_VAULT: Object = {"config": {"auth": {"mode": "multi", "multi": {"vault": {"address": "https://vault.example:8200"}}}}}
-OVERLAYS: Mapping[str, Object] = MappingProxyType({"direct": _ALL, "vault": mixed(_ALL, _VAULT)})
+_VAULT_VALUES: Object = {
+    "config": {"auth": {"mode": "multi", "multi": {"vault": {"address": "https://vault.example:8200"}}}}
+}
+OVERLAYS: Mapping[str, Object] = MappingProxyType(
+    {"direct": _BASE_VALUES, "vault": merge_values(_BASE_VALUES, _VAULT_VALUES)}
+)
 """The values for each overlay."""
 COMPONENT_FOLDER = "component-operator/overlay"
 COMPONENT_VALUES: Object = {
@@ -61,29 +65,29 @@ resources:
 """
 
 
-def files() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
-    made = {}
-    folders = {f"{FOLDER}/{name}": rendered(values) for name, values in OVERLAYS.items()}
-    folders[COMPONENT_FOLDER] = rendered(COMPONENT_VALUES, *COMPONENT)
+    generated = {}
+    folders = {f"{FOLDER}/{name}": render_chart(values) for name, values in OVERLAYS.items()}
+    folders[COMPONENT_FOLDER] = render_chart(COMPONENT_VALUES, *COMPONENT)
     for folder, templates in folders.items():
-        made[f"{folder}/kustomization.yaml"] = HEAD + KUSTOMIZATION
-        made[f"{folder}/operator.yaml"] = HEAD + "---\n".join(_documents(templates))
+        generated[f"{folder}/kustomization.yaml"] = BANNER + KUSTOMIZATION
+        generated[f"{folder}/operator.yaml"] = BANNER + "---\n".join(_ordered_documents(templates))
     for group in discover().groups:
-        made |= {f"{FOLDER}/{group}/{name}": HEAD + text for name, text in _group(group).items()}
-    return made
+        generated |= {f"{FOLDER}/{group}/{name}": BANNER + text for name, text in _group_component(group).items()}
+    return generated
 
 
-def _group(group: str) -> dict[str, str]:
+def _group_component(group: str) -> dict[str, str]:
     """Returns a Kustomize component that adds a group of kinds to an overlay. It only appends, so groups combine."""
-    before, after = (_objects(mixed(_ALL, {"kindGroups": groups})) for groups in ([], [group]))
+    before, after = (_render_objects(merge_values(_BASE_VALUES, {"kindGroups": groups})) for groups in ([], [group]))
     added = [item for key, item in after.items() if key not in before]
     for item in added:
         item["metadata"]["annotations"] = {"kind-group": group}
     patches = [
         {"target": {"kind": kind, "name": name}, "patch": to_yaml(operations)}
         for (kind, name), item in before.items()
-        if kind not in ("Deployment", "ConfigMap") and (operations := list(_appended(item, after[kind, name], "")))
+        if kind not in ("Deployment", "ConfigMap") and (operations := list(_append_patch(item, after[kind, name], "")))
     ]
     source = {"kind": added[0]["kind"], "name": added[0]["metadata"]["name"]}
     variable = {
@@ -101,73 +105,75 @@ def _group(group: str) -> dict[str, str]:
     return {"kustomization.yaml": to_yaml(component), "compositecontrollers.yaml": "---\n".join(map(to_yaml, added))}
 
 
-def _objects(values: Object) -> dict[tuple[str, str], Object]:
+def _render_objects(values: Object) -> dict[tuple[str, str], Object]:
     """Leaves out what metacontroller/secrets has."""
-    templates = {path: text for path, text in rendered(values).items() if Path(path).stem != "connection-secrets"}
-    found = (yaml.load(text, yaml.CSafeLoader) for text in _documents(templates))
+    templates = {path: text for path, text in render_chart(values).items() if Path(path).stem != "connection-secrets"}
+    found = (yaml.load(text, yaml.CSafeLoader) for text in _ordered_documents(templates))
     return {(item["kind"], item["metadata"]["name"]): item for item in found if item}
 
 
-def _appended(before: object, after: object, path: str) -> Iterator[Object]:
+def _append_patch(before: object, after: object, path: str) -> Iterator[Object]:
     """Yields a JSON patch with the items by which lists have grown. Any other change is the same for all groups."""
     if isinstance(before, dict) and isinstance(after, dict):
         for key, value in before.items():
-            yield from _appended(value, after[key], f"{path}/{key}")
+            yield from _append_patch(value, after[key], f"{path}/{key}")
     elif isinstance(before, list) and isinstance(after, list):
         for index, value in enumerate(before):
-            yield from _appended(value, after[index], f"{path}/{index}")
+            yield from _append_patch(value, after[index], f"{path}/{index}")
         yield from ({"op": "add", "path": f"{path}/-", "value": value} for value in after[len(before) :])
     elif before != after:
         yield {"op": "replace", "path": path, "value": after}
 
 
-def _documents(templates: Mapping[str, str]) -> Iterator[str]:
+def _ordered_documents(templates: Mapping[str, str]) -> Iterator[str]:
     found = {Path(path).stem: text for path, text in templates.items() if path.endswith(".yaml")}
-    strangers = [name for name, text in found.items() if name not in ORDER and text.strip()]
-    if strangers:
-        raise ValueError(f"no place in an overlay is known for what these templates render: {', '.join(strangers)}")
-    for name in ORDER:
+    unknown = [name for name, text in found.items() if name not in TEMPLATE_ORDER and text.strip()]
+    if unknown:
+        raise ValueError(f"no place in an overlay is known for what these templates render: {', '.join(unknown)}")
+    for name in TEMPLATE_ORDER:
         for document in re.split(r"^---\n", found.get(name, ""), flags=re.MULTILINE):
-            if text := without_helm(document):
+            if text := strip_helm_labels(document):
                 yield text
 
 
-def without_helm(text: str) -> str:
+def strip_helm_labels(text: str) -> str:
     """Returns the text of an object without Helm's labels and without blank lines."""
-    left = _BLANK.sub("", _HELMS.sub("", text)).rstrip()
-    return f"{left}\n" if left else ""
+    stripped = _BLANK.sub("", _HELM_LABELS.sub("", text)).rstrip()
+    return f"{stripped}\n" if stripped else ""
 
 
-def strays(root: Path, made: Mapping[str, str]) -> list[str]:
+def find_extra_files(root: Path, generated: Mapping[str, str]) -> list[str]:
     """Returns files in the folder that are not generated."""
     found = (path.relative_to(root).as_posix() for path in (root / FOLDER).rglob("*") if path.is_file())
-    return sorted(set(found) - set(made))
+    return sorted(set(found) - set(generated))
 
 
-def drift(root: Path, made: Mapping[str, str]) -> list[str]:
+def find_outdated(root: Path, generated: Mapping[str, str]) -> list[str]:
     """Returns the files that differ from the chart."""
-    told = [path for path, text in made.items() if not (root / path).is_file() or (root / path).read_text() != text]
-    return [*told, *strays(root, made)]
+    outdated = [
+        path for path, text in generated.items() if not (root / path).is_file() or (root / path).read_text() != text
+    ]
+    return [*outdated, *find_extra_files(root, generated)]
 
 
-def write(root: Path, made: Mapping[str, str]) -> None:
-    for path in strays(root, made):
+def write_files(root: Path, generated: Mapping[str, str]) -> None:
+    for path in find_extra_files(root, generated):
         (root / path).unlink()
-    for path, text in made.items():
+    for path, text in generated.items():
         (root / path).parent.mkdir(parents=True, exist_ok=True)
         (root / path).write_text(text, encoding="utf-8")
 
 
-def main(words: list[str], root: Path = TOP) -> int:
-    if words not in ([], ["--write"]):
+def main(args: list[str], root: Path = REPO_ROOT) -> int:
+    if args not in ([], ["--write"]):
         sys.stderr.write("usage: python -m tools.overlays [--write]\n")
         return 2
-    made = files()
-    if words:
-        write(root, made)
-    for path in (told := drift(root, made)):
+    generated = generate_files()
+    if args:
+        write_files(root, generated)
+    for path in (outdated := find_outdated(root, generated)):
         sys.stdout.write(f"{path}: differs from what the chart renders. Run: make generate\n")
-    return 1 if told else 0
+    return 1 if outdated else 0
 
 
 if __name__ == "__main__":

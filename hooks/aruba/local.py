@@ -10,18 +10,18 @@ from typing import Any
 from hooks import stack
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.aruba.manifests.admission import impossible_values, warnings
+from hooks.aruba.manifests.admission import admission_warnings, warning_rules
 from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.names import operator_names
-from hooks.aruba.operator import METRICS, assemble
+from hooks.aruba.operator import METRICS_PREFIX, assemble
 from hooks.aruba.settings import Settings
-from hooks.clock import SystemClock, seeded
-from hooks.simulator import ADMIN, Simulator, load_timings, token_path
-from hooks.stack.local import LocalOptions, install, load_settings, open_cluster, second_cluster, served
+from hooks.clock import SystemClock, seeded_random
+from hooks.simulator import ADMIN_PATH, Simulator, load_timings, token_path
+from hooks.stack.local import LocalOptions, install_operator, kaas_kubeconfig, load_settings, open_cluster, serve_app
 
-SESSION = "SIMULATOR_ADMIN"
+ADMIN_VARIABLE = "SIMULATOR_ADMIN"
 NO_ORPHANS = (
     "--cascade=orphan would not keep what belongs to it: to keep all cloud resources, set "
     f"{DELETE_POLICY}=orphan on it, and delete it without --cascade=orphan"
@@ -29,58 +29,62 @@ NO_ORPHANS = (
 
 
 @asynccontextmanager
-async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
+async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
     """Runs the cloud, Kubernetes, Metacontroller and the operator; yields their endpoints when all are ready.
 
-    Raises ValueError for invalid settings or timings, `Unusable` for an invalid kubeconfig, `NotOurs` for a cluster
+    Raises ValueError for invalid settings or timings, `Unusable` for an invalid kubeconfig, `ForeignClusterError` for a cluster
     with other objects of the operator, and OSError if a directory or port is not available.
     """
     clock = SystemClock()
-    async with AsyncExitStack() as opened:
+    async with AsyncExitStack() as resources:
         simulator = Simulator(clock, seed=options.seed, timings=load_timings(options.timings))
-        simulator.world.kubeconfig = await second_cluster(opened, options, clock)
-        cloud = await served(opened, simulator.app)
+        simulator.world.kubeconfig = await kaas_kubeconfig(resources, options, clock)
+        cloud = await serve_app(resources, simulator.app)
         cluster = await open_cluster(
-            opened,
+            resources,
             options,
             clock,
             name="aruba-hooks-local",
             group=GROUP,
             no_orphans=NO_ORPHANS,
-            warn=partial(warnings, impossible_values(discover())),
+            warn=partial(admission_warnings, warning_rules(discover())),
         )
-        own = _without_earlier_session(environ)
-        settings = load_settings(Settings, own, _defaults(cloud) | {"ARUBA_KIND_GROUPS": ",".join(GROUPS)})
+        variables = _without_earlier_session(environ)
+        settings = load_settings(
+            Settings, variables, _default_variables(cloud) | {"ARUBA_KIND_GROUPS": ",".join(GROUPS)}
+        )
         catalog = discover(settings.kind_groups)
         operator = assemble(
             settings,
             kube=cluster.kube,
-            http=await opened.enter_async_context(stack.pool()),
+            http=await resources.enter_async_context(stack.outbound_client()),
             clock=clock,
-            chance=seeded(0),
-            telemetry=stack.start_telemetry(settings, clock, METRICS),
+            chance=seeded_random(0),
+            telemetry=stack.start_telemetry(settings, clock, METRICS_PREFIX),
         )
-        others = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN}
-        yield await install(
-            opened, cluster, operator, crds(catalog), partial(operator_names, catalog), options, **others
+        others = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN_PATH}
+        yield await install_operator(
+            resources, cluster, operator, crds(catalog), partial(operator_names, catalog), options, **others
         )
-        await operator.gate.drain(2.0)
+        await operator.limiter.drain(2.0)
 
 
-def exports(admin: str, environ: Mapping[str, str]) -> dict[str, str]:
+def shell_exports(admin: str, environ: Mapping[str, str]) -> dict[str, str]:
     """Returns the variables that lead commands to the simulated cloud. The user's own values are not among them."""
-    own = _without_earlier_session(environ)
-    defaults = _defaults(admin.removesuffix(ADMIN))
-    return {name: value for name, value in defaults.items() if own.get(name) in (None, "", value)} | {SESSION: admin}
+    variables = _without_earlier_session(environ)
+    defaults = _default_variables(admin.removesuffix(ADMIN_PATH))
+    return {name: value for name, value in defaults.items() if variables.get(name) in (None, "", value)} | {
+        ADMIN_VARIABLE: admin
+    }
 
 
 def _without_earlier_session(environ: Mapping[str, str]) -> Mapping[str, str]:
-    """Drops the `exports` of an earlier session, because they lead to another cloud."""
-    earlier = _defaults(environ[SESSION].removesuffix(ADMIN)) if SESSION in environ else {}
+    """Drops the `shell_exports` of an earlier session, because they lead to another cloud."""
+    earlier = _default_variables(environ[ADMIN_VARIABLE].removesuffix(ADMIN_PATH)) if ADMIN_VARIABLE in environ else {}
     return {name: value for name, value in environ.items() if earlier.get(name) != value}
 
 
-def _defaults(cloud: str) -> dict[str, str]:
+def _default_variables(cloud: str) -> dict[str, str]:
     return {
         "ARUBA_API_GATEWAY": cloud,
         "ARUBA_KEYCLOAK_URL": cloud + token_path().split("/realms/")[0],

@@ -8,109 +8,118 @@ from functools import partial
 from typing import Any, TypeVar
 
 from hooks import stack
-from hooks.aruba.cloud.client import Cloud, Limits
-from hooks.aruba.cloud.session import Origin
-from hooks.aruba.cloud.shapes import Shapes
-from hooks.aruba.engine.controllers import controllers
-from hooks.aruba.engine.pause import Pauses
+from hooks.aruba.cloud.client import ClientLimits, CloudClient
+from hooks.aruba.cloud.session import CloudUrls
+from hooks.aruba.cloud.shapes import BodyParser
+from hooks.aruba.engine.controllers import build_controllers
+from hooks.aruba.engine.pause import ReplyDelayer
 from hooks.aruba.engine.read.policies import EngineSettings
-from hooks.aruba.engine.read.summary import summary
+from hooks.aruba.engine.read.summary import summarize
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.ports import Outputs, Ports
-from hooks.aruba.monitoring import Monitoring
+from hooks.aruba.monitoring import PeerMonitor
 from hooks.aruba.names import NAME
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import VaultPort, sources
-from hooks.aruba.still_used import still_used
+from hooks.aruba.sources import VaultPort, credential_source
+from hooks.aruba.still_used import find_groups_in_use
 from hooks.clock import Clock, Random
-from hooks.edge import OPEN, Front
+from hooks.edge import OPEN_ACCESS, AccessPolicy
 from hooks.http import AsyncClient
-from hooks.kube import Kube
-from hooks.settings import Watched
+from hooks.kube import KubeClient
+from hooks.settings import SettingsWatcher
 from hooks.telemetry import Telemetry
 
 T = TypeVar("T")
-METRICS = "aruba"
+METRICS_PREFIX = "aruba"
 """Prefix of metric names."""
 
 
-async def serve(settings: Watched[Settings], args: Namespace) -> int:
+async def serve(settings: SettingsWatcher[Settings], args: Namespace) -> int:
     """Serves the webhooks until SIGTERM and returns the exit code."""
-    return await stack.serve(settings, args, start, user_agent=NAME, metrics=METRICS)
+    return await stack.serve(settings, args, start, user_agent=NAME, metrics=METRICS_PREFIX)
 
 
 async def start(
-    settings: Watched[Settings] | Settings, *, kube: AsyncClient, clock: Clock, front: Front = OPEN, **ports: Any
-) -> stack.Operator:
+    settings: SettingsWatcher[Settings] | Settings,
+    *,
+    kube: AsyncClient,
+    clock: Clock,
+    front: AccessPolicy = OPEN_ACCESS,
+    **ports: Any,
+) -> stack.OperatorApp:
     """Assembles the operator for the groups of kinds that are enabled, and for those that still have objects."""
-    enabled, kinds = stack.reader(settings)().kind_groups, discover()
-    kept = await still_used(kinds, enabled, Kube(kube, clock, GROUP, VERSION, NAME, summary=partial(summary, kinds)))
-    noted = front._replace(notes=lambda: (*front.notes(), *kept.values()))
-    operator = assemble(settings, kube=kube, clock=clock, front=noted, catalog=kinds.only({*enabled, *kept}), **ports)
-    for line in kept.values():
+    enabled, kinds = stack.settings_reader(settings)().kind_groups, discover()
+    in_use = await find_groups_in_use(
+        kinds, enabled, KubeClient(kube, clock, GROUP, VERSION, NAME, summarize=partial(summarize, kinds))
+    )
+    with_notes = front._replace(notes=lambda: (*front.notes(), *in_use.values()))
+    operator = assemble(
+        settings, kube=kube, clock=clock, front=with_notes, catalog=kinds.only({*enabled, *in_use}), **ports
+    )
+    for line in in_use.values():
         operator.telemetry.log.warning(line)
     return operator
 
 
 def assemble(  # noqa: PLR0913 - the assembly gets every port by name
-    settings: Watched[Settings] | Settings,
+    settings: SettingsWatcher[Settings] | Settings,
     *,
     kube: AsyncClient,
     http: AsyncClient,
     clock: Clock,
     chance: Random,
     telemetry: Telemetry,
-    front: Front = OPEN,
+    front: AccessPolicy = OPEN_ACCESS,
     vault: VaultPort | None = None,
     catalog: Catalog | None = None,
-) -> stack.Operator:
+) -> stack.OperatorApp:
     """Returns the operator. `kube` is the client for Kubernetes, `http` the one for the cloud and its token endpoint.
 
     `front` authenticates callers; `vault` replaces the calls to Vault in tests; `catalog` replaces `kind-groups`.
     """
-    now = stack.reader(settings)
-    current = now()
+    read_settings = stack.settings_reader(settings)
+    current = read_settings()
     catalog = catalog or discover(current.kind_groups)
-    monitoring = Monitoring(catalog, telemetry, clock, now)
-    kube_port = Kube(kube, clock, GROUP, VERSION, NAME, monitoring.kubernetes, partial(summary, catalog))
-    limits = Limits(rate=current.rate_limit / current.replicas)
-    credentials = sources(now, clock, monitoring.vault, vault)
-    cloud_port = Cloud(
-        _derived(now, origin),
+    monitoring = PeerMonitor(catalog, telemetry, clock, read_settings)
+    kube_port = KubeClient(kube, clock, GROUP, VERSION, NAME, monitoring.record_kubernetes, partial(summarize, catalog))
+    limits = ClientLimits(rate=current.rate_limit / current.replicas)
+    credentials = credential_source(read_settings, clock, monitoring.record_vault, vault)
+    cloud_port = CloudClient(
+        _derive_from_settings(read_settings, cloud_urls),
         credentials,
         http,
         kube_port,
         chance,
         limits,
-        monitoring.cloud,
-        monitoring.listing_age,
-        shapes=Shapes(kind.collection for kind in catalog),
+        monitoring.record_cloud,
+        monitoring.record_listing_age,
+        shapes=BodyParser(kind.collection for kind in catalog),
     )
-    pauses = partial(Pauses, clock.sleep, current.replicas)
+    new_delayer = partial(ReplyDelayer, clock.sleep, current.replicas)
     ports = Ports(cloud_port, kube_port, kube_port, Outputs(kube_port.secrets, cloud_port.download))
-    table = controllers(catalog, ports, _derived(now, policy), pauses)
-    return stack.assemble(
-        [table], settings, kube=kube_port, clock=clock, telemetry=telemetry, front=front, peers=monitoring.peers
+    by_plural = build_controllers(catalog, ports, _derive_from_settings(read_settings, engine_settings), new_delayer)
+    return stack.assemble_app(
+        [by_plural], settings, kube=kube_port, clock=clock, telemetry=telemetry, access=front, peers=monitoring.peers
     )
 
 
-def _derived(now: Callable[[], Settings], derive: Callable[[Settings], T]) -> Callable[[], T]:
+def _derive_from_settings(read_settings: Callable[[], Settings], derive: Callable[[Settings], T]) -> Callable[[], T]:
     """Returns a function for a value that follows the settings. It derives the value again only when they change."""
-    source = now()
+    source = read_settings()
     value = derive(source)
 
     def current() -> T:
         nonlocal source, value
-        if (settings := now()) is not source:
+        if (settings := read_settings()) is not source:
             source, value = settings, derive(settings)
         return value
 
     return current
 
 
-def policy(settings: Settings) -> EngineSettings:
+def engine_settings(settings: Settings) -> EngineSettings:
     """Returns the settings that the engine needs."""
     return EngineSettings(
         phase_timeout=settings.phase_timeout,
@@ -128,6 +137,6 @@ def policy(settings: Settings) -> EngineSettings:
     )
 
 
-def origin(settings: Settings) -> Origin:
+def cloud_urls(settings: Settings) -> CloudUrls:
     """Returns the URLs of the API and of its token endpoint."""
-    return Origin(settings.api_gateway, settings.token_url)
+    return CloudUrls(settings.api_gateway, settings.token_url)

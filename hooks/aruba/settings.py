@@ -10,8 +10,8 @@ from typing import ClassVar
 from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.phases import GROUP
 from hooks.settings import CommonSettings
-from hooks.settings.common import by
-from hooks.settings.parsing import count, file, flag, one_of, path, rate, span, text, url
+from hooks.settings.common import parsed_by
+from hooks.settings.parsing import count, duration, file, flag, one_of, path, rate, text, url
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -20,45 +20,47 @@ class Settings(CommonSettings):
 
     PREFIX: ClassVar[str] = "ARUBA_"
 
-    api_gateway: str = field(default="https://api.arubacloud.com", metadata=by(url))
-    keycloak_url: str = field(default="https://login.aruba.it/auth", metadata=by(url))
-    realm_api: str = field(default="cmp-new-apikey", metadata=by(path))
-    client_id: str = field(default="", metadata=by(text, in_secret=True))
-    client_secret: str = field(default="", repr=False, metadata=by(text))
-    vault_enabled: bool = field(default=False, metadata=by(flag))
-    vault_address: str = field(default="", metadata=by(url))
-    vault_auth: str = field(default="approle", metadata=by(one_of("approle", "kubernetes", "token")))
-    vault_role: str = field(default="", metadata=by(text))
-    vault_jwt_file: str = field(default="/var/run/secrets/kubernetes.io/serviceaccount/token", metadata=by(file))
-    vault_token_file: str = field(default="", metadata=by(file))
-    vault_ca_file: str = field(default="", metadata=by(file))
-    role_path: str = field(default="approle", metadata=by(path))
-    role_id: str = field(default="", repr=False, metadata=by(text, fallback="ROLE_ID"))
-    role_secret: str = field(default="", repr=False, metadata=by(text, alias="secret-id", fallback="ROLE_SECRET"))
-    kv_mount: str = field(default="kv", metadata=by(path))
-    kv_prefix: str = field(default="", metadata=by(path))
-    role_namespace: str = field(default="", metadata=by(path))
-    credentials_age: timedelta = field(default=timedelta(minutes=5), metadata=by(span(1)))
-    credentials_kept: timedelta = field(default=timedelta(hours=1), metadata=by(span(1)))
-    tenant_policy: str = field(default="any", metadata=by(one_of("any", "namespace")))
-    reference_policy: str = field(default="any", metadata=by(one_of("any", "same-tenant", "granted")))
-    adoption_scope: str = field(default="any", metadata=by(one_of("any", "namespace", "none")))
-    mode: str = field(default="manage", metadata=by(one_of("manage", "observe")))
-    adoption_policy: str = field(default="", metadata=by(one_of("never", "if-unowned", "always", "restore")))
-    delete_policy: str = field(default="", metadata=by(one_of("delete", "orphan")))
-    on_external_delete: str = field(default="", metadata=by(one_of("recreate", "report")))
-    drift_policy: str = field(default="", metadata=by(one_of("correct", "report")))
-    suspend: str = field(default="", metadata=by(one_of("false", "true")))
-    deletion_protection: str = field(default="", metadata=by(one_of("false", "true")))
-    deletion_delay: timedelta = field(default=timedelta(seconds=5), metadata=by(span(0)))
-    phase_timeout: timedelta = field(default=timedelta(minutes=10), metadata=by(span(1)))
-    propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=by(span(1)))
-    listing_age: timedelta = field(default=timedelta(minutes=5), metadata=by(span(1)))
-    events: str = field(default="changes", metadata=by(one_of("all", "changes")))
-    rate_limit: float = field(default=50.0, metadata=by(rate))
-    replicas: int = field(default=1, metadata=by(count(1000)))
-    cluster_name: str = field(default="", metadata=by(text))
-    kind_groups: tuple[str, ...] = field(default=(), metadata=by(parse_groups))
+    api_gateway: str = field(default="https://api.arubacloud.com", metadata=parsed_by(url))
+    keycloak_url: str = field(default="https://login.aruba.it/auth", metadata=parsed_by(url))
+    realm_api: str = field(default="cmp-new-apikey", metadata=parsed_by(path))
+    client_id: str = field(default="", metadata=parsed_by(text, in_secret=True))
+    client_secret: str = field(default="", repr=False, metadata=parsed_by(text))
+    vault_enabled: bool = field(default=False, metadata=parsed_by(flag))
+    vault_address: str = field(default="", metadata=parsed_by(url))
+    vault_auth: str = field(default="approle", metadata=parsed_by(one_of("approle", "kubernetes", "token")))
+    vault_role: str = field(default="", metadata=parsed_by(text))
+    vault_jwt_file: str = field(default="/var/run/secrets/kubernetes.io/serviceaccount/token", metadata=parsed_by(file))
+    vault_token_file: str = field(default="", metadata=parsed_by(file))
+    vault_ca_file: str = field(default="", metadata=parsed_by(file))
+    role_path: str = field(default="approle", metadata=parsed_by(path))
+    role_id: str = field(default="", repr=False, metadata=parsed_by(text, fallback="ROLE_ID"))
+    role_secret: str = field(
+        default="", repr=False, metadata=parsed_by(text, alias="secret-id", fallback="ROLE_SECRET")
+    )
+    kv_mount: str = field(default="kv", metadata=parsed_by(path))
+    kv_prefix: str = field(default="", metadata=parsed_by(path))
+    role_namespace: str = field(default="", metadata=parsed_by(path))
+    credentials_age: timedelta = field(default=timedelta(minutes=5), metadata=parsed_by(duration(1)))
+    credentials_kept: timedelta = field(default=timedelta(hours=1), metadata=parsed_by(duration(1)))
+    tenant_policy: str = field(default="any", metadata=parsed_by(one_of("any", "namespace")))
+    reference_policy: str = field(default="any", metadata=parsed_by(one_of("any", "same-tenant", "granted")))
+    adoption_scope: str = field(default="any", metadata=parsed_by(one_of("any", "namespace", "none")))
+    mode: str = field(default="manage", metadata=parsed_by(one_of("manage", "observe")))
+    adoption_policy: str = field(default="", metadata=parsed_by(one_of("never", "if-unowned", "always", "restore")))
+    delete_policy: str = field(default="", metadata=parsed_by(one_of("delete", "orphan")))
+    on_external_delete: str = field(default="", metadata=parsed_by(one_of("recreate", "report")))
+    drift_policy: str = field(default="", metadata=parsed_by(one_of("correct", "report")))
+    suspend: str = field(default="", metadata=parsed_by(one_of("false", "true")))
+    deletion_protection: str = field(default="", metadata=parsed_by(one_of("false", "true")))
+    deletion_delay: timedelta = field(default=timedelta(seconds=5), metadata=parsed_by(duration(0)))
+    phase_timeout: timedelta = field(default=timedelta(minutes=10), metadata=parsed_by(duration(1)))
+    propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=parsed_by(duration(1)))
+    listing_age: timedelta = field(default=timedelta(minutes=5), metadata=parsed_by(duration(1)))
+    events: str = field(default="changes", metadata=parsed_by(one_of("all", "changes")))
+    rate_limit: float = field(default=50.0, metadata=parsed_by(rate))
+    replicas: int = field(default=1, metadata=parsed_by(count(1000)))
+    cluster_name: str = field(default="", metadata=parsed_by(text))
+    kind_groups: tuple[str, ...] = field(default=(), metadata=parsed_by(parse_groups))
 
     @property
     def policies(self) -> dict[str, str]:
@@ -70,7 +72,7 @@ class Settings(CommonSettings):
 
     @property
     def create_window(self) -> timedelta:
-        return max(self.propagation_window, SHORTEST_WINDOW)
+        return max(self.propagation_window, MIN_CREATE_WINDOW)
 
     @property
     def auth_path(self) -> str:
@@ -88,12 +90,12 @@ class Settings(CommonSettings):
             names: tuple[str, ...] = ("client_id", "client_secret")
         else:
             names = ("vault_address", *_VAULT_LOGINS[self.vault_auth])
-        return {name: _EXPECTED[name] for name in names}
+        return {name: _DESCRIPTIONS[name] for name in names}
 
     def remarks(self) -> tuple[str, ...]:
-        if self.propagation_window < SHORTEST_WINDOW:
+        if self.propagation_window < MIN_CREATE_WINDOW:
             return (
-                f"propagation-window: too short to be safe, so {SHORTEST_WINDOW.seconds}s is used: set that or more",
+                f"propagation-window: too short to be safe, so {MIN_CREATE_WINDOW.seconds}s is used: set that or more",
             )
         return ()
 
@@ -103,10 +105,10 @@ class Settings(CommonSettings):
         return ()
 
 
-SHORTEST_WINDOW = timedelta(seconds=10)
+MIN_CREATE_WINDOW = timedelta(seconds=10)
 """A create must be sent within a fifth of the window, and needs a write to Kubernetes first."""
 _VAULT_LOGINS = {"approle": ("role_id", "role_secret"), "kubernetes": ("vault_role",), "token": ("vault_token_file",)}
-_EXPECTED = {
+_DESCRIPTIONS = {
     "client_id": "an API key of Aruba Cloud",
     "client_secret": "the secret of the API key",
     "vault_address": "the URL of Vault",

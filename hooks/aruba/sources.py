@@ -6,12 +6,12 @@ from collections.abc import Callable
 from functools import cache
 from typing import NamedTuple
 
-from hooks.aruba.credentials.access import Access
-from hooks.aruba.credentials.credential import Credential, Credentials
-from hooks.aruba.credentials.direct import Direct
-from hooks.aruba.credentials.tenants import Ages, Tenants, ignore_outcome
-from hooks.aruba.credentials.threads import Runner, Threads
-from hooks.aruba.credentials.vault_reader import Vault, VaultReader
+from hooks.aruba.credentials.access import VaultConfig
+from hooks.aruba.credentials.credential import Credential, CredentialSource
+from hooks.aruba.credentials.direct import StaticCredentials
+from hooks.aruba.credentials.tenants import CacheAges, TenantCredentialCache, ignore_outcome
+from hooks.aruba.credentials.threads import LookupRunner, ThreadedRunner
+from hooks.aruba.credentials.vault_reader import VaultApi, VaultReader
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.settings import Settings
 from hooks.clock import Clock
@@ -20,61 +20,61 @@ from hooks.clock import Clock
 class VaultPort(NamedTuple):
     """The functions that call Vault, and the threads that run them."""
 
-    vault: Vault
-    run: Runner
+    vault: VaultApi
+    run: LookupRunner
 
 
-class Sources:
+class SwitchingCredentials:
     """Chooses the source at each call, so that a changed setting applies without a restart."""
 
     def __init__(
-        self, current: Callable[[], Settings], direct: Credentials, tenants: Callable[[], Credentials]
+        self, current: Callable[[], Settings], static: CredentialSource, tenants: Callable[[], CredentialSource]
     ) -> None:
-        self._current = current
-        self._direct = direct
+        self._settings = current
+        self._static = static
         self._tenants = tenants
 
-    async def credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
-        return await self._source().credential(tenant, seconds)
+    async def get_credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
+        return await self._select_source().get_credential(tenant, seconds)
 
-    def refused(self, tenant: str, credential: Credential) -> None:
-        self._source().refused(tenant, credential)
+    def report_rejected(self, tenant: str, credential: Credential) -> None:
+        self._select_source().report_rejected(tenant, credential)
 
-    def _source(self) -> Credentials:
-        return self._tenants() if self._current().vault_enabled else self._direct
+    def _select_source(self) -> CredentialSource:
+        return self._tenants() if self._settings().vault_enabled else self._static
 
 
-def sources(
+def credential_source(
     current: Callable[[], Settings],
     clock: Clock,
     on_lookup: Callable[[str, str], None] = ignore_outcome,
     vault: VaultPort | None = None,
-) -> Sources:
+) -> SwitchingCredentials:
     """`current` returns the present settings. `on_lookup` is called with outcome and text of each lookup in Vault."""
 
-    def pair() -> tuple[str, str]:
+    def read_api_key() -> tuple[str, str]:
         now = current()
         return now.client_id, now.client_secret
 
     @cache
-    def tenants() -> Credentials:
-        port = vault or _real_vault()
-        vaulted = VaultReader(port.vault, lambda: access(current()), clock)
-        return Tenants(vaulted.look_up, lambda: ages(current()), clock, port.run, on_lookup)
+    def tenants() -> CredentialSource:
+        port = vault or _load_vault_port()
+        reader = VaultReader(port.vault, lambda: vault_config(current()), clock)
+        return TenantCredentialCache(reader.look_up, lambda: cache_ages(current()), clock, port.run, on_lookup)
 
     if current().vault_enabled:
         tenants()  # now, so that no pass waits for the import
-    return Sources(current, Direct(pair), tenants)
+    return SwitchingCredentials(current, StaticCredentials(read_api_key), tenants)
 
 
-def _real_vault() -> VaultPort:
+def _load_vault_port() -> VaultPort:
     from hooks.aruba.credentials import vault  # noqa: PLC0415 - its libraries need 6 MB, and only Vault mode uses them
 
-    return VaultPort(vault, Threads())
+    return VaultPort(vault, ThreadedRunner())
 
 
-def access(settings: Settings) -> Access:
-    return Access(
+def vault_config(settings: Settings) -> VaultConfig:
+    return VaultConfig(
         address=settings.vault_address,
         kv_mount=settings.kv_mount,
         kv_prefix=settings.kv_prefix,
@@ -90,6 +90,6 @@ def access(settings: Settings) -> Access:
     )
 
 
-def ages(settings: Settings) -> Ages:
+def cache_ages(settings: Settings) -> CacheAges:
     """Returns how long credentials are used without another lookup, and how long if lookups fail."""
-    return Ages(settings.credentials_age.total_seconds(), settings.credentials_kept.total_seconds())
+    return CacheAges(settings.credentials_age.total_seconds(), settings.credentials_kept.total_seconds())

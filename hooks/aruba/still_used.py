@@ -8,19 +8,19 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from hooks.aruba.model.catalog import Catalog
-from hooks.kube import Kube
+from hooks.kube import KubeClient
 from hooks.meta.deadline import Deadline
 
-WITHIN = 5.0
+TIMEOUT = 5.0
 """Seconds for all requests. The process serves nothing meanwhile."""
 
 
-async def still_used(catalog: Catalog, enabled: Collection[str], kube: Kube) -> dict[str, str]:
+async def find_groups_in_use(catalog: Catalog, enabled: Collection[str], kube: KubeClient) -> dict[str, str]:
     """Returns a message for each such group. Only objects that the operator has served count: they have a phase."""
-    deadline, found = Deadline(kube.monotonic() + WITHIN), {}
-    others = [kind for kind in catalog if kind.group and kind.group not in enabled]
-    installed = await kube.plurals(deadline) if others else frozenset()
-    for kind in (kind for kind in others if kind.names.plural in installed):
+    deadline, found = Deadline(kube.monotonic() + TIMEOUT), {}
+    disabled = [kind for kind in catalog if kind.group and kind.group not in enabled]
+    installed = await kube.plurals(deadline) if disabled else frozenset()
+    for kind in (kind for kind in disabled if kind.names.plural in installed):
         listed = await kube.list_objects(kind.names.plural, "", deadline)
         if isinstance(listed, list) and any((item.get("status") or {}).get("phase") for item in listed):
             found[kind.group] = (

@@ -48,14 +48,14 @@ def run(args: Namespace) -> int:
 def complete(parser: ArgumentParser, words: Sequence[str], *, for_kubectl: bool) -> int:
     """Prints the candidates for the last word. Without any, the shell offers files."""
     *_, previous, word = "", "", *words
-    actions = [one for one in parser._actions if _public(one)]  # noqa: SLF001 - argparse has no public list
-    open_options = [one for one in actions if previous in one.option_strings and one.nargs != 0]
-    if word.startswith("-") and not open_options:
-        known = [option for one in actions for option in one.option_strings]
+    actions = [action for action in parser._actions if _is_public(action)]  # noqa: SLF001 - argparse has no public list
+    awaiting_value = [action for action in actions if previous in action.option_strings and action.nargs != 0]
+    if word.startswith("-") and not awaiting_value:
+        candidates = [option for action in actions for option in action.option_strings]
     else:
-        asked = open_options or [one for one in actions if not one.option_strings]
-        known = [str(choice) for one in asked for choice in one.choices or ()]
-    found = [one for one in known if one.startswith(word)]
+        with_choices = awaiting_value or [action for action in actions if not action.option_strings]
+        candidates = [str(choice) for action in with_choices for choice in action.choices or ()]
+    found = [candidate for candidate in candidates if candidate.startswith(word)]
     for line in found:
         print(line)
     if for_kubectl:
@@ -63,5 +63,5 @@ def complete(parser: ArgumentParser, words: Sequence[str], *, for_kubectl: bool)
     return 0
 
 
-def _public(action: Action) -> bool:
+def _is_public(action: Action) -> bool:
     return action.help != SUPPRESS or action.dest == "command"  # the help lists the commands in its own way

@@ -13,15 +13,15 @@ from urllib.parse import quote, urlsplit
 
 from hooks.cli.serve import whole_number
 from hooks.cli.shared.kind_groups import add_kind_groups
-from hooks.cli.shared.operators import add_operator, part
+from hooks.cli.shared.operators import add_operator, import_operator_module
 from hooks.manifests import composite_controllers, metacontroller_secrets
-from hooks.manifests.controllers import RESYNC_PERIOD, SecretKey, Trust
-from hooks.manifests.text import manifest
-from hooks.reading.fault import Unreadable
+from hooks.manifests.controllers import RESYNC_PERIOD, SecretLocation, WebhookAuth
+from hooks.manifests.text import render_manifest
+from hooks.reading.fault import InvalidFileError
 from hooks.reading.files import read_file
 from hooks.reading.text import read_pem
 
-TOKEN = "token"  # noqa: S105 - the key's name
+TOKEN_KEY = "token"  # noqa: S105 - the key's name
 
 EXAMPLES = """
 %(prog)s --base-url https://hooks.example.com --ca-file ca.crt | kubectl apply -f -
@@ -35,13 +35,13 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--ca-file", type=Path, help="CA certificate, in PEM, that signed the hooks' certificate")
     parser.add_argument(
         "--bearer-secret",
-        type=_secret,
+        type=_parse_secret_key,
         metavar="NAMESPACE/NAME[:KEY]",
-        help=f"Secret with the token that Metacontroller sends (default key: {TOKEN})",
+        help=f"Secret with the token that Metacontroller sends (default key: {TOKEN_KEY})",
     )
     parser.add_argument(
         "--client-secret",
-        type=_secret,
+        type=_parse_secret_key,
         metavar="NAMESPACE/NAME",
         help="Secret with Metacontroller's client certificate (tls.crt and tls.key)",
     )
@@ -56,50 +56,50 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Prints the manifests. Returns 2, with one line on stderr, for invalid arguments."""
-    manifests = part(args.operator, "manifests")
-    usual = manifests.names().base_url
-    base_url = (args.base_url or usual).rstrip("/")
+    manifests = import_operator_module(args.operator, "manifests")
+    default_url = manifests.names().base_url
+    base_url = (args.base_url or default_url).rstrip("/")
     try:
-        ca = _certificates(args.ca_file) if args.ca_file else ""
-        fault = _argument_error(args, base_url, usual)
-    except Unreadable as wrong:
-        ca, fault = "", f"--ca-file {args.ca_file}: expected certificates in PEM: {wrong}"
-    if fault:
-        print(f"controllers: {fault}", file=sys.stderr)
+        ca = _read_certificates(args.ca_file) if args.ca_file else ""
+        problem = _validate_arguments(args, base_url, default_url)
+    except InvalidFileError as error:
+        ca, problem = "", f"--ca-file {args.ca_file}: expected certificates in PEM: {error}"
+    if problem:
+        print(f"controllers: {problem}", file=sys.stderr)
         return 2
-    bearer = args.bearer_secret and args.bearer_secret._replace(key=args.bearer_secret.key or TOKEN)
-    trust = Trust(ca, bearer, args.client_secret, quote(args.edition, safe=""))
+    bearer = args.bearer_secret and args.bearer_secret._replace(key=args.bearer_secret.key or TOKEN_KEY)
+    trust = WebhookAuth(ca, bearer, args.client_secret, quote(args.edition, safe=""))
     names = manifests.names(base_url, args.kind_groups) if args.kind_groups else manifests.names(base_url)
-    items = composite_controllers(names, resync_period=args.resync_period, trust=trust)
+    items = composite_controllers(names, resync_period=args.resync_period, auth=trust)
     if bearer or args.client_secret:
         items.append(metacontroller_secrets(names))
-    sys.stdout.write(manifest(manifests.BANNER, items))
+    sys.stdout.write(render_manifest(manifests.BANNER, items))
     return 0
 
 
-def _argument_error(args: Namespace, base_url: str, usual: str) -> str:
+def _validate_arguments(args: Namespace, base_url: str, default_url: str) -> str:
     if args.kind_groups and args.operator != "aruba":
         return "--kind-groups is only for --operator aruba"
     parts = urlsplit(base_url)
     if parts.scheme not in ("http", "https") or not parts.hostname or parts.query or parts.fragment:
-        return f"--base-url {base_url!r}: expected a URL such as {usual}"
+        return f"--base-url {base_url!r}: expected a URL such as {default_url}"
     if (args.ca_file or args.client_secret) and parts.scheme != "https":
         return "--ca-file and --client-secret need TLS: pass a --base-url that begins with https"
     return ""
 
 
-def _certificates(file: Path) -> str:
+def _read_certificates(file: Path) -> str:
     text = read_pem(read_file(file))
     try:
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=text)
     except (ssl.SSLError, ValueError):
-        raise Unreadable("the file has none, or a damaged one") from None
+        raise InvalidFileError("the file has none, or a damaged one") from None
     return text
 
 
-def _secret(text: str) -> SecretKey:
+def _parse_secret_key(text: str) -> SecretLocation:
     path, _, key = text.partition(":")
     namespace, _, name = path.partition("/")
     if not namespace or not name or "/" in name:
         raise ArgumentTypeError(f"{text!r}: expected NAMESPACE/NAME")
-    return SecretKey(namespace, name, key)
+    return SecretLocation(namespace, name, key)

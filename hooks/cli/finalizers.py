@@ -11,23 +11,23 @@ from functools import partial
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import (
-    CONTROLLERS,
-    DEFINITIONS,
-    Cluster,
+    CRD_API,
+    METACONTROLLER_API,
+    ApiClient,
     add_kubeconfig,
-    at,
+    dig,
     meta,
     path_name,
     with_cluster,
 )
-from hooks.component.engine.observe.ownership import is_ours, owner_id
+from hooks.component.engine.observe.ownership import is_owned_by, owner_id
 from hooks.component.model.names import API_VERSION, GROUP, NAME
 from hooks.component.names import PLURALS
-from hooks.contract.controller import our_finalizer
+from hooks.contract.controller import finalizer_name
 from hooks.kube.wire import path_of
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 _ADVICE = (
     "Without the operator, they would stay in Terminating when you delete them. "
@@ -37,11 +37,11 @@ _ADVICE = (
     "To keep the operator, run `helm rollback` with the last revision in `helm history`."
 )
 """One line, because Helm 4 prints line breaks in a log as escapes."""
-_APIS = ((DEFINITIONS, "customresourcedefinitions"), ("/apis/apiregistration.k8s.io/v1", "apiservices"))
+_API_COLLECTIONS = ((CRD_API, "customresourcedefinitions"), ("/apis/apiregistration.k8s.io/v1", "apiservices"))
 """The dependents that get a finalizer."""
 
 
-class Held(NamedTuple):
+class FinalizedObject(NamedTuple):
     """An object with one of the operator's finalizers."""
 
     api: str
@@ -65,47 +65,51 @@ EXAMPLES = """
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_kubeconfig(parser)
-    ways = parser.add_mutually_exclusive_group()
-    ways.add_argument("--hand-back", action="store_true", help="replace the finalizers by that of SAP's operator")
-    ways.add_argument("--remove", action="store_true", help="remove the finalizers; all dependents stay")
+    actions = parser.add_mutually_exclusive_group()
+    actions.add_argument("--hand-back", action="store_true", help="replace the finalizers by that of SAP's operator")
+    actions.add_argument("--remove", action="store_true", help="remove the finalizers; all dependents stay")
 
 
 def run(args: Namespace) -> int:
     """Returns 0 if no object is held any more, 1 if some are or may be, 2 for an unusable kubeconfig."""
-    return with_cluster("finalizers", args, partial(examine, remove=args.remove, hand_back=args.hand_back))
+    return with_cluster("finalizers", args, partial(process_finalizers, remove=args.remove, hand_back=args.hand_back))
 
 
-async def examine(cluster: Cluster, *, remove: bool, hand_back: bool = False) -> int:
-    ours = {(f"/apis/{API_VERSION}", one): our_finalizer(one, GROUP) for one in PLURALS}
-    held = await _held(cluster, ours)
-    if isinstance(held, str):
-        problem = held
+async def process_finalizers(cluster: ApiClient, *, remove: bool, hand_back: bool = False) -> int:
+    finalizers = {(f"/apis/{API_VERSION}", plural): finalizer_name(plural, GROUP) for plural in PLURALS}
+    finalized = await _list_finalized(cluster, finalizers)
+    if isinstance(finalized, str):
+        problem = finalized
     elif remove or hand_back:
-        problem = await _installed(cluster) or await (_remove if remove else _hand_back)(cluster, held)
+        problem = await _check_uninstalled(cluster) or await (_remove_finalizers if remove else _hand_back)(
+            cluster, finalized
+        )
     else:
-        names = some_of([str(one) for one in held])
-        problem = f"These objects have the Component operator's finalizer: {names}. {_ADVICE}" if held else ""
+        names = list_first([str(obj) for obj in finalized])
+        problem = f"These objects have the Component operator's finalizer: {names}. {_ADVICE}" if finalized else ""
     print(problem or "No Component and no Blueprint has the operator's finalizer.")
     return 1 if problem else 0
 
 
-async def _held(cluster: Cluster, finalizers: Mapping[tuple[str, str], str]) -> list[Held] | str:
+async def _list_finalized(cluster: ApiClient, finalizers: Mapping[tuple[str, str], str]) -> list[FinalizedObject] | str:
     """Returns the objects that have the finalizer of their API and plural, or a message."""
-    held = []
+    finalized = []
     for (api, plural), finalizer in finalizers.items():
-        items = await cluster.items(path_of(api, plural, ""))
+        items = await cluster.list_items(path_of(api, plural, ""))
         if isinstance(items, KubeFailure):
             return f"Cannot list {plural}: {items.text}"
-        held += [
-            Held(api, plural, one, finalizer) for one in items or () if finalizer in meta(one).get("finalizers", ())
+        finalized += [
+            FinalizedObject(api, plural, obj, finalizer)
+            for obj in items or ()
+            if finalizer in meta(obj).get("finalizers", ())
         ]
-    return held
+    return finalized
 
 
-async def _installed(cluster: Cluster) -> str:
+async def _check_uninstalled(cluster: ApiClient) -> str:
     """Returns a message unless the controllers are gone."""
     for name in (f"{plural}.{GROUP}" for plural in PLURALS):
-        found = await cluster.get(f"{CONTROLLERS}/compositecontrollers/{name}")
+        found = await cluster.get(f"{METACONTROLLER_API}/compositecontrollers/{name}")
         if isinstance(found, KubeFailure):
             return f"Cannot read the CompositeController {name}: {found.text}"
         if found is not None:
@@ -113,54 +117,54 @@ async def _installed(cluster: Cluster) -> str:
     return ""
 
 
-async def _remove(cluster: Cluster, held: list[Held]) -> str:
+async def _remove_finalizers(cluster: ApiClient, finalized: list[FinalizedObject]) -> str:
     """Releases the dependents first, because a second run finds them only through their Components."""
-    apis = await _held(cluster, dict.fromkeys(_APIS, NAME))
+    apis = await _list_finalized(cluster, dict.fromkeys(_API_COLLECTIONS, NAME))
     if isinstance(apis, str):
         return apis
     system = await cluster.get("/api/v1/namespaces/kube-system")
     if isinstance(system, KubeFailure):
         return f"Cannot read the Namespace kube-system, which identifies the cluster: {system.text}"
-    components = (meta(one.item) for one in held if one.plural == "components")
-    owners = [owner_id(at(system, "metadata", "uid"), one["namespace"], one["name"]) for one in components]
-    for one in [*(api for api in apis if any(is_ours(api.item, owner) for owner in owners)), *held]:
-        if problem := await _replace(cluster, one, []):
+    components = (meta(obj.item) for obj in finalized if obj.plural == "components")
+    owners = [owner_id(dig(system, "metadata", "uid"), obj["namespace"], obj["name"]) for obj in components]
+    for obj in [*(api for api in apis if any(is_owned_by(api.item, owner) for owner in owners)), *finalized]:
+        if problem := await _replace_finalizer(cluster, obj, []):
             return problem
-        print(f"{one}: released")
+        print(f"{obj}: released")
     return ""
 
 
-async def _hand_back(cluster: Cluster, held: list[Held]) -> str:
+async def _hand_back(cluster: ApiClient, finalized: list[FinalizedObject]) -> str:
     """Leaves the finalizer of SAP's operator in place of ours. CRDs and APIServices have the same one with both."""
     problems = []
-    for one in held:
-        if problem := await _hand_back_one(cluster, one):
+    for obj in finalized:
+        if problem := await _hand_back_object(cluster, obj):
             problems.append(problem)
         else:
-            print(f"{one}: handed back")
+            print(f"{obj}: handed back")
     return "\n".join(problems)
 
 
-async def _hand_back_one(cluster: Cluster, one: Held) -> str:
-    new = NAME not in meta(one.item)["finalizers"]
-    if new and meta(one.item).get("deletionTimestamp"):
+async def _hand_back_object(cluster: ApiClient, obj: FinalizedObject) -> str:
+    new = NAME not in meta(obj.item)["finalizers"]
+    if new and meta(obj.item).get("deletionTimestamp"):
         return (
-            f"{one} is being deleted, and cannot get another finalizer: install this operator again to finish the "
+            f"{obj} is being deleted, and cannot get another finalizer: install this operator again to finish the "
             "deletion, or run `aruba-hooks finalizers --remove` to keep the dependents."
         )
-    if new and one.plural == "components" and not at(one.item, "status", "releaseService"):
+    if new and obj.plural == "components" and not dig(obj.item, "status", "releaseService"):
         # Otherwise this operator would take the status for one of SAP's, even if that operator never starts.
-        answer = await cluster.patch(f"{one.path}/status", {"status": {"releaseService": "Helm"}}, NAME)
-        if not isinstance(answer, Patched):
-            return f"{one} was not released: {answer.text}. Run the command again."
-        one = one._replace(item=answer.raw)
-    return await _replace(cluster, one, [NAME])
+        response = await cluster.patch(f"{obj.path}/status", {"status": {"releaseService": "Helm"}}, NAME)
+        if not isinstance(response, Patched):
+            return f"{obj} was not released: {response.text}. Run the command again."
+        obj = obj._replace(item=response.raw)
+    return await _replace_finalizer(cluster, obj, [NAME])
 
 
-async def _replace(cluster: Cluster, one: Held, finalizers: list[str]) -> str:
+async def _replace_finalizer(cluster: ApiClient, obj: FinalizedObject, finalizers: list[str]) -> str:
     """Replaces our finalizer, and that of SAP's operator, which this one has taken over."""
-    live = meta(one.item)
-    others = [name for name in live["finalizers"] if name not in (one.finalizer, NAME)]
+    live = meta(obj.item)
+    others = [name for name in live["finalizers"] if name not in (obj.finalizer, NAME)]
     change = {"uid": live["uid"], "resourceVersion": live["resourceVersion"], "finalizers": [*others, *finalizers]}
-    answer = await cluster.patch(one.path, {"metadata": change}, NAME)
-    return "" if isinstance(answer, Patched) else f"{one} was not released: {answer.text}. Run the command again."
+    response = await cluster.patch(obj.path, {"metadata": change}, NAME)
+    return "" if isinstance(response, Patched) else f"{obj} was not released: {response.text}. Run the command again."

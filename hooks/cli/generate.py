@@ -12,18 +12,18 @@ from pathlib import Path
 from typing import NamedTuple
 
 from hooks.aruba.manifests.files import OVERLAYS
-from hooks.cli.shared.operators import OPERATORS, part
+from hooks.cli.shared.operators import OPERATORS, import_operator_module
 from hooks.manifests.text import is_generated
 
-MANIFESTS = tuple(part(operator, "manifests") for operator in OPERATORS)
-"""Each package offers `generated()`, the text of its files by path, and `FOLDERS`, which contain no other files."""
+MANIFEST_PACKAGES = tuple(import_operator_module(operator, "manifests") for operator in OPERATORS)
+"""Each package offers `generate_files()`, the text of its files by path, and `FOLDERS`, which contain no other files."""
 
 
-class Drift(NamedTuple):
+class OutdatedFile(NamedTuple):
     """A file that differs from its generated text."""
 
     path: str
-    what: str
+    problem: str
 
 
 EXAMPLES = """
@@ -40,54 +40,54 @@ def add_arguments(parser: ArgumentParser) -> None:
 def run(args: Namespace) -> int:
     """Returns 0 if all files are up to date, 1 if not, 2 outside a checkout."""
     if not (args.root / "hooks" / "aruba" / "kinds").is_dir():
-        where = args.root.resolve()
-        print(f"{where} is not a checkout of the operator: run this command at its top or pass --root", file=sys.stderr)
+        root = args.root.resolve()
+        print(f"{root} is not a checkout of the operator: run this command at its top or pass --root", file=sys.stderr)
         return 2
-    files = generated()
+    files = generate_files()
     if not args.check:
-        write(args.root, files)
-    drifts = list(drift(args.root, files))
-    for found in drifts:
-        print(f"{found.path}: {found.what}")
-    if drifts and args.check:
+        write_files(args.root, files)
+    outdated = list(find_outdated(args.root, files))
+    for file in outdated:
+        print(f"{file.path}: {file.problem}")
+    if outdated and args.check:
         print("The generated files are out of date. Run: make generate")
-    return 1 if drifts else 0
+    return 1 if outdated else 0
 
 
-def generated() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Returns the text of each file of all operators by its path in the repository."""
-    return {path: text for manifests in MANIFESTS for path, text in manifests.generated().items()}
+    return {path: text for manifests in MANIFEST_PACKAGES for path, text in manifests.generated().items()}
 
 
-def write(root: Path, files: Mapping[str, str]) -> None:
+def write_files(root: Path, files: Mapping[str, str]) -> None:
     """Writes files that differ and deletes generated files that are obsolete. Does not touch other files."""
     for path, text in files.items():
-        if _read(root / path) != text:
+        if _read_text(root / path) != text:
             (root / path).parent.mkdir(parents=True, exist_ok=True)
             (root / path).write_text(text, encoding="utf-8")
     for path in _extra_files(root, files):
-        if is_generated(_read(root / path) or ""):
+        if is_generated(_read_text(root / path) or ""):
             (root / path).unlink()
 
 
-def drift(root: Path, files: Mapping[str, str]) -> Iterator[Drift]:
+def find_outdated(root: Path, files: Mapping[str, str]) -> Iterator[OutdatedFile]:
     """Yields files that differ, are missing, or do not belong in a folder of generated files."""
     for path, text in files.items():
-        found = _read(root / path)
+        found = _read_text(root / path)
         if found != text:
-            yield Drift(path, "missing" if found is None else "differs")
+            yield OutdatedFile(path, "missing" if found is None else "differs")
     for path in _extra_files(root, files):
-        generated_once = is_generated(_read(root / path) or "")
-        yield Drift(path, "obsolete" if generated_once else "not a generated file: move it to another folder")
+        generated_once = is_generated(_read_text(root / path) or "")
+        yield OutdatedFile(path, "obsolete" if generated_once else "not a generated file: move it to another folder")
 
 
 def _extra_files(root: Path, files: Mapping[str, str]) -> list[str]:
-    folders = (root / folder for manifests in MANIFESTS for folder in manifests.FOLDERS)
+    folders = (root / folder for manifests in MANIFEST_PACKAGES for folder in manifests.FOLDERS)
     found = (path for folder in folders for path in folder.rglob("*") if path.is_file())
     names = {path.relative_to(root).as_posix() for path in found} - set(files)
     return sorted(name for name in names if not name.startswith(f"{OVERLAYS}/"))
 
 
-def _read(path: Path) -> str | None:
+def _read_text(path: Path) -> str | None:
     """Returns the text with undecodable bytes replaced, or None if the file does not exist."""
     return path.read_bytes().decode("utf-8", "replace") if path.is_file() else None

@@ -8,17 +8,17 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from types import MappingProxyType
 
-from hooks.cli.shared.installation import PACKAGE, top
+from hooks.cli.shared.installation import PACKAGE, data_root
 from hooks.cli.shared.kind_groups import add_kind_groups
 from hooks.cli.shared.operators import BOTH, OPERATORS
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 EXAMPLES = """
 %(prog)s --to operators      # all parts; then: helm install aruba operators/helm/aruba-cloud-operator ...
 %(prog)s crds --operator component | kubectl apply --server-side -f -
 %(prog)s examples --operator aruba > first-steps.yaml
 """
-PRINTED = MappingProxyType(
+PRINTED_FILES = MappingProxyType(
     {
         "crds": {"aruba": "crds/*.yaml", "component": "component-operator/crds/*.yaml"},
         "controllers": {"aruba": "metacontroller/*.yaml", "component": "component-operator/metacontroller/*.yaml"},
@@ -26,9 +26,9 @@ PRINTED = MappingProxyType(
     }
 )
 """The files of each part and operator, by their path in a checkout."""
-WRITTEN = MappingProxyType(
+WRITTEN_FILES = MappingProxyType(
     {
-        "crds": {"aruba": "crds/**/*.yaml", "component": PRINTED["crds"]["component"]},
+        "crds": {"aruba": "crds/**/*.yaml", "component": PRINTED_FILES["crds"]["component"]},
         "controllers": {
             "aruba": "metacontroller/**/*",
             "component": "component-operator/metacontroller/* component-operator/overlay/*",
@@ -42,9 +42,9 @@ WRITTEN = MappingProxyType(
         },
     }
 )
-IMAGE = "image"
+IMAGE_PART = "image"
 """What the Containerfile needs. It builds the wheel, so that includes all other parts."""
-_FOR_IMAGE = (
+_IMAGE_FILES = (
     "Containerfile .dockerignore pyproject.toml README.md LICENSE hooks/**/* "
     "requirements/build.txt requirements/runtime.txt requirements/runtime-component.txt"
 )
@@ -54,7 +54,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument(
         "part",
         nargs="?",
-        choices=(*WRITTEN, IMAGE),
+        choices=(*WRITTEN_FILES, IMAGE_PART),
         help="controllers come with their RBAC; image is what builds the images (default with --to: all of these)",
     )
     parser.add_argument("--operator", choices=(*OPERATORS, BOTH), default=BOTH, help="default: %(default)s")
@@ -69,54 +69,57 @@ def run(args: Namespace) -> int:
     """Returns 0, 1 if a file cannot be written, or 2 if the arguments do not fit."""
     operators = tuple(OPERATORS) if args.operator == BOTH else (args.operator,)
     if args.to:
-        return _write(dict(carried(_patterns(args.part, operators))), args.to, args.force)
-    if args.part not in PRINTED:
-        print(f"manifests: name a part to print ({', '.join(PRINTED)}), or write files with --to DIR", file=sys.stderr)
+        return _write_files(dict(find_packaged_files(_part_patterns(args.part, operators))), args.to, args.force)
+    if args.part not in PRINTED_FILES:
+        print(
+            f"manifests: name a part to print ({', '.join(PRINTED_FILES)}), or write files with --to DIR",
+            file=sys.stderr,
+        )
         return 2
-    grouped = _of_groups(args.part, args.kind_groups) if "aruba" in operators else []
-    for _, file in carried((*(PRINTED[args.part][operator] for operator in operators), *grouped)):
+    grouped = _group_patterns(args.part, args.kind_groups) if "aruba" in operators else []
+    for _, file in find_packaged_files((*(PRINTED_FILES[args.part][operator] for operator in operators), *grouped)):
         if file.name != "kustomization.yaml":
             sys.stdout.buffer.write(b"---\n" + file.read_bytes())
     return 0
 
 
-def _of_groups(part: str, groups: Sequence[str]) -> list[str]:
+def _group_patterns(part: str, groups: Sequence[str]) -> list[str]:
     if part == "controllers" and groups:
         return [f"metacontroller/{folder}/*.yaml" for folder in ("secrets", *groups)]
     return [f"crds/{group}/*.yaml" for group in groups if part == "crds"]
 
 
-def _patterns(part: str | None, operators: Sequence[str]) -> list[str]:
-    if part and part != IMAGE:
-        return [WRITTEN[part][operator] for operator in operators]
+def _part_patterns(part: str | None, operators: Sequence[str]) -> list[str]:
+    if part and part != IMAGE_PART:
+        return [WRITTEN_FILES[part][operator] for operator in operators]
     if part is None and len(operators) == 1:
-        return [files[operators[0]] for files in WRITTEN.values()]
-    return [_FOR_IMAGE, *(patterns for files in WRITTEN.values() for patterns in files.values())]
+        return [files[operators[0]] for files in WRITTEN_FILES.values()]
+    return [_IMAGE_FILES, *(patterns for files in WRITTEN_FILES.values() for patterns in files.values())]
 
 
-def carried(patterns: Iterable[str]) -> Iterator[tuple[str, Path]]:
+def find_packaged_files(patterns: Iterable[str]) -> Iterator[tuple[str, Path]]:
     """Yields each file with its path in a checkout."""
     for pattern in " ".join(patterns).split():
-        root = PACKAGE.parent if pattern.startswith("hooks/") else top()
+        root = PACKAGE.parent if pattern.startswith("hooks/") else data_root()
         for file in sorted(root.glob(pattern)):
             path = file.relative_to(root)
             if file.is_file() and "__pycache__" not in path.parts and not path.is_relative_to("hooks/carried"):
                 yield path.as_posix(), file
 
 
-def _write(files: dict[str, Path], folder: Path, force: bool) -> int:
+def _write_files(files: dict[str, Path], folder: Path, force: bool) -> int:
     try:
-        there = {name for name in files if (folder / name).exists()}
-        differing = sorted(name for name in there if (folder / name).read_bytes() != files[name].read_bytes())
+        existing = {name for name in files if (folder / name).exists()}
+        differing = sorted(name for name in existing if (folder / name).read_bytes() != files[name].read_bytes())
         if differing and not force:
             advice = "name an empty folder in --to, or overwrite them with --force"
-            print(f"manifests: {folder} has other versions of {some_of(differing)}: {advice}", file=sys.stderr)
+            print(f"manifests: {folder} has other versions of {list_first(differing)}: {advice}", file=sys.stderr)
             return 1
-        for name in (files.keys() - there) | set(differing):
+        for name in (files.keys() - existing) | set(differing):
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             (folder / name).write_bytes(files[name].read_bytes())
-    except OSError as fault:
-        print(f"manifests: cannot write {fault.filename}: {fault.strerror}", file=sys.stderr)
+    except OSError as error:
+        print(f"manifests: cannot write {error.filename}: {error.strerror}", file=sys.stderr)
         return 1
     print(f"Wrote {len(files)} files to {folder}: {' '.join(sorted({name.partition('/')[0] for name in files}))}")
     return 0

@@ -11,10 +11,10 @@ from string import Template
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Names
 
-FOLDER = Path("hooks") / "aruba" / "kinds"
-TEST_DATA = Path("tests") / "kinds" / "data"
+KINDS_FOLDER = Path("hooks") / "aruba" / "kinds"
+TEST_DATA_FOLDER = Path("tests") / "kinds" / "data"
 
-START = Template('''"""$kind: what it is, and the most important peculiarity of its API."""
+KIND_TEMPLATE = Template('''"""$kind: what it is, and the most important peculiarity of its API."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ $constant = Kind(
     },
 )
 ''')
-DATA = Template("""from tests.kinds.data import (
+TEST_DATA_TEMPLATE = Template("""from tests.kinds.data import (
     CONSOLE_TAGS,
     IN_PROJECT,
     LOWER_CASE_REGION,
@@ -107,37 +107,37 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Returns 0 if the file was written, 1 if a name is invalid or taken, 2 outside a checkout."""
-    if not (args.root / FOLDER).is_dir():
-        where = args.root.resolve()
-        print(f"{where} is not a checkout of the operator: run this command at its top or pass --root", file=sys.stderr)
+    if not (args.root / KINDS_FOLDER).is_dir():
+        root = args.root.resolve()
+        print(f"{root} is not a checkout of the operator: run this command at its top or pass --root", file=sys.stderr)
         return 2
-    names = propose(args.name, args.plural, args.short)
-    path = args.root / FOLDER / f"{names.singular}.py"
-    error = _name_error(names, path)
+    names = derive_names(args.name, args.plural, args.short)
+    path = args.root / KINDS_FOLDER / f"{names.singular}.py"
+    error = _validate_names(names, path)
     if error:
         print(error, file=sys.stderr)
         return 1
-    path.write_text(starting_file(names), encoding="utf-8")
+    path.write_text(render_kind_module(names), encoding="utf-8")
     print(f"Wrote {path}. Replace the example with the fields of the API, then run: make generate test")
-    data = args.root / TEST_DATA / path.name
+    data = args.root / TEST_DATA_FOLDER / path.name
     if data.parent.is_dir() and not data.exists():
-        data.write_text(DATA.substitute(plural=names.plural), encoding="utf-8")
+        data.write_text(TEST_DATA_TEMPLATE.substitute(plural=names.plural), encoding="utf-8")
         print(f"Wrote {data}. Give it the values that the API documents")
     return 0
 
 
-def propose(name: str, plural: str | None = None, short: str | None = None) -> Names:
+def derive_names(name: str, plural: str | None = None, short: str | None = None) -> Names:
     """Returns the names of a kind. Missing ones are derived as Kubernetes does it."""
     initials = "".join(re.findall(r"[A-Z]", name)).lower()
     short = short or (initials if len(initials) > 1 else name[:3].lower())
     return Names(name, plural or _plural(name.lower()), short, f"aru{short}")
 
 
-def starting_file(names: Names) -> str:
+def render_kind_module(names: Names) -> str:
     """Returns the source of the new module."""
     constant = re.sub(r"(?<=[a-z0-9])(?=[A-Z][a-z])", "_", names.kind).upper()
     camel = _plural(names.kind[0].lower() + names.kind[1:])
-    return START.substitute(names._asdict(), constant=constant, camel=camel)
+    return KIND_TEMPLATE.substitute(names._asdict(), constant=constant, camel=camel)
 
 
 def _plural(word: str) -> str:
@@ -146,7 +146,7 @@ def _plural(word: str) -> str:
     return f"{word[:-1]}ies" if word.endswith("y") else f"{word}s"
 
 
-def _name_error(names: Names, path: Path) -> str:
+def _validate_names(names: Names, path: Path) -> str:
     if not re.fullmatch(r"[A-Z][A-Za-z0-9]+", names.kind):
         return f"{names.kind!r} is not a valid kind: use a name such as LoadBalancer"
     for word in (names.plural, names.short):

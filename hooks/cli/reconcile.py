@@ -5,10 +5,10 @@ from __future__ import annotations
 from argparse import Namespace
 
 from hooks.cli.shared import asking
-from hooks.cli.shared.arguments import run_with
-from hooks.cli.shared.cluster import at
-from hooks.cli.shared.hierarchy import Member
-from hooks.cli.shared.objects import Objects, reconciled
+from hooks.cli.shared.arguments import run_with_objects
+from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.hierarchy import ObjectView
+from hooks.cli.shared.objects import ObjectClient, is_reconciled
 
 EXAMPLES = """
 %(prog)s component/shop
@@ -19,19 +19,19 @@ add_arguments = asking.add_arguments
 
 
 def run(args: Namespace) -> int:
-    return run_with("reconcile", args, work)
+    return run_with_objects("reconcile", args, request_reconcile)
 
 
-async def work(objects: Objects, namespace: str, args: Namespace) -> int:
-    chosen = await asking.choose(objects, namespace, args)
-    suspended = [one.key for one in chosen if _suspended(one)]
+async def request_reconcile(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    selected = await asking.select_objects(objects, namespace, args)
+    suspended = [obj.key for obj in selected if _is_suspended(obj)]
     for key in suspended:
         print(f"{key} is suspended, so it is skipped. Run: {key.command('resume')}")
-    others = [one for one in chosen if not _suspended(one)]
-    await asking.ask(objects, others, None if args.no_wait else reconciled)
+    active = [obj for obj in selected if not _is_suspended(obj)]
+    await asking.patch_and_wait(objects, active, None if args.no_wait else is_reconciled)
     return 1 if suspended else 0
 
 
-def _suspended(one: Member) -> bool:
+def _is_suspended(obj: ObjectView) -> bool:
     """The status of a Component can lag behind its spec. Its deletion goes on in any case."""
-    return bool(at(one.raw, "spec", "suspend") and not one.deleting) if one.key.is_component else one.suspended
+    return bool(dig(obj.raw, "spec", "suspend") and not obj.deleting) if obj.key.is_component else obj.suspended

@@ -13,19 +13,19 @@ from secrets import token_bytes
 
 import yaml
 
-from hooks.cli.shared.operators import missing
+from hooks.cli.shared.operators import check_installed
 from hooks.clock import SystemClock
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model.faults import Fault
-from hooks.component.planning.offline import Circumstances, Preview, prepare, read_manifests
+from hooks.component.planning.offline import ClusterFacts, Preview, load_offline_component, read_manifests
 from hooks.component.render.fault import BadInput
-from hooks.component.render.pool import Pool
+from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
 from hooks.meta.objects import Raw
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 from hooks.reading.documents import read_objects
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 from hooks.reading.files import read_files
 
 KUBE_VERSION = "v1.36.0"
@@ -46,60 +46,60 @@ def add_arguments(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--files", type=Path, metavar="DIR", help="top folder of the source; default: the Blueprint")
     parser.add_argument(
-        "--kube-version", type=_kube_version, default=KUBE_VERSION, metavar="VERSION", help="default: %(default)s"
+        "--kube-version", type=_parse_kube_version, default=KUBE_VERSION, metavar="VERSION", help="default: %(default)s"
     )
     parser.add_argument(
         "--api-versions",
-        type=_api_versions,
+        type=_parse_api_versions,
         action="extend",
         default=[],
         metavar="GROUP/VERSION[/KIND],...",
         help="what the cluster serves in addition to the built-in kinds; repeatable",
     )
-    parser.add_argument("--revision", type=_revision, default=1, metavar="N", help="above 1, it is an upgrade")
+    parser.add_argument("--revision", type=_parse_revision, default=1, metavar="N", help="above 1, it is an upgrade")
 
 
 def run(args: Namespace) -> int:
     """Returns 0, 1 if the manifests have faults, or 2 if the input of the command has."""
-    if lacking := missing("component"):
-        _say(lacking)
+    if problem := check_installed("component"):
+        _print_stderr(problem)
         return 2
     try:
-        given = read_manifests(read_objects(read_files(args.filename)))
-        files = Folder(args.files) if args.files else None
+        manifests = read_manifests(read_objects(read_files(args.filename)))
+        files = SourceFolder(args.files) if args.files else None
         if files is not None and files.skipped:
-            _say(f"note: a source has only plain files, so these are left out: {some_of(files.skipped)}")
-        result = asyncio.run(_preview(given, files, args))
-    except Unreadable as faults:
-        _say(*faults.args)
+            _print_stderr(f"note: a source has only plain files, so these are left out: {list_first(files.skipped)}")
+        result = asyncio.run(_preview(manifests, files, args))
+    except InvalidFileError as errors:
+        _print_stderr(*errors.args)
         return 2
-    except (OSError, BadInput) as fault:
-        _say(f"cannot read {fault.filename}: {fault.strerror}" if isinstance(fault, OSError) else str(fault))
+    except (OSError, BadInput) as error:
+        _print_stderr(f"cannot read {error.filename}: {error.strerror}" if isinstance(error, OSError) else str(error))
         return 2
     if isinstance(result, Fault):
-        _say(*result.details)
+        _print_stderr(*result.details)
         return 1
-    _say(*(f"note: {note}" for note in result.notes))
+    _print_stderr(*(f"note: {note}" for note in result.notes))
     if not result.objects:
-        _say("note: the source has no objects")
+        _print_stderr("note: the source has no objects")
     sys.stdout.buffer.write(as_yaml(result.objects).encode())
     return 0
 
 
-async def _preview(given: list[Manifest], files: Folder | None, args: Namespace) -> Preview | Fault:
+async def _preview(manifests: list[Manifest], files: SourceFolder | None, args: Namespace) -> Preview | Fault:
     now = SystemClock().now()
     # Somebody may apply the output. With a fixed seed, everybody would know its passwords.
-    circumstances = Circumstances(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)
-    async with aclosing(Pool([WorkerProcess()])) as pool:
-        return await (await prepare(given, files, circumstances)).preview(Renderer(pool))
+    circumstances = ClusterFacts(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)
+    async with aclosing(WorkerPool([WorkerProcess()])) as pool:
+        return await (await load_offline_component(manifests, files, circumstances)).preview(Renderer(pool))
 
 
-class Folder(Mapping[str, bytes]):
+class SourceFolder(Mapping[str, bytes]):
     """The plain files below a folder, without `.git`. Reads a file only when it is needed, and follows no link."""
 
-    def __init__(self, top: Path) -> None:
+    def __init__(self, root: Path) -> None:
         self.skipped: list[str] = []
-        self._paths = dict(self._walk(top, ""))
+        self._paths = dict(self._walk(root, ""))
 
     def _walk(self, folder: Path, prefix: str) -> Iterator[tuple[str, Path]]:
         for path in sorted(folder.iterdir()):
@@ -123,40 +123,40 @@ class Folder(Mapping[str, bytes]):
 
 
 class _Dumper(yaml.SafeDumper):
-    def text(self, value: str) -> yaml.ScalarNode:
+    def represent_text(self, value: str) -> yaml.ScalarNode:
         """Quotes also what only Kubernetes takes for a number or a flag, such as 1e3, 0o7 and y."""
-        doubtful = re.search(r"\A(?:[-+]?[\d.][\w.+-]*|[-+]_.*|[yYnN])\Z|[\x85\u2028\u2029]", value)
-        style = '"' if doubtful else "|" if "\n" in value else None
+        ambiguous = re.search(r"\A(?:[-+]?[\d.][\w.+-]*|[-+]_.*|[yYnN])\Z|[\x85\u2028\u2029]", value)
+        style = '"' if ambiguous else "|" if "\n" in value else None
         return self.represent_scalar("tag:yaml.org,2002:str", value, style)
 
 
-_Dumper.add_representer(str, _Dumper.text)
+_Dumper.add_representer(str, _Dumper.represent_text)
 
 
 def as_yaml(objects: list[Raw]) -> str:
     return yaml.dump_all(objects, Dumper=_Dumper, explicit_start=True, sort_keys=False, allow_unicode=True, width=2**30)
 
 
-def _say(*lines: str) -> None:
+def _print_stderr(*lines: str) -> None:
     for line in lines:
         print(f"render: {line}", file=sys.stderr)
 
 
-def _kube_version(text: str) -> str:
+def _parse_kube_version(text: str) -> str:
     found = re.fullmatch(r"v?(\d+\.\d+)(\.\d+(?:[-+][\w.+-]+)?)?", text)
     if found is None:
         raise ArgumentTypeError(f"{text!r} is no version: write one such as {KUBE_VERSION}")
     return f"v{found[1]}{found[2] or '.0'}"
 
 
-def _api_versions(text: str) -> list[str]:
+def _parse_api_versions(text: str) -> list[str]:
     for name in text.split(","):
         if not re.fullmatch(r"(?:[a-z0-9.-]+/)?v[a-z0-9]+(?:/[A-Z][A-Za-z0-9]*)?", name):
             raise ArgumentTypeError(f"{name!r} is no API version: write example.com/v1 or example.com/v1/Kind")
     return text.split(",")
 
 
-def _revision(text: str) -> int:
+def _parse_revision(text: str) -> int:
     if not re.fullmatch(r"[1-9]\d{0,8}", text):
         raise ArgumentTypeError(f"{text!r} is no revision: write a whole number from 1")
     return int(text)

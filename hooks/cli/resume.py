@@ -5,8 +5,8 @@ from __future__ import annotations
 from argparse import Namespace
 
 from hooks.cli.shared import asking
-from hooks.cli.shared.arguments import run_with
-from hooks.cli.shared.objects import Objects, reconciled
+from hooks.cli.shared.arguments import run_with_objects
+from hooks.cli.shared.objects import ObjectClient, is_reconciled
 
 EXAMPLES = """
 %(prog)s component/shop
@@ -17,9 +17,9 @@ add_arguments = asking.add_arguments
 
 
 def run(args: Namespace) -> int:
-    return run_with("resume", args, work)
+    return run_with_objects("resume", args, resume_objects)
 
 
-async def work(objects: Objects, namespace: str, args: Namespace) -> int:
-    chosen = await asking.choose(objects, namespace, args)
-    return await asking.ask(objects, chosen, None if args.no_wait else reconciled, suspend=False)
+async def resume_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    selected = await asking.select_objects(objects, namespace, args)
+    return await asking.patch_and_wait(objects, selected, None if args.no_wait else is_reconciled, suspend=False)

@@ -5,12 +5,12 @@ from __future__ import annotations
 from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
 
-from hooks.cli.shared.arguments import add_scope, add_timeout, run_with
-from hooks.cli.shared.asking import MANAGER
-from hooks.cli.shared.cluster import Cluster
-from hooks.cli.shared.components import NAME, component_path, named_component
-from hooks.cli.shared.objects import CommandError, Objects
-from hooks.cli.shared.revisions import in_use, kept, with_history
+from hooks.cli.shared.arguments import add_scope, add_timeout, run_with_objects
+from hooks.cli.shared.asking import FIELD_MANAGER
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.components import COMPONENT_NAME_FORMS, component_path, find_component
+from hooks.cli.shared.objects import CommandError, ObjectClient
+from hooks.cli.shared.revisions import current_revision, kept_revisions, require_history
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Reason, Revision, State
@@ -23,11 +23,11 @@ EXAMPLES = """
 %(prog)s shop --to-revision 4
 %(prog)s shop --undo            # apply the source again
 """
-POLL = 0.5
+POLL_INTERVAL = 0.5
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="NAME", help=NAME)
+    parser.add_argument("names", nargs="+", metavar="NAME", help=COMPONENT_NAME_FORMS)
     add_scope(parser)
     choice = parser.add_mutually_exclusive_group()
     choice.add_argument("--to-revision", type=int, metavar="N", help="a revision that `history` lists")
@@ -37,12 +37,12 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(args: Namespace) -> int:
-    return run_with("rollback", args, work)
+    return run_with_objects("rollback", args, roll_back)
 
 
-async def work(objects: Objects, namespace: str, args: Namespace) -> int:
+async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     cluster = objects.cluster
-    component = with_history(await named_component(cluster, args.names, namespace))
+    component = require_history(await find_component(cluster, args.names, namespace))
     name = f"Component {component.namespace}/{component.name}"
     if component.deleting:
         raise CommandError(f"{name} is being deleted")
@@ -52,68 +52,75 @@ async def work(objects: Objects, namespace: str, args: Namespace) -> int:
         raise CommandError(f"{name} is suspended, so nothing would be applied: resume it first")
     if args.undo:
         return await _undo(cluster, component, args)
-    target = _target(component, args.to_revision)
+    target = _select_revision(component, args.to_revision)
     request = f"{target.revision}@{format_precise(cluster.now())}"
     await _annotate(cluster, component, request)
     print(f"{name} goes back to revision {target.revision}")
 
-    def done(live: Component) -> bool:
-        reasons = [one.reason for one in live.status.conditions]
+    def is_done(live: Component) -> bool:
+        reasons = [condition.reason for condition in live.status.conditions]
         return live.status.rollbackRequest == request and reasons == [Reason.ROLLED_BACK]
 
-    return 0 if args.no_wait else await _wait(cluster, component, done, args.timeout)
+    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args.timeout)
 
 
-def _target(component: Component, wanted: int | None) -> Revision:
+def _select_revision(component: Component, requested: int | None) -> Revision:
     """Without a choice, it is the revision that was in use last. A further rollback goes to the next lower number."""
-    entries, present, operation = kept(component), in_use(component), component.status.operation
-    if wanted is not None:
-        found = [one for one in entries if one.revision == wanted]
-    elif present and operation and operation.rollback:
-        found = [one for one in entries if one.revision < present.revision]
+    entries, current, operation = kept_revisions(component), current_revision(component), component.status.operation
+    if requested is not None:
+        found = [entry for entry in entries if entry.revision == requested]
+    elif current and operation and operation.rollback:
+        found = [entry for entry in entries if entry.revision < current.revision]
     else:  # the status has them in the order of their use
-        found = [one for one in component.status.history if not present or one.revision != present.revision]
+        found = [entry for entry in component.status.history if not current or entry.revision != current.revision]
     if not found:
-        what = "no earlier revision" if wanted is None else f"no revision {wanted}"
-        raise CommandError(f"the history has {what}, only: {', '.join(str(one.revision) for one in entries) or 'none'}")
+        missing = "no earlier revision" if requested is None else f"no revision {requested}"
+        raise CommandError(
+            f"the history has {missing}, only: {', '.join(str(entry.revision) for entry in entries) or 'none'}"
+        )
     if not found[-1].secret:
         raise CommandError(f"revision {found[-1].revision} was not stored: {found[-1].message}")
     return found[-1]
 
 
-async def _undo(cluster: Cluster, component: Component, args: Namespace) -> int:
+async def _undo(cluster: ApiClient, component: Component, args: Namespace) -> int:
     if ROLLBACK not in component.annotations:
         raise CommandError("nobody has asked for a rollback. To try a failed upgrade again, use the command reconcile")
     await _annotate(cluster, component, None)
     print(f"Component {component.namespace}/{component.name} applies its source again")
 
-    def done(live: Component) -> bool:
+    def is_done(live: Component) -> bool:
         return live.status.rollbackRequest is None and live.status.state is State.READY
 
-    return 0 if args.no_wait else await _wait(cluster, component, done, args.timeout)
+    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args.timeout)
 
 
-async def _annotate(cluster: Cluster, component: Component, request: str | None) -> None:
+async def _annotate(cluster: ApiClient, component: Component, request: str | None) -> None:
     change = {"metadata": {"uid": component.uid, "annotations": {ROLLBACK: request}}}
-    result = await cluster.patch(component_path(component.namespace, component.name), change, MANAGER)
+    result = await cluster.patch(component_path(component.namespace, component.name), change, FIELD_MANAGER)
     if isinstance(result, Stale | KubeFailure):
         raise CommandError(f"cannot annotate the Component: {result.text}")
 
 
-async def _wait(cluster: Cluster, component: Component, done: Callable[[Component], bool], seconds: float) -> int:
+async def _wait_until(
+    cluster: ApiClient, component: Component, is_done: Callable[[Component], bool], seconds: float
+) -> int:
     """Prints each new message of the Component."""
-    end, shown = cluster.clock.monotonic() + seconds, [one.message for one in component.status.conditions]
+    deadline, printed = (
+        cluster.clock.monotonic() + seconds,
+        [condition.message for condition in component.status.conditions],
+    )
     while True:
         raw = await cluster.get(component_path(component.namespace, component.name))
         if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
             raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it is gone'}")
         if isinstance(raw, dict) and isinstance(live := read_component(raw), Component):
-            messages = [one.message for one in live.status.conditions]
-            if messages != shown or done(live):
+            messages = [condition.message for condition in live.status.conditions]
+            if messages != printed or is_done(live):
                 print(*(one_line(text or "", 4096) for text in messages), flush=True)
-            if done(live):
+            if is_done(live):
                 return 0
-            shown = messages
-        if cluster.clock.monotonic() >= end:
+            printed = messages
+        if cluster.clock.monotonic() >= deadline:
             raise CommandError(f"not finished within {seconds:g} s. The operator goes on; the command why says more")
-        await cluster.clock.sleep(POLL)
+        await cluster.clock.sleep(POLL_INTERVAL)

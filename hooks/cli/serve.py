@@ -12,10 +12,10 @@ from pathlib import Path
 
 import uvloop
 
-from hooks.cli.shared.operators import add_operator, missing, part
+from hooks.cli.shared.operators import add_operator, check_installed, import_operator_module
 from hooks.clock import SystemClock
 from hooks.edge import CannotListen
-from hooks.settings import Watched
+from hooks.settings import SettingsWatcher
 
 COMPONENT_FLAGS = ("events-address", "default-service-account")
 """Settings that SAP's operator has as flags. Each flag acts like the environment variable of its setting."""
@@ -29,8 +29,12 @@ EXAMPLES = """
 def add_arguments(parser: ArgumentParser) -> None:
     add_operator(parser)
     parser.add_argument("--host", default="127.0.0.1", help="address to listen on (default: 127.0.0.1)")
-    parser.add_argument("--port", type=port, default=8080, help="port of the hooks (default: 8080; 0: any free port)")
-    parser.add_argument("--metrics-port", type=port, help="additional port with only /metrics and the health endpoints")
+    parser.add_argument(
+        "--port", type=parse_port, default=8080, help="port of the hooks (default: 8080; 0: any free port)"
+    )
+    parser.add_argument(
+        "--metrics-port", type=parse_port, help="additional port with only /metrics and the health endpoints"
+    )
     parser.add_argument("--tls-dir", type=Path, help="directory with tls.crt and tls.key; serves the hooks with TLS")
     parser.add_argument("--client-ca-file", type=Path, help="accept only callers with a certificate of this CA")
     parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
@@ -40,18 +44,18 @@ def add_arguments(parser: ArgumentParser) -> None:
         parser.add_argument(f"--{key}", dest=key, help="this setting of the Component operator, unless a file has it")
 
 
-def whole_number(least: int, most: int) -> Callable[[str], int]:
+def whole_number(minimum: int, maximum: int) -> Callable[[str], int]:
     """Returns an argparse type for whole numbers within bounds. argparse turns its ValueError into a message."""
 
     def number(text: str) -> int:
-        if not least <= int(text) <= most:
+        if not minimum <= int(text) <= maximum:
             raise ValueError(text)
         return int(text)
 
     return number
 
 
-port = whole_number(0, 65_535)
+parse_port = whole_number(0, 65_535)
 
 
 def run(args: Namespace) -> int:
@@ -62,26 +66,28 @@ def run(args: Namespace) -> int:
     if args.client_ca_file is not None and args.tls_dir is None:
         print("serve: --client-ca-file needs --tls-dir, because only TLS carries certificates", file=sys.stderr)
         return 2
-    if lacking := missing(args.operator):
-        print(f"serve: {lacking}", file=sys.stderr)
+    if problem := check_installed(args.operator):
+        print(f"serve: {problem}", file=sys.stderr)
         return 2
     flags = {key: value for key in COMPONENT_FLAGS if (value := getattr(args, key))}
     if flags and args.operator != "component":
         print(f"serve: --{min(flags)} needs --operator component", file=sys.stderr)
         return 2
-    kind = part(args.operator, "settings").Settings
-    environ = os.environ | {kind.variable(key): value for key, value in flags.items()}
-    settings = Watched(kind, args.config_dir, args.secret_dir, environ, SystemClock().monotonic)
+    settings_class = import_operator_module(args.operator, "settings").Settings
+    environ = os.environ | {settings_class.variable(key): value for key, value in flags.items()}
+    settings = SettingsWatcher(settings_class, args.config_dir, args.secret_dir, environ, SystemClock().monotonic)
     for line in settings.faults:
         print(line, file=sys.stderr)
     if settings.current is None and args.config_dir is None and args.secret_dir is None:
         return 2
-    operator = part(args.operator, "operator")  # a slow import, so errors in the settings are reported before it
+    operator = import_operator_module(
+        args.operator, "operator"
+    )  # a slow import, so errors in the settings are reported before it
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         try:
             code: int = runner.run(operator.serve(settings, args))
-        except CannotListen as fault:
-            print(fault, file=sys.stderr)
+        except CannotListen as error:
+            print(error, file=sys.stderr)
             return 2
     if threading.active_count() > 1:  # a lookup without a response from Vault must not block the exit
         sys.stderr.flush()

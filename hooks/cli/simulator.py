@@ -16,7 +16,7 @@ import uvicorn
 import uvloop
 
 from hooks.clock import SystemClock
-from hooks.simulator import ADMIN, Simulator, load_timings, token_path
+from hooks.simulator import ADMIN_PATH, Simulator, load_timings, token_path
 
 _HOST = "127.0.0.1"
 _KEEP_ALIVE = 120  # seconds; longer than clients keep idle connections, so that none is closed when they reuse it
@@ -39,14 +39,14 @@ def run(args: argparse.Namespace) -> int:
     try:
         timings = load_timings(args.timings)
         listener = _listen(args.port)
-    except (ValueError, OSError) as problem:
-        sys.stderr.write(f"simulator: {problem}\n")
+    except (ValueError, OSError) as error:
+        sys.stderr.write(f"simulator: {error}\n")
         return 2
     simulator = Simulator(SystemClock(), seed=args.seed, timings=timings)
     # uvicorn raises the signal again after its shutdown. These handlers ignore it, so that the exit code is 0.
     for stop in (signal.SIGTERM, signal.SIGINT):
         signal.signal(stop, lambda *_: None)
-    server = _Server(_config(simulator), lambda: _announce(listener, args.ready_file))
+    server = _Server(_server_config(simulator), lambda: _announce(listener, args.ready_file))
     uvloop.run(server.serve(sockets=[listener]))
     return 0
 
@@ -64,14 +64,14 @@ class _Server(uvicorn.Server):
             self._ready()
 
 
-def _config(simulator: Simulator) -> uvicorn.Config:
+def _server_config(simulator: Simulator) -> uvicorn.Config:
     return uvicorn.Config(
         simulator.app,
         http="httptools",
         lifespan="off",
         access_log=False,
         proxy_headers=False,
-        log_config=_logging(),
+        log_config=_log_config(),
         timeout_keep_alive=_KEEP_ALIVE,
         timeout_graceful_shutdown=_GRACE,
     )
@@ -87,10 +87,10 @@ def _listen(port: int) -> socket.socket:
 
 def _announce(listener: socket.socket, ready_file: Path | None) -> None:
     base = f"http://{_HOST}:{listener.getsockname()[1]}"
-    answers = {"cloud": base, "token": base + token_path(), "admin": base + ADMIN, "pid": os.getpid()}
+    addresses = {"cloud": base, "token": base + token_path(), "admin": base + ADMIN_PATH, "pid": os.getpid()}
     if ready_file is not None:
         draft = ready_file.with_name(f"{ready_file.name}.{os.getpid()}")
-        draft.write_text(json.dumps(answers), encoding="utf-8")
+        draft.write_text(json.dumps(addresses), encoding="utf-8")
         draft.replace(ready_file)
     logging.getLogger("uvicorn.error").info("the simulated cloud answers at %s", base)
 
@@ -108,7 +108,7 @@ class JsonLines(logging.Formatter):
         return json.dumps(line)
 
 
-def _logging() -> dict[str, object]:
+def _log_config() -> dict[str, object]:
     return {
         "version": 1,
         "disable_existing_loggers": False,

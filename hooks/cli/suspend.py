@@ -5,9 +5,9 @@ from __future__ import annotations
 from argparse import Namespace
 
 from hooks.cli.shared import asking
-from hooks.cli.shared.arguments import run_with
-from hooks.cli.shared.hierarchy import Member
-from hooks.cli.shared.objects import Objects
+from hooks.cli.shared.arguments import run_with_objects
+from hooks.cli.shared.hierarchy import ObjectView
+from hooks.cli.shared.objects import ObjectClient
 
 EXAMPLES = """
 %(prog)s component/shop
@@ -18,14 +18,14 @@ add_arguments = asking.add_arguments
 
 
 def run(args: Namespace) -> int:
-    return run_with("suspend", args, work)
+    return run_with_objects("suspend", args, suspend_objects)
 
 
-async def work(objects: Objects, namespace: str, args: Namespace) -> int:
-    chosen = await asking.choose(objects, namespace, args)
-    return await asking.ask(objects, chosen, None if args.no_wait else _stopped, suspend=True)
+async def suspend_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    selected = await asking.select_objects(objects, namespace, args)
+    return await asking.patch_and_wait(objects, selected, None if args.no_wait else _is_stopped, suspend=True)
 
 
-def _stopped(one: Member) -> bool:
+def _is_stopped(obj: ObjectView) -> bool:
     """A Component that is being deleted, or whose spec is not valid, has another reason. It applies nothing either."""
-    return not one.behind if one.key.is_component else one.suspended
+    return not obj.is_outdated if obj.key.is_component else obj.suspended

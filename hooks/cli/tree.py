@@ -8,132 +8,155 @@ from argparse import ArgumentParser, Namespace
 from collections import Counter
 from collections.abc import Iterator
 
-from hooks.cli.shared.arguments import NAMES, add_output, add_scope, for_components, place, run_with
-from hooks.cli.shared.choosing import named, surveyed
-from hooks.cli.shared.forest import Forest, Node
-from hooks.cli.shared.hierarchy import Key, Member
-from hooks.cli.shared.inventory import records
-from hooks.cli.shared.objects import CommandError, Objects
-from hooks.cli.shared.reader import Reader
-from hooks.cli.shared.text import gist, width
+from hooks.cli.shared.arguments import (
+    NAME_FORMS,
+    add_output,
+    add_scope,
+    describe_scope,
+    is_component_plugin,
+    run_with_objects,
+)
+from hooks.cli.shared.choosing import find_named_objects, list_installed
+from hooks.cli.shared.forest import ObjectTree, TreeNode
+from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
+from hooks.cli.shared.inventory import inventory_of
+from hooks.cli.shared.objects import CommandError, ObjectClient
+from hooks.cli.shared.reader import CachedReader
+from hooks.cli.shared.text import shorten_message, terminal_width
 from hooks.component.model.resources import COMPONENT
 from hooks.meta.objects import Raw
-from hooks.meta.text import one_line, some_of
+from hooks.meta.text import list_first, one_line
 
 EXAMPLES = """
 %(prog)s -A
 %(prog)s shop -o json
 %(prog)s vpc/main -n shop
 """
-SHORTEST_MESSAGE = 12
+MIN_MESSAGE_WIDTH = 12
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="*", metavar="OBJECT", help=f"only this one and its dependents: {NAMES}")
+    parser.add_argument("names", nargs="*", metavar="OBJECT", help=f"only this one and its dependents: {NAME_FORMS}")
     add_scope(parser)
     add_output(parser)
 
 
 def run(args: Namespace) -> int:
-    return run_with("tree", args, work)
+    return run_with_objects("tree", args, print_tree)
 
 
-async def work(objects: Objects, namespace: str, args: Namespace) -> int:
-    with objects.cluster.progress.shown():
-        reader = Reader(objects)
-        survey = await surveyed(reader, namespace)
-        roots = await named(reader, namespace, args) if args.names else None
-        if roots is None and for_components(args):
-            if failure := survey.unread.get(COMPONENT.kind):
+async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    with objects.cluster.progress.display():
+        reader = CachedReader(objects)
+        listing = await list_installed(reader, namespace)
+        roots = await find_named_objects(reader, namespace, args) if args.names else None
+        if roots is None and is_component_plugin(args):
+            if failure := listing.failures.get(COMPONENT.kind):
                 raise CommandError(f"cannot list the kind {COMPONENT.kind}: {failure.text}")
-            roots = [one for one in survey.members.values() if one.key.is_component]
-        nodes = _arrange(await _with_inventories(reader, survey.members, roots), roots)
-        elsewhere = await _elsewhere(objects, nodes, namespace)
+            roots = [obj for obj in listing.by_key.values() if obj.key.is_component]
+        nodes = _build_nodes(await _add_inventory_objects(reader, listing.by_key, roots), roots)
+        elsewhere = await _count_in_other_namespaces(objects, nodes, namespace)
     # The inventory of a Component tells enough about the objects that cannot be read.
-    problems = [] if roots is not None and all(one.key.is_component for one in roots) else survey.problems
+    problems = [] if roots is not None and all(obj.key.is_component for obj in roots) else listing.problems
     if args.output == "json":
-        print(json.dumps({"objects": list(map(_json, nodes)), "elsewhere": elsewhere, "unread": problems}, indent=2))
+        print(
+            json.dumps(
+                {"objects": list(map(_node_as_json, nodes)), "elsewhere": elsewhere, "unread": problems}, indent=2
+            )
+        )
     elif nodes:
-        print(*_text(nodes, namespace, elsewhere), sep="\n")
-    elif not (problems and survey.incomplete):
-        what = "Components" if for_components(args) else "readable objects" if problems else "objects"
-        print(f"No {what} {place(namespace)}.")
+        print(*_format_text(nodes, namespace, elsewhere), sep="\n")
+    elif not (problems and listing.incomplete):
+        noun = "Components" if is_component_plugin(args) else "readable objects" if problems else "objects"
+        print(f"No {noun} {describe_scope(namespace)}.")
     for line in problems:
         print(f"tree: cannot list {line}", file=sys.stderr)
-    return 1 if problems and survey.incomplete else 0
+    return 1 if problems and listing.incomplete else 0
 
 
-async def _with_inventories(reader: Reader, known: dict[Key, Member], roots: list[Member] | None) -> dict[Key, Member]:
+async def _add_inventory_objects(
+    reader: CachedReader, listed: dict[ObjectKey, ObjectView], roots: list[ObjectView] | None
+) -> dict[ObjectKey, ObjectView]:
     """Adds the cloud objects and Components that Components have in other namespaces."""
-    members = known | {one.key: one for one in roots or ()}
-    todo = [one for one in (members.values() if roots is None else roots) if one.key.is_component]
-    seen = {one.key for one in todo}
+    views = listed | {obj.key: obj for obj in roots or ()}
+    todo = [obj for obj in (views.values() if roots is None else roots) if obj.key.is_component]
+    visited = {obj.key for obj in todo}
     while todo:
-        for key in (one.key for one in records(todo.pop()) if reader.objects.knows(one.key) and one.key not in seen):
-            seen.add(key)
-            if isinstance(found := members.get(key) or await reader.member(key), Member):
-                members[key] = found
+        for key in (
+            obj.key for obj in inventory_of(todo.pop()) if reader.objects.supports(obj.key) and obj.key not in visited
+        ):
+            visited.add(key)
+            if isinstance(found := views.get(key) or await reader.get_view(key), ObjectView):
+                views[key] = found
                 todo += [found] * key.is_component
-    return members
+    return views
 
 
-def _arrange(members: dict[Key, Member], roots: list[Member] | None) -> list[Node]:
+def _build_nodes(views: dict[ObjectKey, ObjectView], roots: list[ObjectView] | None) -> list[TreeNode]:
     """A cloud object that the user names has all its dependents below it, also those of Components."""
-    whole = Forest(members.values())
+    tree = ObjectTree(views.values())
     if roots is None:
-        return list(whole.walk())
-    nodes = list(whole.walk(one for one in roots if one.key.is_component))
-    shown = {node.one.key for node in nodes}
-    cloud = Forest(one for one in members.values() if not one.key.is_component)
-    return [*nodes, *cloud.walk(one for one in roots if one.key not in shown)]
+        return list(tree.walk())
+    nodes = list(tree.walk(obj for obj in roots if obj.key.is_component))
+    visible = {node.item.key for node in nodes}
+    cloud = ObjectTree(obj for obj in views.values() if not obj.key.is_component)
+    return [*nodes, *cloud.walk(obj for obj in roots if obj.key not in visible)]
 
 
-async def _elsewhere(objects: Objects, nodes: list[Node], namespace: str) -> dict[str, int] | None:
+async def _count_in_other_namespaces(
+    objects: ObjectClient, nodes: list[TreeNode], namespace: str
+) -> dict[str, int] | None:
     """Counts by namespace the cloud objects that would be deleted with the shown ones. None if that is unknown."""
-    shown = {node.one.key: node.one for node in nodes if isinstance(node.one, Member) and not node.one.key.is_component}
-    if not (namespace and shown):
+    visible = {
+        node.item.key: node.item
+        for node in nodes
+        if isinstance(node.item, ObjectView) and not node.item.key.is_component
+    }
+    if not (namespace and visible):
         return {}
     try:
-        below = Forest((await objects.family("", slim=True)).members.values()).walk(shown.values())
+        descendants = ObjectTree((await objects.list_cloud_objects("", slim=True)).by_key.values()).walk(
+            visible.values()
+        )
     except CommandError:
         return None
-    others = {node.one.key for node in below} - shown.keys()
+    others = {node.item.key for node in descendants} - visible.keys()
     return dict(sorted(Counter(key.namespace for key in others if key.namespace != namespace).items()))
 
 
-def _json(node: Node) -> Raw:
-    one = node.one
-    state = {"phase": one.phase, "ready": one.ready, "reason": one.reason, "message": one.message}
-    return one.key.as_json() | state | {"parent": node.parent and node.parent.as_json(), "depth": node.depth}
+def _node_as_json(node: TreeNode) -> Raw:
+    obj = node.item
+    state = {"phase": obj.phase, "ready": obj.ready, "reason": obj.reason, "message": obj.message}
+    return obj.key.as_json() | state | {"parent": node.parent and node.parent.as_json(), "depth": node.depth}
 
 
-def _text(nodes: list[Node], namespace: str, elsewhere: dict[str, int] | None) -> Iterator[str]:
-    rows = [("NAMESPACE", "NAME", "PHASE", "READY", "REASON", "MESSAGE"), *map(_row, nodes)]
-    at_home = namespace and all(node.one.key.namespace in ("", namespace) for node in nodes)
-    yield from _table([row[1:] if at_home else row for row in rows])
-    waiting = [node.one for node in nodes if not node.one.ready]
-    hints = (f" For the cause, run: {one.key.command('why')}" for one in waiting if isinstance(one, Member))
+def _format_text(nodes: list[TreeNode], namespace: str, elsewhere: dict[str, int] | None) -> Iterator[str]:
+    rows = [("NAMESPACE", "NAME", "PHASE", "READY", "REASON", "MESSAGE"), *map(_format_row, nodes)]
+    in_one_namespace = namespace and all(node.item.key.namespace in ("", namespace) for node in nodes)
+    yield from _format_table([row[1:] if in_one_namespace else row for row in rows])
+    waiting = [node.item for node in nodes if not node.item.ready]
+    hints = (f" For the cause, run: {obj.key.command('why')}" for obj in waiting if isinstance(obj, ObjectView))
     yield f"\n{len(nodes) - len(waiting)} of {len(nodes)} Ready.{next(hints, '')}"
     if elsewhere is None:
         yield "Other Namespaces cannot be listed, and may have more dependents."
     elif elsewhere:
-        counts = some_of([f"{count} more in {other}" for other, count in elsewhere.items()])
+        counts = list_first([f"{count} more in {other}" for other, count in elsewhere.items()])
         yield f"Dependents in other Namespaces: {counts}. To see them, add -A."
 
 
-def _row(node: Node) -> tuple[str, ...]:
-    one, key = node.one, node.one.key
-    trunks = ["   " if last else "│  " for last in node.last[:-1]]
-    lines = "".join([*trunks, *("└─ " if last else "├─ " for last in node.last[-1:])])
-    message = one.message or (f"in the cluster {key.cluster}" if key.cluster else "")
+def _format_row(node: TreeNode) -> tuple[str, ...]:
+    obj, key = node.item, node.item.key
+    trunks = ["   " if last else "│  " for last in node.is_last[:-1]]
+    lines = "".join([*trunks, *("└─ " if last else "├─ " for last in node.is_last[-1:])])
+    message = obj.message or (f"in the cluster {key.cluster}" if key.cluster else "")
     name = lines + one_line(f"{key.kind}/{key.name}")
-    return one_line(key.namespace), name, one_line(one.phase), str(one.ready), one_line(one.reason), message
+    return one_line(key.namespace), name, one_line(obj.phase), str(obj.ready), one_line(obj.reason), message
 
 
-def _table(rows: list[tuple[str, ...]]) -> Iterator[str]:
+def _format_table(rows: list[tuple[str, ...]]) -> Iterator[str]:
     """Aligns the cells, and cuts the last one at the edge of the terminal."""
     widths = [max(map(len, column)) + 2 for column in zip(*rows, strict=True)][:-1]
-    room = width() - sum(widths)
+    max_width = terminal_width() - sum(widths)
     for *cells, message in rows:
-        last = gist(message, room) if room >= SHORTEST_MESSAGE else ""
+        last = shorten_message(message, max_width) if max_width >= MIN_MESSAGE_WIDTH else ""
         yield ("".join(map(str.ljust, cells, widths)) + last).rstrip()

@@ -7,35 +7,35 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from typing import Any
 
 from hooks import stack
-from hooks.clock import SystemClock, seeded
+from hooks.clock import SystemClock, seeded_random
 from hooks.component.manifests import crds, names
 from hooks.component.model.names import GROUP
 from hooks.component.operator import METRICS, assemble, worker_pool
 from hooks.component.settings import Settings
-from hooks.stack.local import LocalOptions, install, load_settings, open_cluster
+from hooks.stack.local import LocalOptions, install_operator, load_settings, open_cluster
 
 
 @asynccontextmanager
-async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
+async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
     """Runs Kubernetes, Metacontroller and the operator; yields their endpoints when all are ready.
 
-    Raises ValueError for invalid settings, `Unusable` for an invalid kubeconfig, `NotOurs` for a cluster with other
+    Raises ValueError for invalid settings, `Unusable` for an invalid kubeconfig, `ForeignClusterError` for a cluster with other
     objects of the operator, and OSError if a directory or port is not available.
     """
     clock = SystemClock()
-    async with AsyncExitStack() as opened:
-        cluster = await open_cluster(opened, options, clock, name="component-hooks-local", group=GROUP)
+    async with AsyncExitStack() as resources:
+        cluster = await open_cluster(resources, options, clock, name="component-hooks-local", group=GROUP)
         settings = load_settings(Settings, environ, {})
         workers = worker_pool(settings)
-        opened.push_async_callback(workers.aclose)
+        resources.push_async_callback(workers.aclose)
         operator = assemble(
             settings,
             kube=cluster.kube,
-            http=await opened.enter_async_context(stack.pool()),
+            http=await resources.enter_async_context(stack.outbound_client()),
             clock=clock,
-            chance=seeded(0),
+            chance=seeded_random(0),
             telemetry=stack.start_telemetry(settings, clock, METRICS),
             workers=workers,
         )
-        yield await install(opened, cluster, operator, crds(), names, options)
-        await operator.gate.drain(2.0)
+        yield await install_operator(resources, cluster, operator, crds(), names, options)
+        await operator.limiter.drain(2.0)

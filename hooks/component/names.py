@@ -27,5 +27,5 @@ def operator_names(base_url: str = BASE_URL) -> OperatorNames:
         METACONTROLLER_ROLE,
         base_url,
         ignore_status_changes=True,
-        self_timed=("components",),
+        own_interval=("components",),
     )

@@ -7,35 +7,35 @@ from typing import ClassVar
 
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.names import NAMESPACE
-from hooks.component.sources.web import ANY, Allowed, is_url
+from hooks.component.sources.web import ANY_URL, AllowedUrls, is_url
 from hooks.settings import CommonSettings
-from hooks.settings.common import by
+from hooks.settings.common import parsed_by
 from hooks.settings.parsing import count, flag, one_of, url
 
 
-def _name(raw: str) -> str:
+def _parse_name(raw: str) -> str:
     if not OBJECT_NAME.fullmatch(raw):
         raise ValueError("expected a name such as deployer")
     return raw
 
 
-def _resources(raw: str) -> tuple[str, ...]:
+def _parse_resources(raw: str) -> tuple[str, ...]:
     found = tuple(raw.replace(",", " ").split())
     if not all(map(OBJECT_NAME.fullmatch, found)):
         raise ValueError("expected resources such as configmaps,ingresses.networking.k8s.io")
     return found
 
 
-def _http_sources(raw: str) -> Allowed:
-    words = tuple(raw.replace(",", " ").split())
-    if words in (ANY, ("none",)):
-        return ANY if words == ANY else ()
-    if not words or not all(map(is_url, words)):
+def _parse_http_sources(raw: str) -> AllowedUrls:
+    entries = tuple(raw.replace(",", " ").split())
+    if entries in (ANY_URL, ("none",)):
+        return ANY_URL if entries == ANY_URL else ()
+    if not entries or not all(map(is_url, entries)):
         raise ValueError("expected any, none, or URLs such as https://host.example/path")
-    return tuple(map(url, words))
+    return tuple(map(url, entries))
 
 
-def _exact_url(raw: str) -> str:
+def _parse_exact_url(raw: str) -> str:
     url(raw)
     return raw
 
@@ -46,25 +46,25 @@ class Settings(CommonSettings):
 
     PREFIX: ClassVar[str] = "COMPONENT_"
 
-    mode: str = field(default="manage", metadata=by(one_of("manage", "observe")))
+    mode: str = field(default="manage", metadata=parsed_by(one_of("manage", "observe")))
     """With `observe`, the operator writes no dependents. It only reports what it would do."""
-    default_service_account: str = field(default="", metadata=by(_name))
+    default_service_account: str = field(default="", metadata=parsed_by(_parse_name))
     """The ServiceAccount for Components without `spec.serviceAccountName`. If empty, they get the operator's rights."""
-    remote_clusters: bool = field(default=True, metadata=by(flag))
+    remote_clusters: bool = field(default=True, metadata=parsed_by(flag))
     """Whether Components and their templates may use kubeconfigs."""
-    watched: tuple[str, ...] = field(default=(), metadata=by(_resources))
+    watched: tuple[str, ...] = field(default=(), metadata=parsed_by(_parse_resources))
     """Resources whose changes start a pass of their Component, in addition to workloads."""
-    events: str = field(default="changes", metadata=by(one_of("all", "changes")))
+    events: str = field(default="changes", metadata=parsed_by(one_of("all", "changes")))
     """With `all`, each step of a Component and each write to one of its objects gets an Event."""
-    events_address: str = field(default="", metadata=by(_exact_url))
+    events_address: str = field(default="", metadata=parsed_by(_parse_exact_url))
     """URL of the Flux notification controller. If empty, the operator sends no notifications."""
-    cross_namespace_dependencies: bool = field(default=True, metadata=by(flag))
+    cross_namespace_dependencies: bool = field(default=True, metadata=parsed_by(flag))
     """Whether a Component may depend on one in another Namespace, and so delay its deletion."""
-    cross_namespace_sources: bool = field(default=True, metadata=by(flag))
+    cross_namespace_sources: bool = field(default=True, metadata=parsed_by(flag))
     """Whether a Component may use a Blueprint or a source of Flux in another Namespace."""
-    http_sources: Allowed = field(default=ANY, metadata=by(_http_sources))
+    http_sources: AllowedUrls = field(default=ANY_URL, metadata=parsed_by(_parse_http_sources))
     """Where an `httpRepository` and its redirects may lead: `any`, `none`, or URLs with all that is below them."""
-    render_workers: int = field(default=2, metadata=by(count(64)))
+    render_workers: int = field(default=2, metadata=parsed_by(count(64)))
     """How many processes may render at the same time. A change needs a restart."""
-    namespace: str = field(default=NAMESPACE, metadata=by(str))
+    namespace: str = field(default=NAMESPACE, metadata=parsed_by(str))
     """Where the hooks keep the key for random functions. A change needs a restart."""

@@ -9,82 +9,84 @@ from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
 
 
-class Busy(Exception):
+class NamespaceBusyError(Exception):
     """Slow work of the same Namespace has all places that the Namespace may have."""
 
 
 @dataclass(eq=False)
-class Turn:
+class Slot:
     namespace: str
-    most: int
+    limit: int
     """Places that its Namespace may have, this one included."""
     granted: asyncio.Event = field(default_factory=asyncio.Event)
-    began: float = 0.0
-    place: int = 0
+    started: float = 0.0
+    ordinal: int = 0
     """How many places its Namespace had when it began, this one included."""
 
     @contextmanager
-    def resting(self) -> Iterator[None]:
+    def paused(self) -> Iterator[None]:
         """This time does not make the work slow."""
         now = asyncio.get_running_loop().time
-        worked, self.began = now() - self.began, math.inf
+        worked, self.started = now() - self.started, math.inf
         try:
             yield
         finally:
-            self.began = now() - worked
+            self.started = now() - worked
 
 
-class Turns:
+class FairShareLimiter:
     """A free place goes to the Namespace with the fewest, and among those to the one that has waited longest."""
 
-    def __init__(self, places: int) -> None:
-        self._places = places
-        self._running: list[Turn] = []
-        self._waiting: dict[str, list[Turn]] = {}
+    def __init__(self, slots: int) -> None:
+        self._slots = slots
+        self._running: list[Slot] = []
+        self._waiting: dict[str, list[Slot]] = {}
 
     @property
-    def wanted(self) -> bool:
+    def has_waiters(self) -> bool:
         """Whether somebody waits for a place."""
         return any(self._waiting.values())
 
     @asynccontextmanager
-    async def take(self, namespace: str, most: int = 1, patience: float | None = None) -> AsyncIterator[Turn]:
-        """Waits for a place. Raises `Busy` if all running work of the Namespace has taken more than `patience`."""
-        turn = Turn(namespace, most)
-        self._waiting.setdefault(namespace, []).append(turn)
+    async def acquire(self, namespace: str, limit: int = 1, slow_after: float | None = None) -> AsyncIterator[Slot]:
+        """Waits for a place. Raises `NamespaceBusyError` if all running work of the Namespace has taken more than `slow_after`."""
+        slot = Slot(namespace, limit)
+        self._waiting.setdefault(namespace, []).append(slot)
         try:
             self._grant()
-            await self._wait(turn, patience)
-            yield turn
+            await self._wait(slot, slow_after)
+            yield slot
         finally:
-            (self._running if turn.granted.is_set() else self._waiting[namespace]).remove(turn)
+            (self._running if slot.granted.is_set() else self._waiting[namespace]).remove(slot)
             if namespace in self._waiting and (others := self._waiting.pop(namespace)):
                 self._waiting[namespace] = others  # at the end
             self._grant()
 
-    async def _wait(self, turn: Turn, patience: float | None) -> None:
+    async def _wait(self, slot: Slot, slow_after: float | None) -> None:
         now = asyncio.get_running_loop().time
-        while not turn.granted.is_set():
-            own = self._of(turn.namespace)
-            if patience is not None and own and all(now() >= one.began + patience for one in own):
-                raise Busy
+        while not slot.granted.is_set():
+            own = self._slots_of(slot.namespace)
+            if slow_after is not None and own and all(now() >= other.started + slow_after for other in own):
+                raise NamespaceBusyError
             try:
-                async with asyncio.timeout(patience):
-                    await turn.granted.wait()
+                async with asyncio.timeout(slow_after):
+                    await slot.granted.wait()
             except TimeoutError:
                 continue
 
     def _grant(self) -> None:
-        while len(self._running) < self._places:
-            held = {namespace: len(self._of(namespace)) for namespace in self._waiting}
-            ready = (one for turns in self._waiting.values() for one in turns if held[one.namespace] < one.most)
-            turn = min(ready, key=lambda one: held[one.namespace], default=None)
-            if turn is None:
+        while len(self._running) < self._slots:
+            counts = {namespace: len(self._slots_of(namespace)) for namespace in self._waiting}
+            ready = (
+                other for queue in self._waiting.values() for other in queue if counts[other.namespace] < other.limit
+            )
+            slot = min(ready, key=lambda other: counts[other.namespace], default=None)
+            if slot is None:
                 return
-            self._waiting[turn.namespace].remove(turn)
-            self._running.append(turn)
-            turn.began, turn.place = asyncio.get_running_loop().time(), held[turn.namespace] + 1
-            turn.granted.set()
+            self._waiting[slot.namespace].remove(slot)
+            self._running.append(slot)
+            slot.started, slot.ordinal = asyncio.get_running_loop().time(), counts[slot.namespace] + 1
+            slot.granted.set()
 
-    def _of(self, namespace: str) -> list[Turn]:
-        return [one for one in self._running if one.namespace == namespace]
+    def _slots_of(self, namespace: str) -> list[Slot]:
+        return [other for other in self._running if other.namespace == namespace]

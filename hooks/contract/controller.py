@@ -12,13 +12,13 @@ from hooks.contract.requests import CustomizeCall, SyncCall
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 
-Guests = Mapping[str, Callable[[Raw, Raw], bool]]
+UnmeteredKinds = Mapping[str, Callable[[Raw, Raw], bool]]
 """Related kinds that anybody can add to with a label. Each has a function that gets the parent and such an object
 before any validation, and says whether the object proves that it belongs to the parent.
 """
 
 
-def our_finalizer(plural: str, group: str) -> str:
+def finalizer_name(plural: str, group: str) -> str:
     """Returns the finalizer that Metacontroller sets for our controller of a kind. Others have the same prefix."""
     return f"metacontroller.io/compositecontroller-{plural}.{group}"
 
@@ -33,15 +33,15 @@ class Controller:
     sync: Callable[[SyncCall, Deadline], Awaitable[Reply]]
     finalize: Callable[[SyncCall, Deadline], Awaitable[Reply]]
     customize: Callable[[CustomizeCall], CustomizeReply | Awaitable[CustomizeReply]]
-    ends_with_caller: bool = False
+    stops_on_disconnect: bool = False
     """Whether a pass makes no further calls once its caller has closed the connection. Otherwise it runs to its end."""
     spec: type[BaseModel] | None = None
     """Refuses a sync call whose spec does not fit this model. Only for a model that accepts all that its CRD does."""
-    delay: Callable[[SyncCall, Reply], Awaitable[object] | None] = lambda _call, _reply: None
+    reply_delay: Callable[[SyncCall, Reply], Awaitable[object] | None] = lambda _call, _reply: None
     """Returns what to await before the reply is sent. That must not keep the call, whose memory is free by then."""
-    guests: Guests = field(default_factory=dict)
+    unmetered_related: UnmeteredKinds = field(default_factory=dict)
     """Sync may get only some of the guests in other Namespaces, but all that have a proof."""
-    any_depth: bool = False
+    allows_deep_json: bool = False
     """Whether its CRD allows any JSON. Levels that are too deep to parse are then cut, and the call is not refused."""
 
     @property

@@ -39,7 +39,7 @@ class RelatedRule(_Strict):
     labelSelector: dict[str, Any] | None = None
 
     @model_validator(mode="after")
-    def _selects_something(self) -> RelatedRule:
+    def _require_selection(self) -> RelatedRule:
         if self.names is None and not self.labelSelector:
             raise ValueError("a related rule without names or labels would select every object of its kind")
         return self

@@ -45,7 +45,7 @@ class SyncCall(_Call):
     """Without what `meta.slim` removes. A very large finalize call shows only Namespaces: absence proves nothing."""
     finalizing: bool = False
 
-    def about(self, raw: Raw) -> SyncCall:
+    def with_parent(self, raw: Raw) -> SyncCall:
         """Returns the same call with the live object as its parent."""
         return self.model_copy(update={"parent": Parent.model_validate(raw)})
 

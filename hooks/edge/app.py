@@ -14,75 +14,80 @@ from hooks.clock import Clock
 from hooks.contract.controller import Controller
 from hooks.edge import answers
 from hooks.edge.callers import Authorise, accept_all
-from hooks.edge.gate import Gate
-from hooks.edge.health import Health
-from hooks.edge.passes import Passes
+from hooks.edge.gate import InFlightLimiter
+from hooks.edge.health import HealthChecks
+from hooks.edge.passes import WebhookHandler
 from hooks.telemetry import Telemetry
 from hooks.telemetry.metrics import CONTENT_TYPE, Metrics
 
-PATH = "/v2/{plural}/{hook}"
-HOOKS = ("sync", "finalize", "customize")
+WEBHOOK_PATH = "/v2/{plural}/{hook}"
+WEBHOOKS = ("sync", "finalize", "customize")
 
 
-def build(
+def build_webhook_app(
     controllers: Mapping[str, Controller],
     *,
-    gate: Gate,
+    limiter: InFlightLimiter,
     clock: Clock,
     telemetry: Telemetry,
-    health: Health | None = None,
+    health: HealthChecks | None = None,
     authorise: Authorise = accept_all,
 ) -> Starlette:
     """Returns the app with the webhooks of these controllers (by plural), health and metrics."""
-    passes = Passes(gate, clock, telemetry, authorise)
+    handler = WebhookHandler(limiter, clock, telemetry, authorise)
 
-    async def call(request: Request) -> Response:
-        controller, hook = controllers.get(request.path_params["plural"]), request.path_params["hook"]
-        if controller is None or hook not in HOOKS:
+    async def handle(request: Request) -> Response:
+        controller, webhook = controllers.get(request.path_params["plural"]), request.path_params["hook"]
+        if controller is None or webhook not in WEBHOOKS:
             raise HTTPException(404)
-        return await passes.handle(controller, hook, request)
+        return await handler.handle(controller, webhook, request)
 
-    hooks = Route(PATH, call, methods=["POST"])
-    return _app([hooks, *_health(gate, health or Health()), _metrics(telemetry.metrics)])
+    route = Route(WEBHOOK_PATH, handle, methods=["POST"])
+    return _build_app([route, *_health_routes(limiter, health or HealthChecks()), _metrics_route(telemetry.metrics)])
 
 
-def watch_app(metrics: Metrics, gate: Gate | None = None, health: Health | None = None) -> Starlette:
+def build_metrics_app(
+    metrics: Metrics, limiter: InFlightLimiter | None = None, health: HealthChecks | None = None
+) -> Starlette:
     """Returns the app for the metrics port: `/metrics`, and health if it is given. It needs no token."""
-    routes = _health(gate, health) if gate is not None and health is not None else []
-    return _app([*routes, _metrics(metrics)])
+    routes = _health_routes(limiter, health) if limiter is not None and health is not None else []
+    return _build_app([*routes, _metrics_route(metrics)])
 
 
-def waiting_app(health: Health) -> Starlette:
+def build_not_ready_app(health: HealthChecks) -> Starlette:
     """Returns the app of a process that waits for valid settings: alive, not ready, with the reasons in `/readyz`."""
 
-    async def not_yet(_request: Request) -> Response:
-        return answers.refusal(503, "the settings are not valid yet", "see /readyz for the errors")
+    async def unavailable(_request: Request) -> Response:
+        return answers.error_response(503, "the settings are not valid yet", "see /readyz for the errors")
 
-    hook = Route(PATH, not_yet, methods=["POST"])
-    return _app([hook, *_health(None, health), Route("/metrics", not_yet)])
+    route = Route(WEBHOOK_PATH, unavailable, methods=["POST"])
+    return _build_app([route, *_health_routes(None, health), Route("/metrics", unavailable)])
 
 
-def _app(routes: list[Route]) -> Starlette:
-    app = Starlette(routes=routes, exception_handlers={HTTPException: answers.http_fault, Exception: answers.fault})
+def _build_app(routes: list[Route]) -> Starlette:
+    app = Starlette(
+        routes=routes,
+        exception_handlers={HTTPException: answers.handle_http_error, Exception: answers.handle_internal_error},
+    )
     app.router.redirect_slashes = False  # a redirect would double the requests of a caller with a wrong path
     return app
 
 
-def _health(gate: Gate | None, health: Health) -> list[Route]:
+def _health_routes(limiter: InFlightLimiter | None, health: HealthChecks) -> list[Route]:
     async def healthz(_request: Request) -> Response:
         return JSONResponse({"alive": True})
 
     async def readyz(_request: Request) -> Response:
-        ready, report = health.report(gate is not None and gate.leaving)
+        ready, report = health.report(limiter is not None and limiter.stopping)
         return JSONResponse(report, 200 if ready else 503)
 
     return [Route("/healthz", healthz), Route("/readyz", readyz)]
 
 
-def _metrics(metrics: Metrics) -> Route:
-    async def page(_request: Request) -> Response:
+def _metrics_route(metrics: Metrics) -> Route:
+    async def scrape(_request: Request) -> Response:
         for refresh in metrics.before_scrape:
             await refresh()
-        return Response(metrics.page(), headers={"Content-Type": CONTENT_TYPE})
+        return Response(metrics.render(), headers={"Content-Type": CONTENT_TYPE})
 
-    return Route("/metrics", page)
+    return Route("/metrics", scrape)

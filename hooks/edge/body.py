@@ -15,22 +15,22 @@ from starlette.requests import ClientDisconnect, Request
 from hooks.contract.controller import Controller
 from hooks.contract.requests import CustomizeCall, Related, SyncCall
 from hooks.contract.shapes import check_types
-from hooks.edge.gate import Gate
-from hooks.edge.memory import GROWTH, Memory, Share, weight
-from hooks.edge.pieces import PIECE, Pieces, TooLarge
-from hooks.meta.nesting import parsed
-from hooks.meta.slim import SlimObject, trim
+from hooks.edge.gate import InFlightLimiter
+from hooks.edge.memory import MAX_GROWTH, MemoryBudget, Reservation, estimate_memory
+from hooks.edge.pieces import CHUNK_SIZE, BodyTooLargeError, StreamingParser
+from hooks.meta.nesting import parse_any_depth
+from hooks.meta.slim import SlimObject, trim_metadata
 from hooks.meta.text import one_line
 
-Call = TypeVar("Call", SyncCall, CustomizeCall)
+CallT = TypeVar("CallT", SyncCall, CustomizeCall)
 
-SMALL = 128 * 2**10
+SMALL_BODY = 128 * 2**10
 """Bytes of a body that is parsed in one step."""
-MOST_ERRORS = 1000
+MAX_VALIDATION_ERRORS = 1000
 """Pydantic lists all errors or none, and each takes 200 times the bytes that caused it."""
-LONGEST_VERSION = 40
+MAX_VERSION_LENGTH = 40
 """Characters of a hook version in an error: the text comes from the caller."""
-TOO_OLD = (
+UPGRADE_HINT = (
     "install Metacontroller 4.17.2 or later with the CRDs of that release, then apply the CompositeControllers again. "
     "Older CRDs drop the version of a hook, and older releases send no objects of other namespaces"
 )
@@ -40,7 +40,7 @@ class _Controller(TypedDict, total=False):
     spec: Any
 
 
-class _Used(TypedDict, total=False):
+class _UsedFields(TypedDict, total=False):
     """The parts of a body that a pass may use."""
 
     controller: _Controller
@@ -50,10 +50,10 @@ class _Used(TypedDict, total=False):
     finalizing: Any
 
 
-_PARSER = msgspec.json.Decoder(_Used)
+_PARSER = msgspec.json.Decoder(_UsedFields)
 
 
-class Refused(NamedTuple):
+class Rejection(NamedTuple):
     """The response to a call that is not handled: HTTP status, what is wrong, and what to do."""
 
     status: int
@@ -61,53 +61,53 @@ class Refused(NamedTuple):
     hint: str
 
 
-NO_MEMORY = Refused(429, "other calls use the memory that this replica has for bodies", "call again in 1 s")
+NO_MEMORY = Rejection(429, "other calls use the memory that this replica has for bodies", "call again in 1 s")
 
 
-class Body:
+class BodyReader:
     """The body of one call. It holds its share of the memory until `close`.
 
     A finalize call has no limit of size, because its object could otherwise never be deleted. Guests do not count
     towards the limit, because their authors could otherwise stop the object.
     """
 
-    def __init__(self, request: Request, controller: Controller, hook: str, gate: Gate) -> None:
-        self.left_out = False
+    def __init__(self, request: Request, controller: Controller, webhook: str, limiter: InFlightLimiter) -> None:
+        self.related_dropped = False
         """Whether the related objects did not fit."""
         self._request = request
         self._controller = controller
-        self._hook = hook
-        self._gate = gate
-        self._share: Share | None = None
-        self._pieces: Pieces | None = None
-        self._guests = controller.guests if hook == "sync" else {}
+        self._webhook = webhook
+        self._limiter = limiter
+        self._reservation: Reservation | None = None
+        self._parser: StreamingParser | None = None
+        self._unmetered = controller.unmetered_related if webhook == "sync" else {}
 
     def close(self) -> None:
-        if self._share is not None:
-            self._share.shrink(0)
+        if self._reservation is not None:
+            self._reservation.shrink(0)
 
-    async def read(self, model: type[Call]) -> Call | Refused:
+    async def read(self, model: type[CallT]) -> CallT | Rejection:
         """Reads and validates the call. For a pass, it waits for memory and for its turn."""
         declared = self._request.headers.get("content-length", "")
-        seconds = self._gate.limits.budget
+        seconds = self._limiter.limits.budget
         try:
             size = int(declared) if declared.isdecimal() else None
-            small = size is not None and size <= SMALL
-            if small or not self._guests:
+            small = size is not None and size <= SMALL_BODY
+            if small or not self._unmetered:
                 self._check_size(size or 0)
             async with asyncio.timeout(seconds):
-                body = await (self._small() if small else self._large(size))
+                body = await (self._read_small() if small else self._read_large(size))
         except ClientDisconnect:
-            return Refused(400, "the caller closed the connection before the end of the body", "send the whole body")
+            return Rejection(400, "the caller closed the connection before the end of the body", "send the whole body")
         except TimeoutError:
-            return Refused(400, f"the body did not arrive within {seconds:g} s", "send the whole body at once")
-        except TooLarge as fault:
-            return Refused(413, *fault.args)
-        except (ValueError, RecursionError, PydanticSerializationError) as fault:
-            return _invalid(f"body: Invalid JSON: {one_line(str(fault), 200)}")
-        return body if isinstance(body, Refused) else _validate(model, body, self._controller, self._hook)
+            return Rejection(400, f"the body did not arrive within {seconds:g} s", "send the whole body at once")
+        except BodyTooLargeError as error:
+            return Rejection(413, *error.args)
+        except (ValueError, RecursionError, PydanticSerializationError) as error:
+            return _invalid_call(f"body: Invalid JSON: {one_line(str(error), 200)}")
+        return body if isinstance(body, Rejection) else _validate(model, body, self._controller, self._webhook)
 
-    async def _small(self) -> Any:
+    async def _read_small(self) -> Any:
         text = bytearray()
         while (message := await self._request.receive())["type"] == "http.request":
             text += message.get("body", b"")
@@ -115,66 +115,71 @@ class Body:
                 break
         else:
             raise ClientDisconnect
-        if self._hook != "customize" and await self._wait(self._gate.small_calls, weight(bytes(text))) is None:
+        if (
+            self._webhook != "customize"
+            and await self._reserve(self._limiter.small_calls, estimate_memory(bytes(text))) is None
+        ):
             return NO_MEMORY
         try:
-            return parsed(_PARSER.decode, text) if self._controller.any_depth else _PARSER.decode(text)
+            return parse_any_depth(_PARSER.decode, text) if self._controller.allows_deep_json else _PARSER.decode(text)
         except msgspec.DecodeError:  # the slower way says better what is wrong
             return from_json(text, allow_inf_nan=False)
 
-    async def _large(self, size: int | None) -> Any:
+    async def _read_large(self, size: int | None) -> Any:
         """Reserves memory for the worst case before it reads, and gives back what the call does not need."""
-        room = self._gate.limits.one_call
-        room = room if size is None else min(room, (GROWTH + 1) * size)
-        if self._hook == "customize":
-            self._share = await self._gate.customize_calls.take(room)
+        max_bytes = self._limiter.limits.memory_per_call
+        max_bytes = max_bytes if size is None else min(max_bytes, (MAX_GROWTH + 1) * size)
+        if self._webhook == "customize":
+            self._reservation = await self._limiter.customize_calls.reserve(max_bytes)
         else:
-            await self._wait(self._gate.large_calls, room)
-        if self._share is None:
+            await self._reserve(self._limiter.large_calls, max_bytes)
+        if self._reservation is None:
             return NO_MEMORY
-        pieces = Pieces(
-            self._parts(),
+        parser = StreamingParser(
+            self._chunks(),
             self._controller.group,
-            room,
-            self._hook == "finalize",
-            self._guests,
-            any_depth=self._controller.any_depth,
+            max_bytes,
+            self._webhook == "finalize",
+            self._unmetered,
+            allows_deep_json=self._controller.allows_deep_json,
         )
-        self._pieces = pieces
+        self._parser = parser
         try:
-            body = await pieces.read()
+            body = await parser.read()
         except ValueError:
             self._check_size(size or 0)
             raise
         finally:
-            self._pieces = None  # a cycle would keep the objects in memory
-        self._share.shrink(pieces.weight)
-        self.left_out = pieces.left_out
+            self._parser = None  # a cycle would keep the objects in memory
+        self._reservation.shrink(parser.memory_used)
+        self.related_dropped = parser.related_dropped
         return body
 
-    async def _wait(self, memory: Memory, size: int) -> Share | None:
+    async def _reserve(self, budget: MemoryBudget, size: int) -> Reservation | None:
         """Waits for memory, then for the turn. Returns None if too little time would be left for the pass."""
-        self._share = await memory.take(size, self._gate.limits.budget / 2)
-        await self._gate.turn()
-        return self._share
+        self._reservation = await budget.reserve(size, self._limiter.limits.budget / 2)
+        await self._limiter.pace()
+        return self._reservation
 
-    async def _parts(self) -> AsyncIterator[bytes]:
+    async def _chunks(self) -> AsyncIterator[bytes]:
         total = 0
-        async for part in self._request.stream():
-            for start in range(0, len(part), PIECE):
-                piece = part[start : start + PIECE]
-                total += 0 if self._pieces and self._pieces.among_guests else len(piece)
+        async for data in self._request.stream():
+            for start in range(0, len(data), CHUNK_SIZE):
+                chunk = data[start : start + CHUNK_SIZE]
+                total += 0 if self._parser and self._parser.in_unmetered_kind else len(chunk)
                 self._check_size(total)
-                yield piece
+                yield chunk
 
     def _check_size(self, size: int) -> None:
-        limit = self._gate.limits.body
-        if size > limit and self._hook != "finalize":
-            raise TooLarge(f"the body is larger than {limit} bytes", "raise body-limit, or reference fewer objects")
+        limit = self._limiter.limits.body
+        if size > limit and self._webhook != "finalize":
+            raise BodyTooLargeError(
+                f"the body is larger than {limit} bytes", "raise body-limit, or reference fewer objects"
+            )
 
 
 @asynccontextmanager
-async def caller_gone(request: Request) -> AsyncIterator[Callable[[], bool]]:
+async def watch_disconnect(request: Request) -> AsyncIterator[Callable[[], bool]]:
     """Yields a function that says whether the caller has closed the connection. Call it after the body was read."""
 
     async def disconnected() -> None:
@@ -188,42 +193,44 @@ async def caller_gone(request: Request) -> AsyncIterator[Callable[[], bool]]:
         watch.cancel()
 
 
-def _validate(model: type[Call], body: Any, controller: Controller, hook: str) -> Call | Refused:
+def _validate(model: type[CallT], body: Any, controller: Controller, webhook: str) -> CallT | Rejection:
     """Checks the types in the body, the kind of its object and the version of the hooks."""
-    place: tuple[str, ...] = ("parent",)
+    path: tuple[str, ...] = ("parent",)
     group = controller.group
     try:
         check_types(body.get("parent") if isinstance(body, dict) else None, own=True)
-        place = ()
+        path = ()
         call = model.model_validate(body)
-        if hook == "sync" and controller.spec is not None:
-            place = ("parent", "spec")
+        if webhook == "sync" and controller.spec is not None:
+            path = ("parent", "spec")
             controller.spec.model_validate(call.parent.spec)
         related: Related = getattr(call, "related", {})
         for kind, objects in related.items():
             own = kind.endswith(f".{controller.api_version}")
             for name, raw in objects.items():
-                place = ("related", kind, name)
-                check_types(trim(raw, group), own)
-    except ValidationError as fault:
-        return _invalid(_first(fault, place))
-    named, expected = (call.parent.apiVersion, call.parent.kind), (controller.api_version, controller.kind)
-    if named != expected:
+                path = ("related", kind, name)
+                check_types(trim_metadata(raw, group), own)
+    except ValidationError as invalid:
+        return _invalid_call(_describe_errors(invalid, path))
+    actual, expected = (call.parent.apiVersion, call.parent.kind), (controller.api_version, controller.kind)
+    if actual != expected:
         error = f"this path is for {expected[1]} ({expected[0]}), but the object has another kind or version"
-        return Refused(400, error, "check the URL of the hook in the CompositeController")
+        return Rejection(400, error, "check the URL of the hook in the CompositeController")
     if others := call.versions - {"v2"}:
-        found = one_line(", ".join(sorted(others)), LONGEST_VERSION)
-        return Refused(400, f"the CompositeController has hooks of version {found}, not v2", TOO_OLD)
+        found = one_line(", ".join(sorted(others)), MAX_VERSION_LENGTH)
+        return Rejection(400, f"the CompositeController has hooks of version {found}, not v2", UPGRADE_HINT)
     return call
 
 
-def _invalid(why: str) -> Refused:
-    return Refused(400, f"not a hook call: {why}", "send the body of a Metacontroller v2 hook")
+def _invalid_call(reason: str) -> Rejection:
+    return Rejection(400, f"not a hook call: {reason}", "send the body of a Metacontroller v2 hook")
 
 
-def _first(fault: ValidationError, place: tuple[str, ...]) -> str:
+def _describe_errors(error: ValidationError, path: tuple[str, ...]) -> str:
     """Returns the first three errors with their fields, but without values: these may be secret or very long."""
-    if fault.error_count() > MOST_ERRORS:
-        return f"{fault.error_count()} values have a wrong type"
-    found = fault.errors(include_url=False, include_input=False, include_context=False)[:3]
-    return "; ".join(f"{'.'.join(map(str, place + one['loc'])) or 'body'}: {one['msg']}"[:200] for one in found)
+    if error.error_count() > MAX_VALIDATION_ERRORS:
+        return f"{error.error_count()} values have a wrong type"
+    details = error.errors(include_url=False, include_input=False, include_context=False)[:3]
+    return "; ".join(
+        f"{'.'.join(map(str, path + detail['loc'])) or 'body'}: {detail['msg']}"[:200] for detail in details
+    )

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from starlette.datastructures import Headers
 
-from hooks.edge.health import Reasons, nothing
+from hooks.edge.health import Reasons, no_reasons
 
 Tokens = Callable[[], tuple[str, ...]]
 Authorise = Callable[[Headers], str | None]
@@ -24,18 +24,18 @@ def accept_all(_headers: Headers) -> str | None:
     return None
 
 
-class Front(NamedTuple):
-    """How a process treats callers; `own` and `notes` are as in `Health`."""
+class AccessPolicy(NamedTuple):
+    """How a process treats callers; `unready` and `notes` are as in `Health`."""
 
     authorise: Authorise = accept_all
-    own: Reasons = nothing
-    notes: Reasons = nothing
+    unready: Reasons = no_reasons
+    notes: Reasons = no_reasons
 
 
-OPEN = Front()
+OPEN_ACCESS = AccessPolicy()
 
 
-class Callers:
+class TokenAuthenticator:
     """`tokens` returns the valid tokens. If there are none, callers are accepted only if `trusted`."""
 
     def __init__(self, tokens: Tokens, trusted: bool) -> None:

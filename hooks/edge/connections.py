@@ -16,10 +16,10 @@ import uvicorn
 from starlette.types import Scope
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
-ACCEPT = "accept_connection"
+TRUST_CALLBACK = "accept_connection"
 ACCEPTS_AT_ONCE = 16
 """New connections in one round of the event loop: few enough that each is read before later ones take its place."""
-CHUNK_LINE = 16
+CHUNK_OVERHEAD = 16
 """Bytes around a chunk of a body that do not count as headers."""
 
 
@@ -27,8 +27,8 @@ CHUNK_LINE = 16
 class PortLimits:
     """Limits of one port, and of each request on it. Times are in seconds."""
 
-    strangers: int = 400
-    accepted: int = 1000
+    untrusted: int = 400
+    trusted: int = 1000
     header_bytes: int = 32 * 2**10
     """Includes the URL, trailers and chunk extensions."""
     header_lines: int = 100
@@ -40,27 +40,27 @@ class PortLimits:
     pipelined: int = 8
 
 
-def accept_connection(scope: Scope) -> None:
+def trust_connection(scope: Scope) -> None:
     """Tells the port that the caller of this request is no stranger."""
-    if accept := scope.get("state", {}).get(ACCEPT):
-        accept()
+    if promote := scope.get("state", {}).get(TRUST_CALLBACK):
+        promote()
 
 
-class Port:
+class Listener:
     """Accepts the connections of a socket. The event loop's own server would hide them until the end of a handshake."""
 
     def __init__(
-        self, listener: socket.socket, server: uvicorn.Server, tls: ssl.SSLContext | None, limits: PortLimits
+        self, sock: socket.socket, server: uvicorn.Server, tls: ssl.SSLContext | None, limits: PortLimits
     ) -> None:
         self.server = server
         self.limits = limits
-        self._listener = listener
+        self._socket = sock
         self._tls = tls
         self._loop = asyncio.get_running_loop()
-        self._strangers: dict[Connection, None] = {}
-        self._accepted: dict[Connection, None] = {}
-        self._opening: dict[Connection, asyncio.Task[None]] = {}
-        listener.setblocking(False)
+        self._untrusted: dict[LimitedConnection, None] = {}
+        self._trusted: dict[LimitedConnection, None] = {}
+        self._opening: dict[LimitedConnection, asyncio.Task[None]] = {}
+        sock.setblocking(False)
         self._tick()
 
     def close(self) -> None:
@@ -68,47 +68,47 @@ class Port:
         if self._timer.cancelled():
             return
         self._timer.cancel()
-        self._loop.remove_reader(self._listener.fileno())
+        self._loop.remove_reader(self._socket.fileno())
         for connection in list(self._opening):
             connection.drop()
 
-    def promote(self, connection: Connection) -> None:
+    def promote(self, connection: LimitedConnection) -> None:
         """Moves a stranger to the accepted connections, unless all of their places are busy."""
-        if connection in self._strangers and _make_room(self._accepted, self.limits.accepted):
-            self._accepted[connection] = self._strangers.pop(connection)
+        if connection in self._untrusted and _make_room(self._trusted, self.limits.trusted):
+            self._trusted[connection] = self._untrusted.pop(connection)
 
-    def is_stranger(self, connection: Connection) -> bool:
-        return connection not in self._accepted
+    def is_untrusted(self, connection: LimitedConnection) -> bool:
+        return connection not in self._trusted
 
-    def forget(self, connection: Connection) -> None:
-        self._strangers.pop(connection, None)
-        self._accepted.pop(connection, None)
+    def forget(self, connection: LimitedConnection) -> None:
+        self._untrusted.pop(connection, None)
+        self._trusted.pop(connection, None)
 
     def _tick(self) -> None:
         """Drops late connections, and accepts new ones again after an error."""
         self._timer = self._loop.call_later(self.limits.header_time / 10, self._tick)
-        self._loop.add_reader(self._listener.fileno(), self._accept)
-        for connection in (*self._strangers, *self._accepted):
-            connection.check_time()
+        self._loop.add_reader(self._socket.fileno(), self._accept)
+        for connection in (*self._untrusted, *self._trusted):
+            connection.check_timeout()
 
     def _accept(self) -> None:
         for _ in range(ACCEPTS_AT_ONCE):
             try:
-                client, _ = self._listener.accept()
+                client, _ = self._socket.accept()
             except (BlockingIOError, ConnectionError):
                 return
             except OSError:  # no file descriptor is left
-                if not _make_room(self._strangers, 0):
-                    self._loop.remove_reader(self._listener.fileno())
+                if not _make_room(self._untrusted, 0):
+                    self._loop.remove_reader(self._socket.fileno())
                 return
-            if _make_room(self._strangers, self.limits.strangers):
-                connection = Connection(self, client)
-                self._strangers[connection] = None
+            if _make_room(self._untrusted, self.limits.untrusted):
+                connection = LimitedConnection(self, client)
+                self._untrusted[connection] = None
                 self._opening[connection] = self._loop.create_task(self._open(connection, client))
             else:
                 client.close()
 
-    async def _open(self, connection: Connection, client: socket.socket) -> None:
+    async def _open(self, connection: LimitedConnection, client: socket.socket) -> None:
         try:
             await self._loop.connect_accepted_socket(lambda: connection, client, ssl=self._tls)
         except OSError:  # includes a failed handshake
@@ -117,9 +117,9 @@ class Port:
             del self._opening[connection]
 
 
-def _make_room(connections: dict[Connection, None], places: int) -> bool:
+def _make_room(connections: dict[LimitedConnection, None], slots: int) -> bool:
     """Drops the oldest connection that is not busy, if all places are taken. Returns whether one is free now."""
-    if len(connections) < places:
+    if len(connections) < slots:
         return True
     oldest = next((connection for connection in connections if not connection.busy), None)
     if oldest is not None:
@@ -131,48 +131,50 @@ class _OverLimit(Exception):
     """Stops the parser; uvicorn then answers 400 and closes the connection."""
 
 
-class Connection(HttpToolsProtocol):
+class LimitedConnection(HttpToolsProtocol):
     """uvicorn's HTTP protocol, which has no limits of its own."""
 
-    def __init__(self, port: Port, client: socket.socket) -> None:
-        super().__init__(port.server.config, port.server.server_state, {ACCEPT: lambda: port.promote(self)})
-        self._port = port
-        self._limits = port.limits
+    def __init__(self, listener: Listener, client: socket.socket) -> None:
+        super().__init__(
+            listener.server.config, listener.server.server_state, {TRUST_CALLBACK: lambda: listener.promote(self)}
+        )
+        self._listener = listener
+        self._limits = listener.limits
         self._socket = client
         self._receiving = True
         self._in_body = False
         self._outside_body = self._header_bytes = self._unread = 0
-        self._allow(self._limits.header_time)
+        self._set_timeout(self._limits.header_time)
 
     @property
     def busy(self) -> bool:
         """Whether the caller waits for us, as in a pass or a watch, and not we for the caller."""
         return not (self._receiving or self.cycle.response_complete or self.flow.write_paused)
 
-    def check_time(self) -> None:
+    def check_timeout(self) -> None:
         if self.busy:
-            self._allow(self.timeout_keep_alive)
+            self._set_timeout(self.timeout_keep_alive)
         elif self.loop.time() > self._due:
             self.drop()
 
     def drop(self) -> None:
         """Closes the connection without waiting for the caller."""
-        self._port.forget(self)
+        self._listener.forget(self)
         with suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)  # during a handshake there is no transport yet
         if self in self.connections:
             self.transport.abort()
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self._port.forget(self)
+        self._listener.forget(self)
         self._unset_keepalive_if_required()  # after a reset, uvicorn's timer would keep the request in memory
         if self in self.connections:
             super().connection_lost(exc)
 
     def data_received(self, data: bytes) -> None:
-        self._begin()  # also for empty lines, which the parser skips
+        self._begin_request()  # also for empty lines, which the parser skips
         self._outside_body += len(data)  # the parser reports a line only at its end
-        if self._in_body and self.cycle.response_complete and self._port.is_stranger(self):
+        if self._in_body and self.cycle.response_complete and self._listener.is_untrusted(self):
             self._unread += len(data)
         super().data_received(data)
         if self._outside_body > self._limits.header_bytes or self._unread > self._limits.unread_bytes:
@@ -181,7 +183,7 @@ class Connection(HttpToolsProtocol):
     def on_message_begin(self) -> None:
         if len(self.pipeline) >= self._limits.pipelined:
             raise _OverLimit
-        self._begin()
+        self._begin_request()
         super().on_message_begin()
 
     def on_url(self, url: bytes) -> None:
@@ -195,30 +197,30 @@ class Connection(HttpToolsProtocol):
     def on_headers_complete(self) -> None:
         super().on_headers_complete()
         self._in_body = True
-        self._allow(self._limits.body_time)
+        self._set_timeout(self._limits.body_time)
 
     def on_body(self, body: bytes) -> None:
-        self._outside_body = max(0, self._outside_body - len(body) - CHUNK_LINE)
+        self._outside_body = max(0, self._outside_body - len(body) - CHUNK_OVERHEAD)
         super().on_body(body)
 
     def on_message_complete(self) -> None:
         self._receiving = self._in_body = False
         self._outside_body = self._header_bytes = self._unread = 0
-        self._allow(self.timeout_keep_alive)
+        self._set_timeout(self.timeout_keep_alive)
         super().on_message_complete()
 
     def on_response_complete(self) -> None:
-        self._allow(self._limits.header_time if self._receiving else self.timeout_keep_alive)
+        self._set_timeout(self._limits.header_time if self._receiving else self.timeout_keep_alive)
         if self.cycle.response_complete:
             self.cycle.body = bytearray()  # what the app did not read would stay until the next request
         super().on_response_complete()
 
-    def _begin(self) -> None:
+    def _begin_request(self) -> None:
         if not self._receiving:
             self._receiving = True
-            self._allow(self._limits.header_time)
+            self._set_timeout(self._limits.header_time)
 
-    def _allow(self, seconds: float) -> None:
+    def _set_timeout(self, seconds: float) -> None:
         self._due = self.loop.time() + seconds
 
     def _count_header(self, size: int) -> None:

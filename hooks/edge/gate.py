@@ -11,16 +11,16 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
-from hooks.clock import ended
-from hooks.edge.memory import Memory
+from hooks.clock import wait_for_task
+from hooks.edge.memory import MemoryBudget
 
-Answer = TypeVar("Answer")
-CUT_OFF = 0.5
+Result = TypeVar("Result")
+CANCEL_TIMEOUT = 0.5
 """Seconds that cancelled passes get to end."""
 
 
 @dataclass(frozen=True)
-class Limits:
+class ServerLimits:
     """Limits of one process: bytes of a body, seconds of a pass (less than the hook's timeout), concurrent passes."""
 
     body: int = 64 * 2**20
@@ -30,46 +30,46 @@ class Limits:
     """Bytes that the parsed bodies of all calls may take."""
 
     @property
-    def one_call(self) -> int:
+    def memory_per_call(self) -> int:
         """Bytes that one parsed body may take. It leaves room for other large calls."""
         return self.memory // 2
 
     @property
-    def patience(self) -> float:
+    def hard_timeout(self) -> float:
         """Seconds after which a pass that ignores its deadline is cancelled."""
         return 3 * self.budget
 
 
-class Gate:
-    def __init__(self, limits: Limits) -> None:
+class InFlightLimiter:
+    def __init__(self, limits: ServerLimits) -> None:
         self.limits = limits
-        self.leaving = False
+        self.stopping = False
         """The process is stopping: it is not ready, and each response closes its connection."""
         self.draining = False
         """No new pass starts."""
-        self.large_calls = Memory(limits.memory * 4 // 6)
-        self.small_calls = Memory(limits.memory // 6)
-        self.customize_calls = Memory(limits.memory // 6)
+        self.large_calls = MemoryBudget(limits.memory * 4 // 6)
+        self.small_calls = MemoryBudget(limits.memory // 6)
+        self.customize_calls = MemoryBudget(limits.memory // 6)
         """Each sort of call has its own memory, so that it never waits for a slower sort."""
-        self._turn = asyncio.Lock()
+        self._start_lock = asyncio.Lock()
         self._objects: set[str] = set()
         self._passes: set[asyncio.Task[Any]] = set()
-        self._aside = 0
+        self._released_slots = 0
 
     @property
     def full(self) -> bool:
-        return len(self._passes) - self._aside >= self.limits.in_flight
+        return len(self._passes) - self._released_slots >= self.limits.in_flight
 
-    async def turn(self) -> None:
+    async def pace(self) -> None:
         """Lets one pass start in a round of the event loop.
 
         Rounds then stay short, however many calls arrive together. Customize calls and probes need a few rounds each.
         """
-        await self._turn.acquire()
-        asyncio.get_running_loop().call_soon(self._turn.release)
+        await self._start_lock.acquire()
+        asyncio.get_running_loop().call_soon(self._start_lock.release)
 
     @contextmanager
-    def alone(self, uid: str) -> Iterator[bool]:
+    def exclusive(self, uid: str) -> Iterator[bool]:
         """Yields False if another pass for this object is running, for example after a timeout."""
         if uid in self._objects:
             yield False
@@ -81,36 +81,36 @@ class Gate:
             self._objects.discard(uid)
 
     @contextmanager
-    def aside(self) -> Iterator[None]:
+    def release_slot(self) -> Iterator[None]:
         """Frees the place of a pass that only waits to send its response."""
-        self._aside += 1
+        self._released_slots += 1
         try:
             yield
         finally:
-            self._aside -= 1
+            self._released_slots -= 1
 
-    async def run(self, work: Coroutine[Any, Any, Answer]) -> Answer | None:
+    async def run(self, work: Coroutine[Any, Any, Result]) -> Result | None:
         """Runs the work in its own task, which continues if the caller of this method is cancelled.
 
-        Returns None if `cut_off` cancelled the work.
+        Returns None if `cancel_all` cancelled the work.
         """
         task = asyncio.get_running_loop().create_task(work)
         self._passes.add(task)
         task.add_done_callback(self._passes.discard)
-        await ended(task)
+        await wait_for_task(task)
         return None if task.cancelled() else task.result()
 
     async def drain(self, seconds: float) -> None:
         """Stops new passes, waits for the running ones, and cancels those that take longer than `seconds`."""
-        self.leaving = self.draining = True
+        self.stopping = self.draining = True
         if self._passes:
             await asyncio.wait(self._passes, timeout=seconds)
-        rest = list(self._passes)
-        self.cut_off()
-        if rest:
-            await asyncio.wait(rest, timeout=CUT_OFF)
+        unfinished = list(self._passes)
+        self.cancel_all()
+        if unfinished:
+            await asyncio.wait(unfinished, timeout=CANCEL_TIMEOUT)
 
-    def cut_off(self) -> None:
+    def cancel_all(self) -> None:
         """Cancels all running passes."""
         for task in list(self._passes):
             task.cancel()

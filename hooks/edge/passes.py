@@ -15,14 +15,14 @@ from hooks.contract.controller import Controller
 from hooks.contract.replies import Reply, RetryLater
 from hooks.contract.requests import CustomizeCall, Parent, SyncCall
 from hooks.edge import answers
-from hooks.edge.body import NO_MEMORY, Body, Refused, caller_gone
+from hooks.edge.body import NO_MEMORY, BodyReader, Rejection, watch_disconnect
 from hooks.edge.callers import Authorise
-from hooks.edge.connections import accept_connection
-from hooks.edge.gate import Gate
+from hooks.edge.connections import trust_connection
+from hooks.edge.gate import InFlightLimiter
 from hooks.meta.conditions import condition_of
 from hooks.meta.deadline import Deadline
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import about
+from hooks.telemetry.log import log_context
 
 
 class _Result(NamedTuple):
@@ -33,130 +33,145 @@ class _Result(NamedTuple):
     delay: Awaitable[object] | None = None
 
 
-class Passes:
-    def __init__(self, gate: Gate, clock: Clock, telemetry: Telemetry, authorise: Authorise) -> None:
-        self._gate = gate
+class WebhookHandler:
+    def __init__(self, limiter: InFlightLimiter, clock: Clock, telemetry: Telemetry, authorise: Authorise) -> None:
+        self._limiter = limiter
         self._clock = clock
         self._telemetry = telemetry
         self._authorise = authorise
 
-    async def handle(self, controller: Controller, hook: str, request: Request) -> Response:
-        """Returns the response to one call; `hook` is sync, finalize or customize."""
-        began = self._clock.monotonic()
+    async def handle(self, controller: Controller, webhook: str, request: Request) -> Response:
+        """Returns the response to one call; `webhook` is sync, finalize or customize."""
+        start = self._clock.monotonic()
         if (reason := self._authorise(request.headers)) is not None:
-            result = self._denied(controller, hook, reason)
+            result = self._deny(controller, webhook, reason)
         else:
-            accept_connection(request.scope)
-            result = await (self._customize if hook == "customize" else self._guarded)(controller, hook, request)
-        self._telemetry.metrics.hook(controller.kind, hook, result.outcome, self._clock.monotonic() - began)
-        if self._gate.leaving:  # otherwise the caller's next call on this connection would fail
+            trust_connection(request.scope)
+            result = await (self._handle_customize if webhook == "customize" else self._admit_pass)(
+                controller, webhook, request
+            )
+        self._telemetry.metrics.record_webhook(
+            controller.kind, webhook, result.outcome, self._clock.monotonic() - start
+        )
+        if self._limiter.stopping:  # otherwise the caller's next call on this connection would fail
             result.response.headers["Connection"] = "close"
         return result.response
 
-    async def _customize(self, controller: Controller, hook: str, request: Request) -> _Result:
+    async def _handle_customize(self, controller: Controller, webhook: str, request: Request) -> _Result:
         """Answers a customize call. The limit `in-flight` does not apply: Metacontroller loses the event if it fails.
 
         See mc §4.4.
         """
-        with closing(Body(request, controller, hook, self._gate)) as body:
+        with closing(BodyReader(request, controller, webhook, self._limiter)) as body:
             call = await body.read(CustomizeCall)
-            if isinstance(call, Refused):
-                return self._refused(controller, hook, call)
+            if isinstance(call, Rejection):
+                return self._reject(controller, webhook, call)
             try:
                 reply = controller.customize(call)
-                return _Result("ok", answers.related(await reply if isinstance(reply, Awaitable) else reply))
-            except Exception as fault:  # noqa: BLE001 - callers get no details of an unexpected exception
-                with about(**_names(controller, hook, call.parent)):
-                    return self._failed(fault)
+                return _Result("ok", answers.customize_response(await reply if isinstance(reply, Awaitable) else reply))
+            except Exception as error:  # noqa: BLE001 - callers get no details of an unexpected exception
+                with log_context(**_log_fields(controller, webhook, call.parent)):
+                    return self._report_error(error)
 
-    async def _guarded(self, controller: Controller, hook: str, request: Request) -> _Result:
-        if self._gate.draining:
+    async def _admit_pass(self, controller: Controller, webhook: str, request: Request) -> _Result:
+        if self._limiter.draining:
             return _Result(
-                "draining", answers.refusal(503, "this replica is stopping", "call again: another replica will respond")
+                "draining",
+                answers.error_response(503, "this replica is stopping", "call again: another replica will respond"),
             )
-        if self._gate.full:
+        if self._limiter.full:
             return _Result(
-                "limited", answers.busy(1, "this replica already runs as many passes as the setting in-flight allows")
+                "limited",
+                answers.busy_response(1, "this replica already runs as many passes as the setting in-flight allows"),
             )
-        result = await self._gate.run(self._delayed(controller, hook, request))
-        return result or _Result("cut off", answers.refusal(503, "the pass was cancelled", "call again"))
+        result = await self._limiter.run(self._run_and_delay(controller, webhook, request))
+        return result or _Result("cut off", answers.error_response(503, "the pass was cancelled", "call again"))
 
-    async def _delayed(self, controller: Controller, hook: str, request: Request) -> _Result:
+    async def _run_and_delay(self, controller: Controller, webhook: str, request: Request) -> _Result:
         """Waits after the pass, without its memory and its place. Otherwise waiting objects could block all others."""
-        result = await self._pass(controller, hook, request)
+        result = await self._read_and_run(controller, webhook, request)
         if result.delay is not None:
-            with self._gate.aside():
+            with self._limiter.release_slot():
                 await result.delay
         return result
 
-    async def _pass(self, controller: Controller, hook: str, request: Request) -> _Result:
-        deadline = Deadline(self._clock.monotonic() + self._gate.limits.budget)
-        with closing(Body(request, controller, hook, self._gate)) as body:
+    async def _read_and_run(self, controller: Controller, webhook: str, request: Request) -> _Result:
+        deadline = Deadline(self._clock.monotonic() + self._limiter.limits.budget)
+        with closing(BodyReader(request, controller, webhook, self._limiter)) as body:
             call = await body.read(SyncCall)
-            if isinstance(call, Refused):
-                return self._refused(controller, hook, call)
-            with self._gate.alone(call.parent.metadata.uid) as alone, about(**_names(controller, hook, call.parent)):
-                if body.left_out:
+            if isinstance(call, Rejection):
+                return self._reject(controller, webhook, call)
+            with (
+                self._limiter.exclusive(call.parent.metadata.uid) as exclusive,
+                log_context(**_log_fields(controller, webhook, call.parent)),
+            ):
+                if body.related_dropped:
                     self._telemetry.log.warning("the related objects do not fit into memory and are left out")
-                if alone and controller.ends_with_caller:
-                    async with caller_gone(request) as gone:
-                        return await self._timed(controller, hook, call, deadline._replace(abandoned=gone))
-                if alone:
-                    return await self._timed(controller, hook, call, deadline)
-                self._line(call, "overlap", 0.0)
-                return _Result("overlap", answers.busy(1, "an earlier pass for this object is still running"))
+                if exclusive and controller.stops_on_disconnect:
+                    async with watch_disconnect(request) as disconnected:
+                        return await self._run_controller(
+                            controller, webhook, call, deadline._replace(abandoned=disconnected)
+                        )
+                if exclusive:
+                    return await self._run_controller(controller, webhook, call, deadline)
+                self._log_pass(call, "overlap", 0.0)
+                return _Result("overlap", answers.busy_response(1, "an earlier pass for this object is still running"))
 
-    async def _timed(self, controller: Controller, hook: str, call: SyncCall, deadline: Deadline) -> _Result:
-        began = self._clock.monotonic()
-        work = controller.finalize if hook == "finalize" else controller.sync
+    async def _run_controller(
+        self, controller: Controller, webhook: str, call: SyncCall, deadline: Deadline
+    ) -> _Result:
+        start = self._clock.monotonic()
+        reconcile = controller.finalize if webhook == "finalize" else controller.sync
         reply: Reply | None = None
         outcome, delay = "cut off", None
         try:
-            async with asyncio.timeout(self._gate.limits.patience):
-                reply = await work(call, deadline)
-            response = answers.replied(hook, reply)
+            async with asyncio.timeout(self._limiter.limits.hard_timeout):
+                reply = await reconcile(call, deadline)
+            response = answers.reply_response(webhook, reply)
             outcome = "busy" if isinstance(reply, RetryLater) else "ok"
-            delay = controller.delay(call, reply)
-        except Exception as fault:  # noqa: BLE001 - the caller gets 500, which leaves the status unchanged
-            outcome, response, _ = self._failed(fault)
+            delay = controller.reply_delay(call, reply)
+        except Exception as error:  # noqa: BLE001 - the caller gets 500, which leaves the status unchanged
+            outcome, response, _ = self._report_error(error)
         finally:
-            spent = self._clock.monotonic() - began
-            self._line(call, outcome, spent, reason=reply.reason if isinstance(reply, RetryLater) else None)
-        self._step(controller, call, None if outcome == "error" else reply, spent)
+            seconds = self._clock.monotonic() - start
+            self._log_pass(call, outcome, seconds, reason=reply.reason if isinstance(reply, RetryLater) else None)
+        self._record_metrics(controller, call, None if outcome == "error" else reply, seconds)
         return _Result(outcome, response, delay)
 
-    def _step(self, controller: Controller, call: SyncCall, reply: Reply | None, spent: float) -> None:
+    def _record_metrics(self, controller: Controller, call: SyncCall, reply: Reply | None, seconds: float) -> None:
         """Records a step, except for a 429, which writes no status."""
         if isinstance(reply, RetryLater):
             return
-        before = _phase(call.parent.status)
-        after = _phase(reply.status) if reply and reply.status != call.parent.status else before
-        self._telemetry.metrics.step(controller.kind, before, after, reply is not None, spent)
+        before = _phase_and_reason(call.parent.status)
+        after = _phase_and_reason(reply.status) if reply and reply.status != call.parent.status else before
+        self._telemetry.metrics.record_pass(controller.kind, before, after, reply is not None, seconds)
 
-    def _line(self, call: SyncCall, outcome: str, spent: float, **more: Any) -> None:
+    def _log_pass(self, call: SyncCall, outcome: str, seconds: float, **more: Any) -> None:
         fields = {name: value for name, value in more.items() if value is not None}
-        ms = round(1000 * spent, 1)
+        ms = round(1000 * seconds, 1)
         self._telemetry.log.info("pass", finalizing=call.finalizing, outcome=outcome, ms=ms, **fields)
 
-    def _refused(self, controller: Controller, hook: str, why: Refused) -> _Result:
-        if why is NO_MEMORY:
-            return _Result("limited", answers.busy(1, why.error))
-        self._telemetry.log.warning("refused", kind=controller.kind, hook=hook, status=why.status, error=why.error)
+    def _reject(self, controller: Controller, webhook: str, rejection: Rejection) -> _Result:
+        if rejection is NO_MEMORY:
+            return _Result("limited", answers.busy_response(1, rejection.error))
+        self._telemetry.log.warning(
+            "refused", kind=controller.kind, hook=webhook, status=rejection.status, error=rejection.error
+        )
         # Closes the connection, because the rest of the body is not read.
-        headers = {"Connection": "close"} if why.status == 413 else None
-        return _Result("refused", answers.refusal(why.status, why.error, why.hint, headers))
+        headers = {"Connection": "close"} if rejection.status == 413 else None
+        return _Result("refused", answers.error_response(rejection.status, rejection.error, rejection.hint, headers))
 
-    def _denied(self, controller: Controller, hook: str, reason: str) -> _Result:
-        self._telemetry.log.warning("denied", kind=controller.kind, hook=hook, error=reason)
+    def _deny(self, controller: Controller, webhook: str, reason: str) -> _Result:
+        self._telemetry.log.warning("denied", kind=controller.kind, hook=webhook, error=reason)
         hint = "send one of the bearer tokens in the setting hook-token"
-        return _Result("denied", answers.refusal(401, reason, hint, {"WWW-Authenticate": "Bearer"}))
+        return _Result("denied", answers.error_response(401, reason, hint, {"WWW-Authenticate": "Bearer"}))
 
-    def _failed(self, fault: Exception) -> _Result:
-        self._telemetry.log.error("a webhook call failed", exc_info=fault)
-        return _Result("error", answers.refusal(500, "internal error", "see the log of the hooks for details"))
+    def _report_error(self, error: Exception) -> _Result:
+        self._telemetry.log.error("a webhook call failed", exc_info=error)
+        return _Result("error", answers.error_response(500, "internal error", "see the log of the hooks for details"))
 
 
-def _names(controller: Controller, hook: str, parent: Parent) -> dict[str, Any]:
+def _log_fields(controller: Controller, webhook: str, parent: Parent) -> dict[str, Any]:
     """Returns the fields that identify the object and its version in the log."""
     meta = parent.metadata
     return {
@@ -166,11 +181,11 @@ def _names(controller: Controller, hook: str, parent: Parent) -> dict[str, Any]:
         "uid": meta.uid,
         "resourceVersion": meta.resourceVersion,
         "generation": meta.generation,
-        "hook": hook,
+        "hook": webhook,
     }
 
 
-def _phase(status: dict[str, Any] | None) -> tuple[str, str]:
+def _phase_and_reason(status: dict[str, Any] | None) -> tuple[str, str]:
     """Returns the phase and the reason of its condition, or empty strings."""
     phase = (status or {}).get("phase")
     phase = phase if isinstance(phase, str) else ""

@@ -13,21 +13,21 @@ import uvicorn
 from starlette.types import ASGIApp
 
 from hooks.clock import Clock
-from hooks.edge.connections import Port, PortLimits
-from hooks.edge.gate import Gate
+from hooks.edge.connections import Listener, PortLimits
+from hooks.edge.gate import InFlightLimiter
 from hooks.meta.deadline import Deadline
 
 BACKLOG = 2048
 KEEP_ALIVE = 120
 """Seconds; more than the 90 s for which Metacontroller keeps an idle connection (mc §2.1)."""
-STOP_WITHIN = 5.0
-LEAVING = 1.0
+SHUTDOWN_TIMEOUT = 5.0
+SHUTDOWN_DELAY = 1.0
 """Seconds in which calls on open connections still get a response, with `Connection: close`. Such connections continue
 after the Pod has left the endpoints of its Service.
 """
-RUNNING_PASSES = 2.0
+DRAIN_TIMEOUT = 2.0
 """Seconds that running passes get after that."""
-LAST_ANSWERS = 1
+FLUSH_TIMEOUT = 1
 """Seconds to finish the last responses; uvicorn takes an integer."""
 
 
@@ -46,11 +46,11 @@ class Server:
         self._scheme = "http" if tls is None else "https"
         self.host = host
         self.port: int = self._socket.getsockname()[1]
-        self._server = uvicorn.Server(_config(app))
+        self._server = uvicorn.Server(_uvicorn_config(app))
         self._tls = tls
         self._limits = limits or PortLimits()
-        self._port: Port | None = None
-        self._loop: asyncio.Task[None] | None = None
+        self._listener: Listener | None = None
+        self._main_loop: asyncio.Task[None] | None = None
 
     @property
     def url(self) -> str:
@@ -58,25 +58,25 @@ class Server:
         return f"{self._scheme}://{host}:{self.port}"
 
     async def start(self) -> None:
-        """Starts to serve. Does not use uvicorn's `serve`, because that installs signal handlers."""
+        """Starts to serve. Does not use uvicorn's `run_servers`, because that installs signal handlers."""
         config = self._server.config
         config.load()
         self._server.lifespan = config.lifespan_class(config)
         await self._server.startup(sockets=[])
-        self._port = Port(self._socket, self._server, self._tls, self._limits)
-        self._loop = asyncio.get_running_loop().create_task(self._server.main_loop())
+        self._listener = Listener(self._socket, self._server, self._tls, self._limits)
+        self._main_loop = asyncio.get_running_loop().create_task(self._server.main_loop())
 
     async def stop(self) -> None:
         """Closes the port, sends the remaining responses, then closes the connections."""
-        if self._loop is not None and self._port is not None:
+        if self._main_loop is not None and self._listener is not None:
             self._server.should_exit = True
-            await self._loop
-            self._port.close()
+            await self._main_loop
+            self._listener.close()
             await self._server.shutdown(sockets=[self._socket])
         self._socket.close()
 
 
-def _config(app: ASGIApp) -> uvicorn.Config:
+def _uvicorn_config(app: ASGIApp) -> uvicorn.Config:
     return uvicorn.Config(
         app,
         http="httptools",
@@ -90,7 +90,7 @@ def _config(app: ASGIApp) -> uvicorn.Config:
         server_header=False,
         date_header=False,  # the local Kubernetes API adds its own; the webhooks need none
         timeout_keep_alive=KEEP_ALIVE,
-        timeout_graceful_shutdown=LAST_ANSWERS,
+        timeout_graceful_shutdown=FLUSH_TIMEOUT,
     )
 
 
@@ -111,10 +111,10 @@ def listen(host: str, port: int) -> socket.socket:
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         listener.bind(address)
         listener.listen(BACKLOG)
-    except OSError as fault:
+    except OSError as error:
         if listener is not None:
             listener.close()
-        raise CannotListen(f"cannot listen at {host} port {port}: {fault.strerror}") from None
+        raise CannotListen(f"cannot listen at {host} port {port}: {error.strerror}") from None
     return listener
 
 
@@ -132,14 +132,14 @@ async def stop_signal() -> AsyncIterator[asyncio.Event]:
             loop.remove_signal_handler(number)
 
 
-async def serve(
+async def run_servers(
     servers: Sequence[Server],
-    gate: Gate,
+    limiter: InFlightLimiter,
     clock: Clock,
     stop: asyncio.Event,
     closing: Sequence[Callable[[Deadline], Awaitable[None]]] = (),
 ) -> None:
-    """Serves until `stop` is set, then ends within `STOP_WITHIN` seconds.
+    """Serves until `stop` is set, then ends within `SHUTDOWN_TIMEOUT` seconds.
 
     It first reports that it is not ready, then closes open connections, waits for running passes, awaits `closing` (for
     example to send the last Events), and closes the sockets.
@@ -147,9 +147,9 @@ async def serve(
     for server in servers:
         await server.start()
     await stop.wait()
-    deadline = Deadline(clock.monotonic() + STOP_WITHIN - 1.5 * LAST_ANSWERS)
-    gate.leaving = True
-    await clock.sleep(LEAVING)
-    await gate.drain(RUNNING_PASSES)
+    deadline = Deadline(clock.monotonic() + SHUTDOWN_TIMEOUT - 1.5 * FLUSH_TIMEOUT)
+    limiter.stopping = True
+    await clock.sleep(SHUTDOWN_DELAY)
+    await limiter.drain(DRAIN_TIMEOUT)
     await asyncio.gather(*(close(deadline) for close in closing))
     await asyncio.gather(*(server.stop() for server in servers))

@@ -12,7 +12,7 @@ from pathlib import Path
 CERTIFICATE, KEY = "tls.crt", "tls.key"
 
 
-class Certificates:
+class CertificateReloader:
     """`directory` contains `tls.crt` and `tls.key`. With `client_ca`, callers need a certificate of that CA."""
 
     def __init__(self, directory: Path, client_ca: Path | None = None) -> None:
@@ -20,27 +20,27 @@ class Certificates:
         self._client_ca = client_ca
         self._stamp: object = None
         self._current: ssl.SSLContext | None = None
-        self.faults: tuple[str, ...] = ()
+        self.errors: tuple[str, ...] = ()
         """Errors in the present files, one line each."""
         self.refresh()
 
     @property
-    def missing(self) -> tuple[str, ...]:
+    def blocking_errors(self) -> tuple[str, ...]:
         """Returns the errors if there is no valid certificate yet."""
         self.refresh()
-        return self.faults if self._current is None else ()
+        return self.errors if self._current is None else ()
 
     def refresh(self) -> None:
         """Reads the files again if they have changed."""
-        stamp = tuple(map(_stamped, self._files))
+        stamp = tuple(map(_file_stamp, self._files))
         if stamp == self._stamp:
             return
         self._stamp = stamp
         try:
             self._current = self._load()
-            self.faults = ()
-        except OSError as fault:  # includes ssl.SSLError
-            self.faults = (_describe(fault, self._files),)
+            self.errors = ()
+        except OSError as error:  # includes ssl.SSLError
+            self.errors = (_describe_error(error, self._files),)
 
     def context(self) -> ssl.SSLContext:
         """Returns the context for the listening socket. It selects the present certificate at each handshake."""
@@ -75,17 +75,17 @@ def _new_context() -> ssl.SSLContext:
     return context
 
 
-def _stamped(file: Path) -> object:
+def _file_stamp(file: Path) -> object:
     try:
         stat = file.stat()
-    except OSError as fault:
-        return fault.errno
+    except OSError as error:
+        return error.errno
     return stat.st_mtime_ns, stat.st_ino, stat.st_size
 
 
-def _describe(fault: OSError, files: tuple[Path, ...]) -> str:
+def _describe_error(error: OSError, files: tuple[Path, ...]) -> str:
     absent = [file.name for file in files if not file.is_file()]
     if absent:
         return f"TLS files missing: {', '.join(absent)} in {files[0].parent}"
-    reason = getattr(fault, "reason", None) or fault.strerror or type(fault).__name__
+    reason = getattr(error, "reason", None) or error.strerror or type(error).__name__
     return f"TLS files cannot be used: {reason} ({', '.join(file.name for file in files)})"

@@ -1,6 +1,6 @@
 """The Kubernetes client of the webhooks (docs/design.md#http)."""
 
-from hooks.kube.client import Kube
-from hooks.kube.config import Unusable, connect
+from hooks.kube.client import KubeClient
+from hooks.kube.config import KubeconfigError, connect
 
-__all__ = ["Kube", "Unusable", "connect"]
+__all__ = ["KubeClient", "KubeconfigError", "connect"]

@@ -15,29 +15,37 @@ from cachetools import TTLCache
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, Response
-from hooks.kube.answers import body, found_nothing, object_in, patched, refused_precondition, stale, trouble
-from hooks.kube.events import Events
-from hooks.kube.lists import Listed, Lists
-from hooks.kube.secrets import Secrets
-from hooks.kube.shared import SharedReads
-from hooks.kube.wire import JSON_PATCH, MERGE_PATCH, Observe, Wire, path_of
+from hooks.kube.answers import (
+    is_not_found,
+    is_precondition_failed,
+    json_body,
+    to_failure,
+    to_object,
+    to_patched,
+    to_stale,
+)
+from hooks.kube.events import EventSender
+from hooks.kube.lists import KindLister, ListResult
+from hooks.kube.secrets import SecretClient
+from hooks.kube.shared import ReadCoalescer
+from hooks.kube.wire import JSON_PATCH, MERGE_PATCH, KubeTransport, Observe, path_of
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.meta.secrets import SecretValue, value_of
+from hooks.meta.secrets import SecretValue, secret_value_of
 
-REMEMBERED = 30.0
+NAMESPACE_TTL = 30.0
 """Seconds for which the client remembers a Namespace."""
-METADATA = {"Accept": "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadata,application/json"}
-DEFINITIONS = "/apis/apiextensions.k8s.io/v1"
+METADATA_ONLY = {"Accept": "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadata,application/json"}
+CRD_API = "/apis/apiextensions.k8s.io/v1"
 
-UNEQUAL = (400, 404, 409, 413, 415, 422)
+PATCH_TEST_FAILURES = (400, 404, 409, 413, 415, 422)
 """Responses to a JSON patch after which a read and a merge patch may succeed, or say better what is wrong."""
 
 Result = TypeVar("Result")
 
 
-class Kube:
+class KubeClient:
     """Reads and writes objects of one API group. `component` is the source of Events and the field manager.
 
     `summary` gets a plural and a listed object, and returns the parts of it that the operator reads.
@@ -51,31 +59,31 @@ class Kube:
         version: str,
         component: str,
         observe: Observe | None = None,
-        summary: Callable[[str, Raw], Raw] = lambda _plural, raw: raw,
+        summarize: Callable[[str, Raw], Raw] = lambda _plural, raw: raw,
     ) -> None:
-        self._wire = Wire(client, clock, observe)
+        self._transport = KubeTransport(client, clock, observe)
         self._clock = clock
         self._group = group
         self._prefix = f"/apis/{group}/{version}"
         self._component = component
-        self._events = Events(self._wire, component)
-        self.secrets = Secrets(self._wire, component)
+        self._events = EventSender(self._transport, component)
+        self.secrets = SecretClient(self._transport, component)
         self._cluster_id: str | None = None
-        self._gets: SharedReads[Raw | KubeFailure | None] = SharedReads(clock)
-        self._summary = summary
-        self._lists: dict[str, Lists] = {}
-        self._namespaces: TTLCache[str, Raw] = TTLCache(1000, REMEMBERED, clock.monotonic)
+        self._gets: ReadCoalescer[Raw | KubeFailure | None] = ReadCoalescer(clock)
+        self._summarize = summarize
+        self._lists: dict[str, KindLister] = {}
+        self._namespaces: TTLCache[str, Raw] = TTLCache(1000, NAMESPACE_TTL, clock.monotonic)
 
     def now(self) -> datetime:
         """Returns the API server's time."""
-        return self._wire.time.now()
+        return self._transport.time.now()
 
     def monotonic(self) -> float:
         """Returns seconds that never decrease."""
         return self._clock.monotonic()
 
     async def sleep(self, seconds: float) -> None:
-        await self._wire.time.sleep(seconds)
+        await self._transport.time.sleep(seconds)
 
     async def patch_metadata(
         self,
@@ -95,21 +103,21 @@ class Kube:
         return await self._patch((plural, namespace, name), uid, resource_version, changes, deadline)
 
     async def patch_if_equal(
-        self, plural: str, shown: Raw, metadata: Raw, deadline: Deadline
+        self, plural: str, expected_object: Raw, metadata: Raw, deadline: Deadline
     ) -> Patched | KubeFailure | None:
         """Sets fields of the metadata with a JSON patch, whose tests compare the object in the same transaction."""
-        meta = shown["metadata"]
+        meta = expected_object["metadata"]
         expected = {f"/metadata/{name}": value for name, value in meta.items()}
-        expected |= {f"/{name}": value for name, value in shown.items() if name != "metadata"}
+        expected |= {f"/{name}": value for name, value in expected_object.items() if name != "metadata"}
         operations = [{"op": "test", "path": path, "value": value} for path, value in expected.items()]
         operations += [{"op": "add", "path": f"/metadata/{name}", "value": value} for name, value in metadata.items()]
-        where, query = (plural, meta["namespace"] or "", meta["name"]), {"fieldManager": self._component}
-        answer = await self._ask("PATCH", where, deadline, query=query, content=operations, media=JSON_PATCH)
-        if isinstance(answer, KubeFailure):
-            return answer
-        if answer.status_code == 200:
-            return patched(answer)
-        return None if answer.status_code in UNEQUAL else trouble(answer)
+        target, query = (plural, meta["namespace"] or "", meta["name"]), {"fieldManager": self._component}
+        response = await self._request("PATCH", target, deadline, query=query, content=operations, media=JSON_PATCH)
+        if isinstance(response, KubeFailure):
+            return response
+        if response.status_code == 200:
+            return to_patched(response)
+        return None if response.status_code in PATCH_TEST_FAILURES else to_failure(response)
 
     async def set_finalizers(
         self,
@@ -126,41 +134,45 @@ class Kube:
         return await self._patch((plural, namespace, name), uid, resource_version, {"finalizers": finalizers}, deadline)
 
     async def _patch(
-        self, where: tuple[str, str, str], uid: str, version: str, changes: Mapping[str, Any], deadline: Deadline
+        self, target: tuple[str, str, str], uid: str, version: str, changes: Mapping[str, Any], deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
         """Merges into the metadata. The API server checks uid and resourceVersion (protocol §4.3)."""
-        answer = await self._ask(
+        response = await self._request(
             "PATCH",
-            where,
+            target,
             deadline,
             query={"fieldManager": self._component},
             content={"metadata": {"uid": uid, "resourceVersion": version, **changes}},
             media=MERGE_PATCH,
         )
-        if isinstance(answer, KubeFailure):
-            return answer
-        if answer.status_code == 200:
-            return patched(answer)
-        return stale(answer) if found_nothing(answer) or refused_precondition(answer) else trouble(answer)
+        if isinstance(response, KubeFailure):
+            return response
+        if response.status_code == 200:
+            return to_patched(response)
+        return (
+            to_stale(response) if is_not_found(response) or is_precondition_failed(response) else to_failure(response)
+        )
 
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Returns the live object, or None if it does not exist."""
-        answer = await self._ask("GET", (plural, namespace, name), deadline)
-        return answer if isinstance(answer, KubeFailure) else object_in(answer)
+        response = await self._request("GET", (plural, namespace, name), deadline)
+        return response if isinstance(response, KubeFailure) else to_object(response)
 
     async def get_shared(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Returns the live object, with one request for all passes that ask at about the same time."""
         return await self._get(self._prefix, (plural, namespace, name), deadline)
 
-    async def together(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
+    async def gather(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
         """Makes the calls side by side."""
         return list(await asyncio.gather(*calls))
 
-    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> Listed:
+    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> ListResult:
         """Returns all objects of a kind in all namespaces that match the label selector, if there is one."""
         if plural not in self._lists:
             path = path_of(self._prefix, plural, "")
-            self._lists[plural] = Lists(self._wire, self._clock, path, plural, partial(self._summary, plural))
+            self._lists[plural] = KindLister(
+                self._transport, self._clock, path, plural, partial(self._summarize, plural)
+            )
         return await self._lists[plural].read(selector, deadline)
 
     async def delete(
@@ -168,18 +180,18 @@ class Kube:
     ) -> Stale | KubeFailure | None:
         """Deletes one object, if it still has this uid. Returns None also if it no longer exists."""
         options = {"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": {"uid": uid}}
-        answer = await self._ask("DELETE", (plural, namespace, name), deadline, content=options)
-        if isinstance(answer, KubeFailure):
-            return answer
-        if answer.status_code in {200, 202} or found_nothing(answer):
+        response = await self._request("DELETE", (plural, namespace, name), deadline, content=options)
+        if isinstance(response, KubeFailure):
+            return response
+        if response.status_code in {200, 202} or is_not_found(response):
             return None
-        return stale(answer) if refused_precondition(answer) else trouble(answer)
+        return to_stale(response) if is_precondition_failed(response) else to_failure(response)
 
     async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Raw | KubeFailure | None:
         """Returns the live Namespace, None if it does not exist. A recent read of this `version` needs no request."""
-        known = self._namespaces.get(name)
-        if known is not None and version and known["metadata"].get("resourceVersion") == version:
-            return known
+        cached = self._namespaces.get(name)
+        if cached is not None and version and cached["metadata"].get("resourceVersion") == version:
+            return cached
         found = await self._get("/api/v1", ("namespaces", "", name), deadline)
         self._namespaces.pop(name, None)
         if isinstance(found, dict) and found.get("metadata"):
@@ -191,7 +203,7 @@ class Kube:
     ) -> SecretValue | KubeFailure | None:
         """Returns one value of a Secret, with UID and version; None unless a Secret has this type and key."""
         found = await self._get("/api/v1", ("secrets", namespace, name), deadline)
-        return value_of(found, key, secret_type) if isinstance(found, dict) else found
+        return secret_value_of(found, key, secret_type) if isinstance(found, dict) else found
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""
@@ -205,30 +217,30 @@ class Kube:
 
     async def plurals(self, deadline: Deadline) -> frozenset[str]:
         """Returns the kinds of the group that the API server is known to serve. Asking needs no right."""
-        answer = await self._wire.ask("GET", self._prefix, deadline, what="discovery")
-        found = {} if isinstance(answer, KubeFailure) else body(answer)
+        response = await self._transport.request("GET", self._prefix, deadline, resource="discovery")
+        found = {} if isinstance(response, KubeFailure) else json_body(response)
         return frozenset(resource["name"] for resource in found.get("resources") or ())
 
-    async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
+    async def is_crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
         """Returns whether the CustomResourceDefinition is deleted or being deleted, and its objects with it."""
         found = await self._get(
-            DEFINITIONS, ("customresourcedefinitions", "", f"{plural}.{self._group}"), deadline, METADATA
+            CRD_API, ("customresourcedefinitions", "", f"{plural}.{self._group}"), deadline, METADATA_ONLY
         )
         if isinstance(found, KubeFailure):
             return found
         return found is None or bool((found.get("metadata") or {}).get("deletionTimestamp"))
 
     async def _get(
-        self, prefix: str, where: tuple[str, str, str], deadline: Deadline, headers: Mapping[str, str] | None = None
+        self, prefix: str, target: tuple[str, str, str], deadline: Deadline, headers: Mapping[str, str] | None = None
     ) -> Raw | KubeFailure | None:
         try:
-            path = path_of(prefix, *where)
+            path = path_of(prefix, *target)
         except ValueError:
             return None  # no object can have this name
 
-        async def read(_questions: Sequence[str], until: Deadline) -> Raw | KubeFailure | None:
-            answer = await self._wire.ask("GET", path, until, what=where[0], headers=headers)
-            return answer if isinstance(answer, KubeFailure) else object_in(answer)
+        async def read(_queries: Sequence[str], until: Deadline) -> Raw | KubeFailure | None:
+            response = await self._transport.request("GET", path, until, resource=target[0], headers=headers)
+            return response if isinstance(response, KubeFailure) else to_object(response)
 
         return await self._gets.join(path, read, deadline)
 
@@ -240,12 +252,12 @@ class Kube:
         """Sends the queued Events until the deadline and drops the rest."""
         await self._events.drain(deadline)
 
-    async def _ask(
-        self, method: str, where: tuple[str, str, str | None], deadline: Deadline, **request: Any
+    async def _request(
+        self, method: str, target: tuple[str, str, str | None], deadline: Deadline, **request: Any
     ) -> Response | KubeFailure:
-        plural, namespace, name = where
+        plural, namespace, name = target
         try:
             path = path_of(self._prefix, plural, namespace, name)
-        except ValueError as fault:
-            return KubeFailure(str(fault))
-        return await self._wire.ask(method, path, deadline, what=plural, **request)
+        except ValueError as error:
+            return KubeFailure(str(error))
+        return await self._transport.request(method, path, deadline, resource=plural, **request)

@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from hooks.clock import Clock
 
-SLACK = timedelta(seconds=1)
+TOLERANCE = timedelta(seconds=1)
 """Smaller differences come from network and scheduling, and do not change the correction."""
 
 
@@ -28,19 +28,19 @@ class ServerClock:
     async def sleep(self, seconds: float) -> None:
         await self._clock.sleep(seconds)
 
-    def learn(self, date: str | None, sent: datetime) -> None:
+    def adjust(self, date: str | None, sent: datetime) -> None:
         """Updates the correction from a response's `Date`; `sent` is when the request was sent, by the local clock."""
-        at = _parse(date)
-        if at is None:
+        server_time = _parse_date(date)
+        if server_time is None:
             return
         # The server wrote the header between `sent` and now, and cut it to whole seconds.
-        least, most = at - self._clock.now(), at + timedelta(seconds=1) - sent
-        if not least - SLACK <= self._offset <= most + SLACK:
-            self._offset = timedelta(seconds=round(((least + most) / 2).total_seconds()))
+        min_offset, max_offset = server_time - self._clock.now(), server_time + timedelta(seconds=1) - sent
+        if not min_offset - TOLERANCE <= self._offset <= max_offset + TOLERANCE:
+            self._offset = timedelta(seconds=round(((min_offset + max_offset) / 2).total_seconds()))
 
 
 @lru_cache(2)
-def _parse(date: str | None) -> datetime | None:
+def _parse_date(date: str | None) -> datetime | None:
     try:
         at = parsedate_to_datetime(date) if date else None
     except ValueError:

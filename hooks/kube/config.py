@@ -9,15 +9,15 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 from hooks.http import AsyncClient, Limits, Request, Timeout
-from hooks.kube.kubeconfig import Access, Unusable, read_kubeconfig
-from hooks.reading.fault import Unreadable
-from hooks.reading.text import read_word
-from hooks.transport.clients import ClusterClient
+from hooks.kube.kubeconfig import KubeconfigError, RestConfig, read_kubeconfig
+from hooks.reading.fault import InvalidFileError
+from hooks.reading.text import read_token
+from hooks.transport.clients import ApiServerClient
 
-__all__ = ["ACCOUNT", "Unusable", "client_for", "connect", "foreign_client"]
+__all__ = ["SERVICE_ACCOUNT_DIR", "KubeconfigError", "client_for", "connect", "untrusted_client"]
 
-ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
-LARGEST_FOREIGN = 16 * 2**20
+SERVICE_ACCOUNT_DIR = Path("/var/run/secrets/kubernetes.io/serviceaccount")
+MAX_REMOTE_RESPONSE = 16 * 2**20
 """Bytes of a response from another cluster."""
 
 
@@ -25,26 +25,26 @@ def connect(
     kubeconfig: Path | None,
     user_agent: str,
     environ: Mapping[str, str] = os.environ,
-    account: Path = ACCOUNT,
+    account: Path = SERVICE_ACCOUNT_DIR,
     *,
     lean: bool = False,
 ) -> AsyncClient:
     """Returns a client with the server as its base URL. Without a kubeconfig, it uses the pod's service account.
 
-    `lean`: only `Wire` uses the client, so the cheaper `ClusterClient` will do. Raises `Unusable` with the reason.
+    `lean`: only `Wire` uses the client, so the cheaper `ApiServerClient` will do. Raises `KubeconfigError` with the reason.
     """
     return client_for(
-        read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster(environ, account), user_agent, lean=lean
+        read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster_config(environ, account), user_agent, lean=lean
     )
 
 
-def client_for(access: Access, user_agent: str, *, lean: bool = False) -> AsyncClient:
-    """Returns a client with the server as its base URL. Raises `Unusable`."""
-    token, tls = access.token, _trust(access)
+def client_for(config: RestConfig, user_agent: str, *, lean: bool = False) -> AsyncClient:
+    """Returns a client with the server as its base URL. Raises `KubeconfigError`."""
+    token, tls = config.token, _tls_context(config)
     if lean:
-        return ClusterClient(access.server, tls, _headers(access, user_agent, "gzip"))
+        return ApiServerClient(config.server, tls, _header_source(config, user_agent, "gzip"))
     return AsyncClient(
-        base_url=access.server,
+        base_url=config.server,
         verify=tls or True,
         auth=_Bearer(token) if token else None,
         timeout=Timeout(10.0),
@@ -54,53 +54,55 @@ def client_for(access: Access, user_agent: str, *, lean: bool = False) -> AsyncC
     )
 
 
-def foreign_client(access: Access, user_agent: str) -> AsyncClient:
-    """Returns a client for a server that a user has chosen, and that may be hostile. Raises `Unusable`."""
-    return ClusterClient(access.server, _trust(access), _headers(access, user_agent, "identity"), LARGEST_FOREIGN)
+def untrusted_client(config: RestConfig, user_agent: str) -> AsyncClient:
+    """Returns a client for a server that a user has chosen, and that may be hostile. Raises `KubeconfigError`."""
+    return ApiServerClient(
+        config.server, _tls_context(config), _header_source(config, user_agent, "identity"), MAX_REMOTE_RESPONSE
+    )
 
 
-def _headers(access: Access, user_agent: str, encoding: str) -> Callable[[], Mapping[str, str]]:
+def _header_source(config: RestConfig, user_agent: str, encoding: str) -> Callable[[], Mapping[str, str]]:
     fixed = {"user-agent": user_agent, "accept-encoding": encoding}
-    bearer = _Bearer(access.token) if access.token else None
+    bearer = _Bearer(config.token) if config.token else None
     return lambda: {**fixed, "authorization": f"Bearer {bearer.current()}"} if bearer else fixed
 
 
-def _in_cluster(environ: Mapping[str, str], account: Path) -> Access:
+def _in_cluster_config(environ: Mapping[str, str], account: Path) -> RestConfig:
     host, port = environ.get("KUBERNETES_SERVICE_HOST"), environ.get("KUBERNETES_SERVICE_PORT", "443")
     if not host:
-        raise Unusable("not inside a cluster (KUBERNETES_SERVICE_HOST is unset): pass --kubeconfig FILE")
+        raise KubeconfigError("not inside a cluster (KUBERNETES_SERVICE_HOST is unset): pass --kubeconfig FILE")
     token, authority = account / "token", account / "ca.crt"
     if not token.is_file() or not authority.is_file():
-        raise Unusable(f"no service account at {account}: mount its token, or pass --kubeconfig FILE")
+        raise KubeconfigError(f"no service account at {account}: mount its token, or pass --kubeconfig FILE")
     server = f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
-    return Access(server, token=token, authority=authority.read_text("utf-8"))
+    return RestConfig(server, token=token, authority=authority.read_text("utf-8"))
 
 
-def _trust(access: Access) -> ssl.SSLContext | None:
-    if access.server.startswith("http://"):
+def _tls_context(config: RestConfig) -> ssl.SSLContext | None:
+    if config.server.startswith("http://"):
         return None
     try:
-        context = ssl.create_default_context(cadata=access.authority or None)
-        if access.insecure:
+        context = ssl.create_default_context(cadata=config.authority or None)
+        if config.insecure:
             context.check_hostname = False
             context.verify_mode = ssl.CERT_NONE
-        if access.certificate:
-            _identify(context, access)
-    except (OSError, ValueError) as fault:  # ssl.SSLError is an OSError
-        raise Unusable(f"the certificates for {access.server} are not valid: {fault}") from None
+        if config.certificate:
+            _load_client_certificate(context, config)
+    except (OSError, ValueError) as error:  # ssl.SSLError is an OSError
+        raise KubeconfigError(f"the certificates for {config.server} are not valid: {error}") from None
     return context
 
 
-def _identify(context: ssl.SSLContext, access: Access) -> None:
+def _load_client_certificate(context: ssl.SSLContext, config: RestConfig) -> None:
     """Loads the client certificate from a temporary file, because the ssl module reads only files."""
     with tempfile.TemporaryDirectory() as directory:
         pem = Path(directory) / "client.pem"
         pem.touch(mode=0o600)
-        pem.write_bytes(access.certificate + b"\n" + access.key)
-        context.load_cert_chain(pem, password=_no_password)
+        pem.write_bytes(config.certificate + b"\n" + config.key)
+        context.load_cert_chain(pem, password=_refuse_password)
 
 
-def _no_password() -> str:
+def _refuse_password() -> str:
     """Refuses an encrypted key. Trying any password takes as long as the key's author wants, and blocks the process."""
     raise ValueError("the client key is encrypted: store it without a password")
 
@@ -111,7 +113,7 @@ class _Bearer:
     def __init__(self, token: str | Path) -> None:
         self._file = token if isinstance(token, Path) else None
         self._token = token if isinstance(token, str) else ""
-        self._seen = 0
+        self._mtime = 0
 
     def __call__(self, request: Request) -> Request:
         request.headers["Authorization"] = f"Bearer {self.current()}"
@@ -120,9 +122,9 @@ class _Bearer:
     def current(self) -> str:
         if self._file is not None:
             try:
-                changed = self._file.stat().st_mtime_ns
-                if changed != self._seen:
-                    self._token, self._seen = read_word(str(self._file), self._file.read_bytes()), changed
-            except (OSError, Unreadable):
+                mtime = self._file.stat().st_mtime_ns
+                if mtime != self._mtime:
+                    self._token, self._mtime = read_token(str(self._file), self._file.read_bytes()), mtime
+            except (OSError, InvalidFileError):
                 pass  # the file may be missing during a rotation; the previous token is still valid
         return self._token

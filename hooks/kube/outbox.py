@@ -8,20 +8,20 @@ from collections.abc import Awaitable, Callable
 from typing import Generic, TypeVar
 
 T = TypeVar("T")
-AT_ONCE = 4
+MAX_IN_FLIGHT = 4
 """Messages that are on their way at the same time. Passes need the other connections."""
-MOST = 5000
+MAX_QUEUED = 5000
 """Messages in all queues together."""
 
 
-class Outbox(Generic[T]):
+class SendQueue(Generic[T]):
     """Has a queue of `length` messages for each sender. Each keeps its order, and the senders take turns."""
 
     def __init__(self, send: Callable[[T], Awaitable[None]], length: int) -> None:
         self._send = send
         self._length = length
         self._waiting = 0
-        self._turn = asyncio.Semaphore(AT_ONCE)
+        self._slots = asyncio.Semaphore(MAX_IN_FLIGHT)
         self._queues: dict[str, tuple[deque[T], asyncio.Task[None]]] = {}
 
     @property
@@ -31,10 +31,10 @@ class Outbox(Generic[T]):
     def put(self, message: T, sender: str) -> bool:
         """Queues a message. Returns False if there was no room, so that the sender's oldest one was dropped."""
         if sender not in self._queues:
-            self._queues[sender] = deque(), asyncio.get_running_loop().create_task(self._work(sender))
+            self._queues[sender] = deque(), asyncio.get_running_loop().create_task(self._send_all(sender))
         queue, _ = self._queues[sender]
         queue.append(message)
-        if len(queue) > self._length or self._waiting >= MOST:
+        if len(queue) > self._length or self._waiting >= MAX_QUEUED:
             queue.popleft()
             return False
         self._waiting += 1
@@ -48,11 +48,11 @@ class Outbox(Generic[T]):
                 worker.cancel()
             await asyncio.wait(workers)
 
-    async def _work(self, sender: str) -> None:
+    async def _send_all(self, sender: str) -> None:
         queue, _ = self._queues[sender]
         try:
             while queue:
-                async with self._turn:
+                async with self._slots:
                     self._waiting -= 1
                     await self._send(queue.popleft())
         finally:

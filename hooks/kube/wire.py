@@ -16,8 +16,8 @@ from hooks.http import URL, AsyncClient, HTTPError, InvalidURL, Response
 from hooks.kube.clock import ServerClock
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
-from hooks.transport.clients import ClusterClient
-from hooks.transport.pool import Allowance
+from hooks.transport.clients import ApiServerClient
+from hooks.transport.pool import MemoryAllowance
 
 Observe = Callable[[str, str, int, float], None]
 """Called with verb, resource, status (0: no response) and seconds."""
@@ -32,7 +32,7 @@ _NAME = re.compile(r"[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
 _ESCAPE = re.compile(r"\\\\|(\\ud[89ab]..\\ud[c-f]..)")
 
 
-def _encoded(content: object) -> bytes:
+def _encode_body(content: object) -> bytes:
     """Returns JSON that is also YAML, as an apply must be. YAML has no pairs of escapes for characters like emoji."""
     text = json.dumps(content, allow_nan=False)
     if "\\ud" in text:
@@ -52,11 +52,11 @@ def path_of(prefix: str, plural: str, namespace: str, name: str | None = None) -
     return "/".join([prefix, *parts])
 
 
-class Wire:
+class KubeTransport:
     """Sends requests within a deadline. Network errors are returned, not raised."""
 
     def __init__(
-        self, client: AsyncClient, clock: Clock, observe: Observe | None, allowance: Allowance | None = None
+        self, client: AsyncClient, clock: Clock, observe: Observe | None, allowance: MemoryAllowance | None = None
     ) -> None:
         self._client = client
         self._root = str(client.base_url).rstrip("/")
@@ -67,65 +67,65 @@ class Wire:
         self._headers = {"Accept": JSON}
         self.time = ServerClock(clock)
 
-    def acting_as(self, user: str) -> Wire:
+    def impersonating(self, user: str) -> KubeTransport:
         """Returns a wire over the same connections, whose requests have the rights of this user."""
         other = copy(self)
         other._headers = self._headers | {"Impersonate-User": user}  # noqa: SLF001 - the same class
         return other
 
-    def within(self, allowance: Allowance | None) -> Wire:
+    def with_allowance(self, allowance: MemoryAllowance | None) -> KubeTransport:
         """Returns a wire over the same connections, whose responses must fit into this allowance."""
         other = copy(self)
         other._allowance = allowance  # noqa: SLF001 - the same class
         return other
 
-    async def ask(
+    async def request(
         self,
         method: str,
         path: str,
         deadline: Deadline,
         *,
-        what: str,
+        resource: str,
         query: Mapping[str, str] | None = None,
         content: Mapping[str, Any] | Sequence[Any] | None = None,
         media: str = JSON,
         headers: Mapping[str, str] | None = None,
     ) -> Response | KubeFailure:
-        """Returns the response with any status, or a failure if there is none. `what` is the resource in metrics."""
-        left = deadline.remaining(self._clock.monotonic())
-        if left <= 0:
+        """Returns the response with any status, or a failure if there is none. `resource` is the resource in metrics."""
+        remaining = deadline.remaining(self._clock.monotonic())
+        if remaining <= 0:
             return KubeFailure("no time was left to call the Kubernetes API")
         if self._client.is_closed:
             return KubeFailure("the operator has closed the connection")
-        began, sent = self._clock.monotonic(), self._clock.now()
+        start, sent = self._clock.monotonic(), self._clock.now()
         target = f"{path}?{urlencode(query)}" if query else path
-        data = None if content is None else _encoded(content)
+        data = None if content is None else _encode_body(content)
         fields = {**self._headers, **({} if content is None else {"Content-Type": media}), **(headers or {})}
-        answer: Response | KubeFailure
+        response: Response | KubeFailure
         try:
-            async with asyncio.timeout(left):
-                answer = await self._send(method, target, fields, data, left)
+            async with asyncio.timeout(remaining):
+                response = await self._send(method, target, fields, data, remaining)
         except TimeoutError:
-            answer = KubeFailure(f"the Kubernetes API did not answer within {left:.0f} s")
-        except (HTTPError, InvalidURL, OSError) as fault:
-            answer = KubeFailure(f"the Kubernetes API could not be reached: {type(fault).__name__}")
-        if self._allowance and self._allowance.left < 0:
-            answer = KubeFailure("the responses are too large for one pass: read or apply fewer objects")
-        self._note(method, what, answer, began)
-        if isinstance(answer, Response):
-            self.time.learn(answer.headers.get("Date"), sent)
-        return answer
+            response = KubeFailure(f"the Kubernetes API did not answer within {remaining:.0f} s")
+        except (HTTPError, InvalidURL, OSError) as error:
+            response = KubeFailure(f"the Kubernetes API could not be reached: {type(error).__name__}")
+        if self._allowance and self._allowance.remaining < 0:
+            response = KubeFailure("the responses are too large for one pass: read or apply fewer objects")
+        self._record_metrics(method, resource, response, start)
+        if isinstance(response, Response):
+            self.time.adjust(response.headers.get("Date"), sent)
+        return response
 
     def _send(
-        self, method: str, target: str, headers: dict[str, str], content: bytes | None, left: float
+        self, method: str, target: str, headers: dict[str, str], content: bytes | None, remaining: float
     ) -> Awaitable[Response]:
-        if isinstance(self._client, ClusterClient):
-            return self._client.cluster.ask(method, self._prefix + target, headers, content, self._allowance)
+        if isinstance(self._client, ApiServerClient):
+            return self._client.cluster.send(method, self._prefix + target, headers, content, self._allowance)
         limits: dict[str, Any] = {"extensions": {"allowance": self._allowance}} if self._allowance else {}
         url = _url(self._root + target)
-        return self._client.request(method, url, content=content, headers=headers, timeout=left, **limits)
+        return self._client.request(method, url, content=content, headers=headers, timeout=remaining, **limits)
 
-    def _note(self, method: str, what: str, answer: Response | KubeFailure, began: float) -> None:
+    def _record_metrics(self, method: str, resource: str, response: Response | KubeFailure, start: float) -> None:
         if self._observe is not None:
-            status = answer.status_code if isinstance(answer, Response) else 0
-            self._observe(method, what, status, self._clock.monotonic() - began)
+            status = response.status_code if isinstance(response, Response) else 0
+            self._observe(method, resource, status, self._clock.monotonic() - start)

@@ -8,11 +8,11 @@ from typing import Any, cast
 
 from hooks.http import URL, AsyncByteStream, AsyncClient, ByteStream, Request, Response, Timeout
 
-_PLAIN = frozenset({"content", "headers", "timeout", "follow_redirects"})
+_PLAIN_OPTIONS = frozenset({"content", "headers", "timeout", "follow_redirects"})
 
 
 @lru_cache(4096)
-def _parsed(url: str) -> URL:
+def _parse_url(url: str) -> URL:
     return URL(url)
 
 
@@ -29,11 +29,11 @@ class LeanClient(AsyncClient):
         if options.keys() == {"json"} and options["json"] is not None:
             options = {"content": json.dumps(options["json"]).encode(), "headers": {"Content-Type": "application/json"}}
         body = options.get("content") or b""
-        plain = options.keys() <= _PLAIN and isinstance(body, bytes)
+        plain = options.keys() <= _PLAIN_OPTIONS and isinstance(body, bytes)
         if not plain or self.auth or any(self.event_hooks.values()):
             return await super().request(method, url, **options)
         text = str(url)
-        target = _parsed(text if "://" in text else f"{str(self.base_url).rstrip('/')}/{text.lstrip('/')}")
+        target = _parse_url(text if "://" in text else f"{str(self.base_url).rstrip('/')}/{text.lstrip('/')}")
         headers = {b"host": target.netloc, b"content-length": b"%d" % len(body)}
         headers |= {name.lower(): value for name, value in self.headers.raw}
         headers |= {name.lower().encode(): value.encode() for name, value in (options.get("headers") or {}).items()}

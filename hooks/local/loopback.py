@@ -23,53 +23,53 @@ class _Exchange(AsyncByteStream):
     def __init__(self, request: Request, body: bytes) -> None:
         self.request = request
         self.body: bytes | None = body
-        self.out: asyncio.Queue[Message | None] = asyncio.Queue()
-        self.gone = asyncio.Event()
-        self.dead = False
+        self.sent: asyncio.Queue[Message | None] = asyncio.Queue()
+        self.disconnected = asyncio.Event()
+        self.is_cut = False
         self.task: asyncio.Task[None] | None = None
 
     async def receive(self) -> Message:
         if self.body is not None:
             body, self.body = self.body, None
             return {"type": "http.request", "body": body, "more_body": False}
-        await self.gone.wait()
+        await self.disconnected.wait()
         return {"type": "http.disconnect"}
 
     async def send(self, message: Message) -> None:
-        if self.gone.is_set():
+        if self.disconnected.is_set():
             return
-        self.out.put_nowait(message)
+        self.sent.put_nowait(message)
 
     async def run(self, app: App, scope: dict[str, Any]) -> None:
         try:
             await app(scope, self.receive, self.send)
         finally:
-            self.out.put_nowait(None)
+            self.sent.put_nowait(None)
 
     def cut(self) -> None:
-        self.dead = True
-        self.gone.set()
-        self.out.put_nowait(None)
+        self.is_cut = True
+        self.disconnected.set()
+        self.sent.put_nowait(None)
         if self.task is not None:
             self.task.cancel()
 
-    async def next(self, timeout: float | None) -> Message | None:
+    async def next_message(self, timeout: float | None) -> Message | None:
         try:
             if timeout is None:
-                message = await self.out.get()
+                message = await self.sent.get()
             else:
                 async with asyncio.timeout(timeout):
-                    message = await self.out.get()
+                    message = await self.sent.get()
         except TimeoutError:
-            self.gone.set()
+            self.disconnected.set()
             raise ReadTimeout("no answer in time", request=self.request) from None
-        if self.dead:
+        if self.is_cut:
             raise ReadError("connection lost", request=self.request)
         return message
 
     async def __aiter__(self) -> AsyncIterator[bytes]:
         while True:
-            message = await self.next(None)
+            message = await self.next_message(None)
             if message is None:
                 return
             if message.get("body"):
@@ -78,7 +78,7 @@ class _Exchange(AsyncByteStream):
                 return
 
     async def aclose(self) -> None:
-        self.gone.set()
+        self.disconnected.set()
 
 
 class Loopback(AsyncBaseTransport):
@@ -106,25 +106,25 @@ class Loopback(AsyncBaseTransport):
             raise ConnectError(f"nobody listens at {host}", request=request)
         exchange = _Exchange(request, body)
         self.running.setdefault(host, {})[exchange] = None
-        exchange.task = asyncio.get_running_loop().create_task(exchange.run(app, _scope(request)))
-        exchange.task.add_done_callback(lambda task: self._done(host, exchange, task))
+        exchange.task = asyncio.get_running_loop().create_task(exchange.run(app, _asgi_scope(request)))
+        exchange.task.add_done_callback(lambda task: self._on_done(host, exchange, task))
         timeout = request.extensions.get("timeout", {}).get("read")
         try:
-            start = await exchange.next(timeout)
+            start = await exchange.next_message(timeout)
         except asyncio.CancelledError:
-            exchange.gone.set()
+            exchange.disconnected.set()
             raise
         if start is None:
             raise ReadError("connection closed without an answer", request=request)
         return Response(start["status"], headers=start.get("headers", []), stream=exchange, request=request)
 
-    def _done(self, host: str, exchange: _Exchange, task: asyncio.Task[None]) -> None:
+    def _on_done(self, host: str, exchange: _Exchange, task: asyncio.Task[None]) -> None:
         del self.running[host][exchange]
         if not task.cancelled():
             task.exception()  # the caller sees an exception of the handler as a lost connection
 
 
-def _scope(request: Request) -> dict[str, Any]:
+def _asgi_scope(request: Request) -> dict[str, Any]:
     url = request.url
     return {
         "type": "http",

@@ -12,49 +12,57 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from hooks.manifests.chart import Value, defaults
+from hooks.manifests.chart import ChartValue, template_defaults
 from hooks.manifests.controllers import composite_controllers
-from hooks.manifests.metacontroller import subchart
+from hooks.manifests.metacontroller import subchart_files
 from hooks.manifests.names import OperatorNames
 from hooks.manifests.rbac import metacontroller_secrets, rule
-from hooks.manifests.text import banner, manifest
+from hooks.manifests.text import banner, render_manifest
 from hooks.meta.objects import Raw
 
-SHARED = "templates/shared"
+SHARED_FOLDER = "templates/shared"
 """The folder of a chart with the generated templates."""
-KEEP = {"helm.sh/resource-policy": "keep"}
+KEEP_ANNOTATION = {"helm.sh/resource-policy": "keep"}
 """Without it, `helm uninstall` would delete the CRDs, and with them all objects and what these have created."""
 
 
-def shared_files(
-    head: str, chart: str, operator: str, names: OperatorNames, crds: Iterable[Raw], rules: Raw, table: Iterable[Value]
+def shared_chart_files(
+    header: str,
+    chart: str,
+    operator: str,
+    names: OperatorNames,
+    crds: Iterable[Raw],
+    rules: Raw,
+    table: Iterable[ChartValue],
 ) -> dict[str, str]:
-    """Returns the text of each file by its path. `head` is the banner, and `chart` the folder of the chart."""
-    words = {"@operator@": operator, "@chart@": Path(chart).name, "@group@": names.group}
+    """Returns the text of each file by its path. `header` is the banner, and `chart` the folder of the chart."""
+    placeholders = {"@operator@": operator, "@chart@": Path(chart).name, "@group@": names.group}
     return {
-        **{f"{chart}/{SHARED}/{name}": text for name, text in _templates(words)},
-        **subchart(chart),
+        **{f"{chart}/{SHARED_FOLDER}/{name}": text for name, text in _render_templates(placeholders)},
+        **subchart_files(chart),
         **{
-            f"{chart}/generated/crds/{crd['spec']['names']['plural']}.yaml": manifest(head, [_kept(crd)])
+            f"{chart}/generated/crds/{crd['spec']['names']['plural']}.yaml": render_manifest(
+                header, [_with_keep_policy(crd)]
+            )
             for crd in crds
         },
-        f"{chart}/generated/compositecontrollers.yaml": manifest(
-            head,
+        f"{chart}/generated/compositecontrollers.yaml": render_manifest(
+            header,
             [{"items": composite_controllers(names._replace(base_url=""), resync_period=0)}],
             "The template adds host and credentials, and the resync period where it is 0.",
         ),
-        f"{chart}/generated/rbac.yaml": manifest(head, [rules]),
-        f"{chart}/generated/defaults.yaml": manifest(head, [{"items": defaults(table)}]),
+        f"{chart}/generated/rbac.yaml": render_manifest(header, [rules]),
+        f"{chart}/generated/defaults.yaml": render_manifest(header, [{"items": template_defaults(table)}]),
     }
 
 
-def role_rules(names: OperatorNames, hooks: list[Raw], metacontroller: list[Raw]) -> Raw:
+def role_rules(names: OperatorNames, webhooks: list[Raw], metacontroller: list[Raw]) -> Raw:
     """Returns the rules of each ClusterRole. Neither view nor edit may write the status: only the operator does."""
     plurals = list(names.plurals)
     view = rule(names.group, [*plurals, *(f"{plural}/status" for plural in plurals)], ["get", "list", "watch"])
     return {
         "aggregateLabel": names.aggregate_label,
-        "hooks": _rules(hooks),
+        "hooks": _rules(webhooks),
         "metacontroller": _rules(metacontroller),
         "metacontrollerSecrets": metacontroller_secrets(names)["rules"],
         "view": [view],
@@ -63,17 +71,17 @@ def role_rules(names: OperatorNames, hooks: list[Raw], metacontroller: list[Raw]
 
 
 def _rules(objects: list[Raw]) -> list[Raw]:
-    return [one for item in objects for one in item.get("rules", ())]
+    return [entry for item in objects for entry in item.get("rules", ())]
 
 
-def _templates(words: dict[str, str]) -> Iterator[tuple[str, str]]:
+def _render_templates(placeholders: dict[str, str]) -> Iterator[tuple[str, str]]:
     for file in sorted(Path(__file__).with_name("templates").iterdir()):
         text = file.read_text("utf-8")
         text = text if file.name.startswith("_") else '{{- include "@operator@.defaults" . -}}\n' + text
-        for word, name in words.items():
-            text = text.replace(word, name)
+        for placeholder, name in placeholders.items():
+            text = text.replace(placeholder, name)
         yield file.name, "{{- /* " + banner("hooks/manifests/templates") + " */ -}}\n" + text
 
 
-def _kept(definition: Raw) -> Raw:
-    return {**definition, "metadata": {**definition["metadata"], "annotations": KEEP}}
+def _with_keep_policy(crd: Raw) -> Raw:
+    return {**crd, "metadata": {**crd["metadata"], "annotations": KEEP_ANNOTATION}}

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from hooks.manifests.names import OperatorNames
 
-HOOK_TIMEOUT = 30
+WEBHOOK_TIMEOUT = 30
 """Seconds that Metacontroller waits for sync and finalize. A pass must end earlier."""
 CUSTOMIZE_TIMEOUT = 5
 """Seconds that Metacontroller waits for customize, which reads at most the list of kinds."""
@@ -19,7 +19,7 @@ RESYNC_PERIOD = 300
 """Seconds between two syncs of an object if neither a watch event nor `resyncAfterSeconds` triggers one earlier."""
 
 
-class SecretKey(NamedTuple):
+class SecretLocation(NamedTuple):
     """Refers to a key in a Secret."""
 
     namespace: str
@@ -27,7 +27,7 @@ class SecretKey(NamedTuple):
     key: str = ""
 
 
-class Trust(NamedTuple):
+class WebhookAuth(NamedTuple):
     """Configures how Metacontroller and the webhooks authenticate each other.
 
     `ca` is PEM text in the CompositeController: a reference to a Secret would make Metacontroller watch all Secrets.
@@ -35,62 +35,62 @@ class Trust(NamedTuple):
     """
 
     ca: str = ""
-    bearer: SecretKey | None = None
-    client: SecretKey | None = None
+    bearer: SecretLocation | None = None
+    client: SecretLocation | None = None
     """Secret with Metacontroller's client certificate, `tls.crt` and `tls.key`."""
     edition: str = ""
 
 
-NO_TRUST = Trust()
+NO_AUTH = WebhookAuth()
 
 
 def composite_controllers(
     names: OperatorNames,
-    hook_timeout: int = HOOK_TIMEOUT,
+    webhook_timeout: int = WEBHOOK_TIMEOUT,
     customize_timeout: int = CUSTOMIZE_TIMEOUT,
     resync_period: int = RESYNC_PERIOD,
-    trust: Trust = NO_TRUST,
+    auth: WebhookAuth = NO_AUTH,
 ) -> list[dict[str, Any]]:
     """Returns one CompositeController for each kind. All times are in seconds."""
-    timeouts = {"sync": hook_timeout, "finalize": hook_timeout, "customize": customize_timeout}
-    return [_controller(names, plural, timeouts, resync_period, trust) for plural in names.plurals]
+    timeouts = {"sync": webhook_timeout, "finalize": webhook_timeout, "customize": customize_timeout}
+    return [_controller(names, plural, timeouts, resync_period, auth) for plural in names.plurals]
 
 
 def _controller(
-    names: OperatorNames, plural: str, timeouts: dict[str, int], resync_period: int, trust: Trust
+    names: OperatorNames, plural: str, timeouts: dict[str, int], resync_period: int, auth: WebhookAuth
 ) -> dict[str, Any]:
     group, version, base_url = names.group, names.version, names.base_url
     parent: dict[str, Any] = {"apiVersion": f"{group}/{version}", "resource": plural}
     if names.ignore_status_changes:
         parent["ignoreStatusChanges"] = True
-    query = f"?edition={trust.edition}" if trust.edition else ""
+    query = f"?edition={auth.edition}" if auth.edition else ""
     return {
         "apiVersion": "metacontroller.k8s.io/v1alpha1",
         "kind": "CompositeController",
         "metadata": {"name": f"{plural}.{group}"},
         "spec": {
             "generateSelector": True,
-            "resyncPeriodSeconds": DAY if plural in names.self_timed else resync_period,
+            "resyncPeriodSeconds": DAY if plural in names.own_interval else resync_period,
             "parentResource": parent,
             "hooks": {
-                name: _hook(f"{base_url}/v2/{plural}/{name}{query}", timeout, trust)
+                name: _webhook(f"{base_url}/v2/{plural}/{name}{query}", timeout, auth)
                 for name, timeout in timeouts.items()
             },
         },
     }
 
 
-def _hook(url: str, timeout: int, trust: Trust) -> dict[str, Any]:
+def _webhook(url: str, timeout: int, auth: WebhookAuth) -> dict[str, Any]:
     """Returns one hook. It needs an explicit version, because Metacontroller's default is v1."""
-    return {"version": "v2", "webhook": {"url": url, "timeout": f"{timeout}s", **_known(trust)}}
+    return {"version": "v2", "webhook": {"url": url, "timeout": f"{timeout}s", **_auth_fields(auth)}}
 
 
-def _known(trust: Trust) -> dict[str, Any]:
+def _auth_fields(auth: WebhookAuth) -> dict[str, Any]:
     settings: dict[str, Any] = {}
-    if trust.ca:
-        settings["caBundle"] = {"inline": trust.ca}
-    if trust.bearer is not None:
-        settings["authorization"] = {"type": "Bearer", "secretRef": trust.bearer._asdict()}
-    if trust.client is not None:
-        settings["clientTLS"] = {"secretRef": {"name": trust.client.name, "namespace": trust.client.namespace}}
+    if auth.ca:
+        settings["caBundle"] = {"inline": auth.ca}
+    if auth.bearer is not None:
+        settings["authorization"] = {"type": "Bearer", "secretRef": auth.bearer._asdict()}
+    if auth.client is not None:
+        settings["clientTLS"] = {"secretRef": {"name": auth.client.name, "namespace": auth.client.namespace}}
     return settings

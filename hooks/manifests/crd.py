@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.manifests.schema import RULES, Schema
-from hooks.manifests.served import Served
+from hooks.manifests.schema import VALIDATIONS, Schema
+from hooks.manifests.served import ServedKind
 
 
-def custom_resource_definition(group: str, version: str, kind: Served) -> dict[str, Any]:
+def custom_resource_definition(group: str, version: str, kind: ServedKind) -> dict[str, Any]:
     """Returns a namespaced definition with one version."""
     served: dict[str, Any] = {"name": version, "served": True, "storage": True}
     if kind.status is not None:
         served["subresources"] = {"status": {}}
     if kind.selectable:
         served["selectableFields"] = [{"jsonPath": path} for path in kind.selectable]
-    served |= {"additionalPrinterColumns": kind.columns, "schema": {"openAPIV3Schema": _root(kind)}}
+    served |= {"additionalPrinterColumns": kind.columns, "schema": {"openAPIV3Schema": _root_schema(kind)}}
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
@@ -24,7 +24,7 @@ def custom_resource_definition(group: str, version: str, kind: Served) -> dict[s
     }
 
 
-def _root(kind: Served) -> Schema:
+def _root_schema(kind: ServedKind) -> Schema:
     """Returns the schema of the whole object. `spec` is optional, as in the Go operators' CRDs."""
     properties: Schema = {
         "apiVersion": {"type": "string"},
@@ -37,4 +37,4 @@ def _root(kind: Served) -> Schema:
         # every object larger, and every write slower.
         properties["status"] = {**kind.status, "x-kubernetes-map-type": "atomic"}
     root: Schema = {"description": kind.spec["description"], "type": "object", "properties": properties}
-    return {**root, RULES: list(kind.rules)} if kind.rules else root
+    return {**root, VALIDATIONS: list(kind.rules)} if kind.rules else root

@@ -9,12 +9,12 @@ from typing import Any, NamedTuple
 from hooks.manifests.controllers import composite_controllers
 from hooks.manifests.crd import custom_resource_definition
 from hooks.manifests.names import OperatorNames
-from hooks.manifests.served import Served
-from hooks.manifests.text import manifest
+from hooks.manifests.served import ServedKind
+from hooks.manifests.text import render_manifest
 from hooks.meta.objects import Raw
 
 
-class Folders(NamedTuple):
+class OutputFolders(NamedTuple):
     """Folders of the repository that contain only generated files of one operator."""
 
     crds: str
@@ -23,61 +23,64 @@ class Folders(NamedTuple):
     samples: str
 
 
-class Operator(NamedTuple):
+class OperatorManifests(NamedTuple):
     """Describes an operator to `operator_files`."""
 
     names: OperatorNames
-    kinds: Sequence[Served]
-    hooks_rbac: list[Raw]
+    kinds: Sequence[ServedKind]
+    webhooks_rbac: list[Raw]
     metacontroller_rbac: list[Raw]
     pages: Mapping[str, str]
     """Text of the reference pages by file name."""
 
 
-def operator_files(banner: str, folders: Folders, operator: Operator) -> dict[str, str]:
+def operator_files(banner: str, folders: OutputFolders, operator: OperatorManifests) -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     return {
-        **_below(folders.crds, _crds(banner, operator)),
-        **_below(
-            folders.metacontroller, _metacontroller(banner, operator, relpath(folders.crds, folders.metacontroller))
+        **_in_folder(folders.crds, _crd_files(banner, operator)),
+        **_in_folder(
+            folders.metacontroller,
+            _metacontroller_files(banner, operator, relpath(folders.crds, folders.metacontroller)),
         ),
-        **_below(folders.pages, operator.pages),
+        **_in_folder(folders.pages, operator.pages),
         **sample_files(banner, folders, operator.kinds),
     }
 
 
-def _crds(banner: str, operator: Operator) -> dict[str, str]:
+def _crd_files(banner: str, operator: OperatorManifests) -> dict[str, str]:
     group, version = operator.names.group, operator.names.version
     files = {
-        f"{kind.names['plural']}.yaml": manifest(banner, [custom_resource_definition(group, version, kind)])
+        f"{kind.names['plural']}.yaml": render_manifest(banner, [custom_resource_definition(group, version, kind)])
         for kind in operator.kinds
     }
-    return {**files, "kustomization.yaml": manifest(banner, [kustomization(sorted(files))])}
+    return {**files, "kustomization.yaml": render_manifest(banner, [kustomization(sorted(files))])}
 
 
-def _metacontroller(banner: str, operator: Operator, crds: str) -> dict[str, str]:
+def _metacontroller_files(banner: str, operator: OperatorManifests, crds: str) -> dict[str, str]:
     names = operator.names
-    restrict = (
+    notes = (
         "The rights that Metacontroller needs for these kinds. Its default installation has all rights. To restrict",
         f"them, bind the ClusterRole {names.metacontroller_role} to its ServiceAccount, or aggregate it",
         f"with the label {names.aggregate_label}. For leader election, it also needs",
         "rights for Leases in its own Namespace.",
     )
     files = {
-        "compositecontrollers.yaml": manifest(
+        "compositecontrollers.yaml": render_manifest(
             banner,
             composite_controllers(names),
             "Install Metacontroller first. Do not change the names: finalizers contain them.",
         ),
-        "rbac-metacontroller.yaml": manifest(banner, operator.metacontroller_rbac, *restrict),
-        "rbac-hooks.yaml": manifest(banner, operator.hooks_rbac, f"Create the Namespace {names.namespace} first."),
+        "rbac-metacontroller.yaml": render_manifest(banner, operator.metacontroller_rbac, *notes),
+        "rbac-hooks.yaml": render_manifest(
+            banner, operator.webhooks_rbac, f"Create the Namespace {names.namespace} first."
+        ),
     }
-    return {**files, "kustomization.yaml": manifest(banner, [kustomization([crds, *sorted(files)])])}
+    return {**files, "kustomization.yaml": render_manifest(banner, [kustomization([crds, *sorted(files)])])}
 
 
-def sample_files(banner: str, folders: Folders, kinds: Sequence[Served]) -> dict[str, str]:
+def sample_files(banner: str, folders: OutputFolders, kinds: Sequence[ServedKind]) -> dict[str, str]:
     return {
-        f"{folders.samples}/{kind.names['plural']}-{size}.yaml": manifest(banner, [sample])
+        f"{folders.samples}/{kind.names['plural']}-{size}.yaml": render_manifest(banner, [sample])
         for kind in kinds
         for size, sample in kind.samples.items()
     }
@@ -87,5 +90,5 @@ def kustomization(resources: list[str]) -> dict[str, Any]:
     return {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization", "resources": resources}
 
 
-def _below(folder: str, files: Mapping[str, str]) -> dict[str, str]:
+def _in_folder(folder: str, files: Mapping[str, str]) -> dict[str, str]:
     return {f"{folder}/{name}": text for name, text in files.items()}

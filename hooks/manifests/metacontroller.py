@@ -6,9 +6,9 @@ and only that of a subchart can be switched off.
 
 from __future__ import annotations
 
-from hooks.manifests.chart import Value
-from hooks.manifests.text import banner, manifest
-from hooks.manifests.values import FLAG, NAME, TEXT
+from hooks.manifests.chart import ChartValue
+from hooks.manifests.text import banner, render_manifest
+from hooks.manifests.values import BOOLEAN, NAME, STRING
 from hooks.meta.objects import Raw
 
 VERSION = "4.17.2"
@@ -16,61 +16,66 @@ _GROUP = "metacontroller.k8s.io"
 _SCOPES = (("CompositeController", "Cluster"), ("DecoratorController", "Cluster"), ("ControllerRevision", "Namespaced"))
 """Metacontroller watches all three kinds, even if there are no objects of them."""
 
-METACONTROLLER = (
-    Value(
+METACONTROLLER_VALUES = (
+    ChartValue(
         "metacontroller.enabled",
         False,
-        FLAG,
+        BOOLEAN,
         "install Metacontroller in the release's namespace; only for a cluster that has none",
     ),
-    Value("metacontroller.image.registry", "ghcr.io", TEXT, "registry of its image"),
-    Value("metacontroller.image.repository", "metacontroller/metacontroller", TEXT, "repository of its image"),
-    Value("metacontroller.image.tag", f"v{VERSION}", TEXT, "tag of its image; `@sha256:…` may follow"),
-    Value(
+    ChartValue("metacontroller.image.registry", "ghcr.io", STRING, "registry of its image"),
+    ChartValue("metacontroller.image.repository", "metacontroller/metacontroller", STRING, "repository of its image"),
+    ChartValue("metacontroller.image.tag", f"v{VERSION}", STRING, "tag of its image; `@sha256:…` may follow"),
+    ChartValue(
         "metacontroller.args",
         ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"],
-        {"type": "array", "items": TEXT},
+        {"type": "array", "items": STRING},
         "its arguments; unless you change them, `requestLimit` replaces the two limits",
     ),
-    Value(
+    ChartValue(
         "metacontroller.requestLimit",
         500,
         {"type": "integer", "minimum": 1, "maximum": 100_000},
         "its requests per second, and twice as many in a burst; ignored if you change `args`",
     ),
-    Value(
+    ChartValue(
         "metacontroller.resources",
         {"requests": {"cpu": "50m", "memory": "128Mi"}},
         {"type": "object"},
         "its resource requests and limits; its memory grows with the objects and Secrets of the cluster",
     ),
-    Value(
+    ChartValue(
         "metacontroller.namespace",
         "metacontroller",
         {**NAME, "minLength": 1},
         "Namespace of a Metacontroller that this chart does not install",
     ),
-    Value(
+    ChartValue(
         "metacontroller.serviceAccount",
         "",
         NAME,
         "ServiceAccount of that Metacontroller, if the chart must grant it the necessary rights; usually it has them",
     ),
-    Value("metacontroller.global", None, {"type": "object"}, "set by Helm; ignored", shown=False),
+    ChartValue("metacontroller.global", None, {"type": "object"}, "set by Helm; ignored", in_values_file=False),
 )
 
 
-def subchart(chart: str) -> dict[str, str]:
+def subchart_files(chart: str) -> dict[str, str]:
     """Returns the text of each file by its path. `chart` is the folder of the parent."""
-    head, folder = banner("hooks/manifests/metacontroller.py"), f"{chart}/charts/metacontroller"
-    about = {"apiVersion": "v2", "name": "metacontroller", "description": "CRDs of Metacontroller", "version": VERSION}
+    header, folder = banner("hooks/manifests/metacontroller.py"), f"{chart}/charts/metacontroller"
+    metadata = {
+        "apiVersion": "v2",
+        "name": "metacontroller",
+        "description": "CRDs of Metacontroller",
+        "version": VERSION,
+    }
     return {
-        f"{folder}/Chart.yaml": manifest(head, [about]),
-        f"{folder}/crds/kinds.yaml": manifest(head, [_definition(kind, scope) for kind, scope in _SCOPES]),
+        f"{folder}/Chart.yaml": render_manifest(header, [metadata]),
+        f"{folder}/crds/kinds.yaml": render_manifest(header, [_crd(kind, scope) for kind, scope in _SCOPES]),
     }
 
 
-def _definition(kind: str, scope: str) -> Raw:
+def _crd(kind: str, scope: str) -> Raw:
     """Returns a CRD that keeps every field: Helm never upgrades it, so it must also fit later versions."""
     plural = f"{kind.lower()}s"
     schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}

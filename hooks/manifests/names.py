@@ -12,7 +12,7 @@ class OperatorNames(NamedTuple):
     version: str
     plurals: tuple[str, ...]
     namespace: str
-    account: str
+    service_account: str
     """ServiceAccount of the webhooks, and the name of its ClusterRole."""
     metacontroller_role: str
     """ClusterRole with the rights that Metacontroller needs for these kinds."""
@@ -20,7 +20,7 @@ class OperatorNames(NamedTuple):
     """URL at which Metacontroller calls the webhooks, without a final slash."""
     ignore_status_changes: bool = False
     """Whether a change of only the status triggers no pass. For operators whose passes read the live object."""
-    self_timed: tuple[str, ...] = ()
+    own_interval: tuple[str, ...] = ()
     """Plurals whose objects choose their own interval, which a periodic resync would shorten."""
 
     @property

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from hooks.manifests.schema import INT_OR_STRING, Schema
-from hooks.manifests.served import Served
+from hooks.manifests.served import ServedKind
 from hooks.manifests.text import to_yaml
 
 _LIMITS = {
@@ -22,7 +22,7 @@ STATUS_TITLES = ["Field", "Type", "Description"]
 COLUMN_TITLES = ["Column", "Field", "Shown"]
 
 
-def kind_page(banner: str, api_version: str, kind: Served, facts: str, sections: Mapping[str, str]) -> str:
+def kind_page(banner: str, api_version: str, kind: ServedKind, facts: str, sections: Mapping[str, str]) -> str:
     """Returns the page of one kind. `facts` is a paragraph about it, and `sections` has the text below each heading."""
     names = kind.names
     short = f" (or {short_names(kind)})" if "shortNames" in names else ""
@@ -37,53 +37,53 @@ def kind_page(banner: str, api_version: str, kind: Served, facts: str, sections:
     return "\n\n".join(part.rstrip("\n") for part in parts) + "\n"
 
 
-def fields(schema: Schema, prefix: str = "") -> Iterator[tuple[str, Schema, bool]]:
+def iter_fields(schema: Schema, prefix: str = "") -> Iterator[tuple[str, Schema, bool]]:
     """Yields the path, schema and necessity of each field of an object, and of the fields inside it."""
     for name, node in schema["properties"].items():
         yield f"{prefix}{name}", node, name in schema.get("required", ())
         inner = node.get("items", node)
         if "properties" in inner:
-            yield from fields(inner, f"{prefix}{name}{'[]' if 'items' in node else ''}.")
+            yield from iter_fields(inner, f"{prefix}{name}{'[]' if 'items' in node else ''}.")
 
 
-def table(titles: list[str], rows: Iterable[list[Any]]) -> str:
+def markdown_table(titles: list[str], rows: Iterable[list[Any]]) -> str:
     head, *body = (" | ".join(str(cell).replace("|", "\\|") for cell in line) for line in (titles, *rows))
     return f"| {head} |\n|{'---|' * len(titles)}\n" + "".join(f"| {line} |\n" for line in body)
 
 
-def type_of(node: Schema) -> str:
+def describe_type(node: Schema) -> str:
     """Names the type of a field, or the values that it can have."""
     if "enum" in node:
-        return listed([f"`{value}`" for value in node["enum"]], "or")
+        return join_words([f"`{value}`" for value in node["enum"]], "or")
     if node.get("type") == "array":
-        return f"list of {type_of(node['items'])}s"
+        return f"list of {describe_type(node['items'])}s"
     if "additionalProperties" in node:
-        return f"map of {type_of(node['additionalProperties'])}s"
+        return f"map of {describe_type(node['additionalProperties'])}s"
     if node.get(INT_OR_STRING):
         return "integer or string"
     return str(node.get("format", node.get("type", "any")))
 
 
-def meaning(node: Schema) -> str:
+def describe_field(node: Schema) -> str:
     """Returns the description of a field and its limits."""
-    limits = [text.format(node[word]) for word, text in _LIMITS.items() if word in node]
+    limits = [text.format(node[keyword]) for keyword, text in _LIMITS.items() if keyword in node]
     return " ".join(part for part in (node.get("description", ""), f"({'; '.join(limits)})" if limits else "") if part)
 
 
-def listed(words: list[str], joint: str = "and") -> str:
-    return f" {joint} ".join(part for part in (", ".join(words[:-1]), words[-1]) if part)
+def join_words(words: list[str], conjunction: str = "and") -> str:
+    return f" {conjunction} ".join(part for part in (", ".join(words[:-1]), words[-1]) if part)
 
 
-def short_names(kind: Served) -> str:
+def short_names(kind: ServedKind) -> str:
     return ", ".join(f"`{name}`" for name in kind.names["shortNames"])
 
 
-def status_rows(kind: Served) -> Iterator[list[str]]:
-    for path, node, _ in fields(kind.status) if kind.status is not None else ():
-        yield [f"`{path}`", type_of(node), node.get("description", "")]
+def status_rows(kind: ServedKind) -> Iterator[list[str]]:
+    for path, node, _ in iter_fields(kind.status) if kind.status is not None else ():
+        yield [f"`{path}`", describe_type(node), node.get("description", "")]
 
 
-def column_rows(kind: Served) -> Iterator[list[str]]:
+def column_rows(kind: ServedKind) -> Iterator[list[str]]:
     for column in kind.columns:
         wide = "with `-o wide`" if column.get("priority") else "always"
         yield [column["name"], f"`{column['jsonPath']}`", wide]

@@ -35,17 +35,17 @@ def metacontroller_secrets(names: OperatorNames) -> Raw:
     return cluster_role(name, [rule("", ["secrets"], _READ)], {names.aggregate_label: "true"})
 
 
-def hooks_rbac(names: OperatorNames) -> list[Raw]:
+def webhooks_rbac(names: OperatorNames) -> list[Raw]:
     """Returns the webhooks' ServiceAccount, its ClusterRole and the binding.
 
     The webhooks read, patch and delete objects, read Namespaces, detect that a CRD is being deleted, and write Events.
     """
     group, plurals = names.group, list(names.plurals)
-    definitions = rule("apiextensions.k8s.io", ["customresourcedefinitions"], ["get"])
+    crds = rule("apiextensions.k8s.io", ["customresourcedefinitions"], ["get"])
     rules = [
         rule(group, plurals, ["get", "list", "patch", "delete"]),
         rule("", ["namespaces"], ["get"]),
-        definitions | {"resourceNames": [f"{plural}.{group}" for plural in plurals]},
+        crds | {"resourceNames": [f"{plural}.{group}" for plural in plurals]},
         rule("", ["events"], ["create", "patch"]),
     ]
     return account_rbac(names, rules)
@@ -53,7 +53,7 @@ def hooks_rbac(names: OperatorNames) -> list[Raw]:
 
 def account_rbac(names: OperatorNames, rules: list[Raw]) -> list[Raw]:
     """Returns the webhooks' ServiceAccount, a ClusterRole with these rules and the binding."""
-    name, namespace = names.account, names.namespace
+    name, namespace = names.service_account, names.namespace
     account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": namespace}}
     return [account, cluster_role(name, rules), _binding(name, namespace)]
 
@@ -64,7 +64,8 @@ def namespace_rbac(names: OperatorNames, namespace: str, name: str, rules: list[
     role = {"apiGroup": _RBAC, "kind": "Role", "name": name}
     return [
         cluster_role(name, rules) | {"kind": "Role", "metadata": metadata},
-        _binding(names.account, names.namespace) | {"kind": "RoleBinding", "metadata": metadata, "roleRef": role},
+        _binding(names.service_account, names.namespace)
+        | {"kind": "RoleBinding", "metadata": metadata, "roleRef": role},
     ]
 
 

@@ -13,32 +13,32 @@ from pydantic import BaseModel
 Schema = dict[str, Any]
 
 INT32_MAX = 2**31 - 1
-RULES = "x-kubernetes-validations"
-ANY = "x-kubernetes-preserve-unknown-fields"
+VALIDATIONS = "x-kubernetes-validations"
+PRESERVE_UNKNOWN = "x-kubernetes-preserve-unknown-fields"
 """Marks a field that takes any JSON. Such a field needs no type."""
 INT_OR_STRING = "x-kubernetes-int-or-string"
 _DROPPED = frozenset({"title", "$defs", "$ref", "anyOf", "const"})
-_KEPT = (
+_SUPPORTED = (
     "description type nullable format enum default pattern minLength maxLength minimum exclusiveMinimum maximum"
     " exclusiveMaximum multipleOf minItems maxItems uniqueItems items properties additionalProperties required"
-    f" {ANY} {INT_OR_STRING} {RULES}"
+    f" {PRESERVE_UNKNOWN} {INT_OR_STRING} {VALIDATIONS}"
 ).split()
 
 
-def structural(model: type[BaseModel]) -> Schema:
+def structural_schema(model: type[BaseModel]) -> Schema:
     """Returns the schema of a model. Raises ValueError with the keyword if a CRD does not support it."""
     source = model.model_json_schema()
-    return _converted(source, source.get("$defs", {}))
+    return _convert(source, source.get("$defs", {}))
 
 
-def without(schema: Schema, word: str) -> Schema:
+def strip_keyword(schema: Schema, keyword: str) -> Schema:
     """Returns the schema without a keyword, at all levels."""
-    bare = _without(schema, word)
-    if "properties" in bare:
-        bare["properties"] = {name: without(inner, word) for name, inner in bare["properties"].items()}
-    if "items" in bare:
-        bare["items"] = without(bare["items"], word)
-    return bare
+    stripped = _without(schema, keyword)
+    if "properties" in stripped:
+        stripped["properties"] = {name: strip_keyword(inner, keyword) for name, inner in stripped["properties"].items()}
+    if "items" in stripped:
+        stripped["items"] = strip_keyword(stripped["items"], keyword)
+    return stripped
 
 
 def node_at(schema: Schema, path: str) -> Schema:
@@ -48,7 +48,7 @@ def node_at(schema: Schema, path: str) -> Schema:
     return schema
 
 
-def required_at(schema: Schema, path: str) -> bool:
+def is_required_at(schema: Schema, path: str) -> bool:
     """Returns whether the field at a dotted path and all objects that contain it are required."""
     for step in path.split("."):
         if step not in schema.get("required", ()):
@@ -57,53 +57,53 @@ def required_at(schema: Schema, path: str) -> bool:
     return True
 
 
-def _converted(node: Schema, defs: Schema) -> Schema:
-    node = _flat(node, defs)
-    unknown = set(node) - _DROPPED - set(_KEPT)
-    unknown |= {word for word in ("items", "additionalProperties") if isinstance(node.get(word), bool)}
-    if unknown or not ("type" in node or node.get(ANY) or node.get(INT_OR_STRING)):
+def _convert(node: Schema, defs: Schema) -> Schema:
+    node = _flatten(node, defs)
+    unknown = set(node) - _DROPPED - set(_SUPPORTED)
+    unknown |= {keyword for keyword in ("items", "additionalProperties") if isinstance(node.get(keyword), bool)}
+    if unknown or not ("type" in node or node.get(PRESERVE_UNKNOWN) or node.get(INT_OR_STRING)):
         raise ValueError(
             f"a CRD does not support {', '.join(sorted(unknown)) or 'a value without a single type'}: {node}"
         )
-    supported = {word: node[word] for word in _KEPT if word in node}
+    supported = {keyword: node[keyword] for keyword in _SUPPORTED if keyword in node}
     if supported.get("default", ...) is None:
         del supported["default"]
     if supported.get("type") == "integer":
         supported["format"] = "int32" if supported.get("maximum", INT32_MAX + 1) <= INT32_MAX else "int64"
-    return _ordered({**supported, **_exclusive(supported), **_inner(supported, defs)})
+    return _sort_keywords({**supported, **_convert_exclusive_bounds(supported), **_convert_children(supported, defs)})
 
 
-def _flat(node: Schema, defs: Schema) -> Schema:
+def _flatten(node: Schema, defs: Schema) -> Schema:
     """Resolves `$ref` and removes `null` alternatives. Keywords beside them take precedence."""
     if "$ref" in node:
-        return _flat({**defs[node["$ref"].rsplit("/", 1)[-1]], **_without(node, "$ref")}, defs)
+        return _flatten({**defs[node["$ref"].rsplit("/", 1)[-1]], **_without(node, "$ref")}, defs)
     choices = [choice for choice in node.get("anyOf", ()) if choice != {"type": "null"}]
     if len(choices) == 1:
-        return _flat({**choices[0], **_without(node, "anyOf")}, defs)
+        return _flatten({**choices[0], **_without(node, "anyOf")}, defs)
     return {**node, "enum": [node["const"]]} if "const" in node else node
 
 
-def _without(node: Schema, word: str) -> Schema:
-    return {name: value for name, value in node.items() if name != word}
+def _without(node: Schema, keyword: str) -> Schema:
+    return {name: value for name, value in node.items() if name != keyword}
 
 
-def _inner(node: Schema, defs: Schema) -> Schema:
+def _convert_children(node: Schema, defs: Schema) -> Schema:
     inner: Schema = {}
     if "properties" in node:
-        inner["properties"] = {name: _converted(item, defs) for name, item in node["properties"].items()}
-    for word in ("items", "additionalProperties"):
-        if isinstance(node.get(word), dict):
-            inner[word] = _converted(node[word], defs)
+        inner["properties"] = {name: _convert(item, defs) for name, item in node["properties"].items()}
+    for keyword in ("items", "additionalProperties"):
+        if isinstance(node.get(keyword), dict):
+            inner[keyword] = _convert(node[keyword], defs)
     if "description" in node:
         inner["description"] = " ".join(node["description"].split())
     return inner
 
 
-def _exclusive(node: Schema) -> Schema:
+def _convert_exclusive_bounds(node: Schema) -> Schema:
     """Converts `exclusiveMinimum`: a number in pydantic, but a flag beside `minimum` in Kubernetes."""
     bounds = (("minimum", "exclusiveMinimum"), ("maximum", "exclusiveMaximum"))
     return {k: v for bound, flag in bounds if flag in node for k, v in ((bound, node[flag]), (flag, True))}
 
 
-def _ordered(node: Schema) -> Schema:
-    return {word: node[word] for word in _KEPT if word in node}
+def _sort_keywords(node: Schema) -> Schema:
+    return {keyword: node[keyword] for keyword in _SUPPORTED if keyword in node}

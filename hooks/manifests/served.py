@@ -9,7 +9,7 @@ from hooks.manifests.schema import Schema
 from hooks.meta.objects import Raw
 
 
-class Served(NamedTuple):
+class ServedKind(NamedTuple):
     """A kind that an operator serves. CRD, reference page and samples follow from it."""
 
     names: dict[str, Any]
@@ -28,7 +28,7 @@ class Served(NamedTuple):
     """Sample objects by the end of their file names; the page shows `full`. Empty if users create none."""
 
 
-def column(name: str, path: str, kind: str = "string", priority: int = 0) -> dict[str, Any]:
+def printer_column(name: str, path: str, kind: str = "string", priority: int = 0) -> dict[str, Any]:
     """Returns a column; one with a priority above 0 is shown only with `-o wide`."""
     printed: dict[str, Any] = {"name": name, "type": kind, "jsonPath": path}
     return {**printed, "priority": priority} if priority else printed

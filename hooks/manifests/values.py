@@ -2,77 +2,79 @@
 
 from __future__ import annotations
 
-from hooks.manifests.chart import Value
+from hooks.manifests.chart import ChartValue
 from hooks.manifests.controllers import RESYNC_PERIOD
 from hooks.manifests.schema import Schema
 from hooks.meta.objects import Raw
 
-TEXT: Schema = {"type": "string"}
+STRING: Schema = {"type": "string"}
 NAME: Schema = {"type": "string", "pattern": r"^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?)?$"}
 KEY: Schema = {"type": "string", "pattern": r"^[-._a-zA-Z0-9]*$"}
 URL: Schema = {"type": "string", "pattern": r"^(https?://[^\s]+)?$"}
-FLAG: Schema = {"type": "boolean"}
+BOOLEAN: Schema = {"type": "boolean"}
 _MAP: Schema = {"type": "object"}
-WORDS: Schema = {"type": "object", "additionalProperties": {"type": "string"}}
+STRING_MAP: Schema = {"type": "object", "additionalProperties": {"type": "string"}}
 _LIST: Schema = {"type": "array", "items": {"type": "object"}}
-_POD = {
+_POD_SECURITY = {
     "runAsNonRoot": True,
     "runAsUser": 65532,
     "runAsGroup": 65532,
     "fsGroup": 65532,
     "seccompProfile": {"type": "RuntimeDefault"},
 }
-_CONTAINER = {
+_CONTAINER_SECURITY = {
     "allowPrivilegeEscalation": False,
     "readOnlyRootFilesystem": True,
     "runAsNonRoot": True,
     "capabilities": {"drop": ["ALL"]},
 }
-_EVERYWHERE = "0.0.0.0"  # noqa: S104 - inside a Pod
+_ALL_INTERFACES = "0.0.0.0"  # noqa: S104 - inside a Pod
 
 
-def whole(least: int, most: int) -> Schema:
-    return {"type": "integer", "minimum": least, "maximum": most}
+def integer(minimum: int, maximum: int) -> Schema:
+    return {"type": "integer", "minimum": minimum, "maximum": maximum}
 
 
-def one_of(*words: str) -> Schema:
-    return {"type": "string", "enum": list(words)}
+def one_of(*choices: str) -> Schema:
+    return {"type": "string", "enum": list(choices)}
 
 
-def image_and_names(chart: str) -> tuple[Value, ...]:
+def image_and_name_values(chart: str) -> tuple[ChartValue, ...]:
     sample = f"registry.example/team/{chart}"
     return (
-        Value("enabled", True, FLAG, "for the `condition` of a parent chart; this chart ignores it"),
-        Value("image.registry", "", TEXT, "registry, if `repository` has none; `global.imageRegistry` overrides it"),
-        Value(
-            "image.repository", "", TEXT, f"**Required.** Image that you built with `make image`, such as `{sample}`"
+        ChartValue("enabled", True, BOOLEAN, "for the `condition` of a parent chart; this chart ignores it"),
+        ChartValue(
+            "image.registry", "", STRING, "registry, if `repository` has none; `global.imageRegistry` overrides it"
         ),
-        Value("image.tag", "", TEXT, "tag of the image; default: the chart's appVersion"),
-        Value(
+        ChartValue(
+            "image.repository", "", STRING, f"**Required.** Image that you built with `make image`, such as `{sample}`"
+        ),
+        ChartValue("image.tag", "", STRING, "tag of the image; default: the chart's appVersion"),
+        ChartValue(
             "image.digest",
             "",
             {"type": "string", "pattern": "^(sha256:[0-9a-f]{64})?$"},
             "digest of the image, `sha256:…`; used instead of the tag",
         ),
-        Value(
+        ChartValue(
             "image.pullPolicy", "IfNotPresent", one_of("Always", "IfNotPresent", "Never"), "pull policy of the image"
         ),
-        Value(
+        ChartValue(
             "image.pullSecrets",
             [],
             _LIST,
             "Secrets for pulling the image, each as `{name: …}`; adds to `global.imagePullSecrets`",
         ),
-        Value("nameOverride", "", NAME, f"name of the chart's objects; default: `{chart}-hooks`"),
-        Value("fullnameOverride", "", NAME, "the same as `nameOverride`, and used instead of it"),
-        Value("commonLabels", {}, WORDS, "additional labels of all objects, except CRDs and `extraObjects`"),
-        Value(
+        ChartValue("nameOverride", "", NAME, f"name of the chart's objects; default: `{chart}-hooks`"),
+        ChartValue("fullnameOverride", "", NAME, "the same as `nameOverride`, and used instead of it"),
+        ChartValue("commonLabels", {}, STRING_MAP, "additional labels of all objects, except CRDs and `extraObjects`"),
+        ChartValue(
             "extraObjects",
             [],
             {"type": "array", "items": {"type": ["object", "string"]}},
             "additional manifests, as objects or texts; they may contain templates",
         ),
-        Value(
+        ChartValue(
             "kubernetesClusterDomain",
             "",
             {"type": "string", "pattern": r"^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$"},
@@ -81,184 +83,190 @@ def image_and_names(chart: str) -> tuple[Value, ...]:
     )
 
 
-CALLERS = (
-    Value(
+AUTH_VALUES = (
+    ChartValue(
         "hookAuth.mode",
         "",
         one_of("", "none"),
         "`none`: the webhooks accept calls without authentication. If empty, a token or client certificates are "
         "**required**",
     ),
-    Value(
+    ChartValue(
         "hookAuth.token.existingSecret",
         "",
         NAME,
         "Secret in the release's namespace with the bearer token that Metacontroller sends",
     ),
-    Value("hookAuth.token.key", "token", {**KEY, "minLength": 1}, "key in that Secret; it holds a single token"),
-    Value(
+    ChartValue("hookAuth.token.key", "token", {**KEY, "minLength": 1}, "key in that Secret; it holds a single token"),
+    ChartValue(
         "hookAuth.token.acceptedKey",
         "",
         KEY,
         "key in that Secret with all tokens that the webhooks accept, one per line; needed to replace a token",
     ),
-    Value(
+    ChartValue(
         "hookAuth.clientCertificate.existingSecret",
         "",
         NAME,
         "Secret with Metacontroller's client certificate, `tls.crt` and `tls.key`; requires `tls.existingSecret`",
     ),
-    Value("hookAuth.clientCertificate.ca.configMap", "", NAME, "ConfigMap with the CA of the client certificate"),
-    Value("hookAuth.clientCertificate.ca.secret", "", NAME, "Secret with that CA, instead of a ConfigMap"),
-    Value("hookAuth.clientCertificate.ca.key", "ca.crt", {**KEY, "minLength": 1}, "key in that ConfigMap or Secret"),
-    Value(
+    ChartValue("hookAuth.clientCertificate.ca.configMap", "", NAME, "ConfigMap with the CA of the client certificate"),
+    ChartValue("hookAuth.clientCertificate.ca.secret", "", NAME, "Secret with that CA, instead of a ConfigMap"),
+    ChartValue(
+        "hookAuth.clientCertificate.ca.key", "ca.crt", {**KEY, "minLength": 1}, "key in that ConfigMap or Secret"
+    ),
+    ChartValue(
         "hookAuth.edition",
         "",
         {"type": ["string", "integer"], "pattern": r"^[-._a-zA-Z0-9]*$"},
         "any text; change it after you replace a token or certificate, so that Metacontroller reads the new one",
     ),
-    Value(
+    ChartValue(
         "tls.existingSecret",
         "",
         NAME,
         "Secret with the webhooks' certificate, `tls.crt` and `tls.key`; enables TLS on port 8443",
     ),
-    Value(
-        "tls.ca", "", TEXT, "CA of that certificate, in PEM, for Metacontroller; if empty, it trusts only public CAs"
+    ChartValue(
+        "tls.ca", "", STRING, "CA of that certificate, in PEM, for Metacontroller; if empty, it trusts only public CAs"
     ),
-    Value("tls.certManager.enabled", False, FLAG, "get that certificate from cert-manager; requires `tls.ca`"),
-    Value("tls.certManager.issuerRef.name", "", NAME, "issuer that signs it"),
-    Value("tls.certManager.issuerRef.kind", "Issuer", TEXT, "kind of the issuer, such as `ClusterIssuer`"),
-    Value("tls.certManager.issuerRef.group", "cert-manager.io", TEXT, "API group of the issuer"),
-    Value(
+    ChartValue("tls.certManager.enabled", False, BOOLEAN, "get that certificate from cert-manager; requires `tls.ca`"),
+    ChartValue("tls.certManager.issuerRef.name", "", NAME, "issuer that signs it"),
+    ChartValue("tls.certManager.issuerRef.kind", "Issuer", STRING, "kind of the issuer, such as `ClusterIssuer`"),
+    ChartValue("tls.certManager.issuerRef.group", "cert-manager.io", STRING, "API group of the issuer"),
+    ChartValue(
         "compositeControllers.enabled",
         True,
-        FLAG,
+        BOOLEAN,
         "create a CompositeController for each kind, so that Metacontroller calls the webhooks",
     ),
-    Value(
+    ChartValue(
         "compositeControllers.resyncPeriodSeconds",
         RESYNC_PERIOD,
-        whole(1, 1799),
+        integer(1, 1799),
         "seconds after which Metacontroller syncs an object again if nothing else triggered a sync; not for kinds "
         "with an interval in their spec",
     ),
 )
 
 
-def pods(resources: Raw, about_replicas: str) -> tuple[Value, ...]:
+def pod_values(resources: Raw, replicas_note: str) -> tuple[ChartValue, ...]:
     return (
-        Value("controller.replicas", 2, whole(0, 1000), f"number of Pods; {about_replicas}"),
-        Value(
+        ChartValue("controller.replicas", 2, integer(0, 1000), f"number of Pods; {replicas_note}"),
+        ChartValue(
             "controller.host",
-            _EVERYWHERE,
-            {**TEXT, "minLength": 1},
+            _ALL_INTERFACES,
+            {**STRING, "minLength": 1},
             "address that the webhooks listen on; `::` if the Pods have only IPv6",
         ),
-        Value("controller.manager.resources", resources, _MAP, "resource requests and limits of the container"),
-        Value(
+        ChartValue("controller.manager.resources", resources, _MAP, "resource requests and limits of the container"),
+        ChartValue(
             "controller.manager.containerSecurityContext",
-            _CONTAINER,
+            _CONTAINER_SECURITY,
             _MAP,
             "security context of the container; the default satisfies Pod Security `restricted`",
         ),
-        Value(
+        ChartValue(
             "controller.podSecurityContext",
-            _POD,
+            _POD_SECURITY,
             _MAP,
             "security context of the Pods; the default satisfies Pod Security `restricted`",
         ),
-        Value("controller.nodeSelector", {}, WORDS, "node selector of the Pods"),
-        Value("controller.tolerations", [], _LIST, "tolerations of the Pods"),
-        Value("controller.affinity", {}, _MAP, "affinity of the Pods"),
-        Value(
+        ChartValue("controller.nodeSelector", {}, STRING_MAP, "node selector of the Pods"),
+        ChartValue("controller.tolerations", [], _LIST, "tolerations of the Pods"),
+        ChartValue("controller.affinity", {}, _MAP, "affinity of the Pods"),
+        ChartValue(
             "controller.topologySpreadConstraints",
             [],
             _LIST,
             "topology spread constraints of the Pods; default: on different nodes if possible",
         ),
-        Value("controller.priorityClassName", "", NAME, "priority class of the Pods"),
-        Value("controller.runtimeClassName", "", NAME, "runtime class of the Pods"),
-        Value("controller.dnsPolicy", "", one_of("", "ClusterFirst", "Default", "None"), "DNS policy of the Pods"),
-        Value("controller.dnsConfig", {}, _MAP, "DNS configuration of the Pods"),
-        Value("controller.hostAliases", [], _LIST, "additional entries in /etc/hosts of the Pods"),
-        Value("controller.revisionHistoryLimit", 10, whole(0, 1000), "number of old ReplicaSets to retain"),
-        Value("controller.deploymentAnnotations", {}, WORDS, "annotations of the Deployment"),
-        Value("controller.podAnnotations", {}, WORDS, "annotations of the Pods, for example for a Vault agent"),
-        Value("controller.podLabels", {}, WORDS, "additional labels of the Pods"),
-        Value(
+        ChartValue("controller.priorityClassName", "", NAME, "priority class of the Pods"),
+        ChartValue("controller.runtimeClassName", "", NAME, "runtime class of the Pods"),
+        ChartValue("controller.dnsPolicy", "", one_of("", "ClusterFirst", "Default", "None"), "DNS policy of the Pods"),
+        ChartValue("controller.dnsConfig", {}, _MAP, "DNS configuration of the Pods"),
+        ChartValue("controller.hostAliases", [], _LIST, "additional entries in /etc/hosts of the Pods"),
+        ChartValue("controller.revisionHistoryLimit", 10, integer(0, 1000), "number of old ReplicaSets to retain"),
+        ChartValue("controller.deploymentAnnotations", {}, STRING_MAP, "annotations of the Deployment"),
+        ChartValue(
+            "controller.podAnnotations", {}, STRING_MAP, "annotations of the Pods, for example for a Vault agent"
+        ),
+        ChartValue("controller.podLabels", {}, STRING_MAP, "additional labels of the Pods"),
+        ChartValue(
             "controller.extraEnv",
             [],
             _LIST,
             "additional environment variables; settings in the ConfigMap and Secrets override them",
         ),
-        Value("controller.extraVolumes", [], _LIST, "additional volumes of the Pods"),
-        Value("controller.extraVolumeMounts", [], _LIST, "additional volume mounts of the container"),
-        Value(
+        ChartValue("controller.extraVolumes", [], _LIST, "additional volumes of the Pods"),
+        ChartValue("controller.extraVolumeMounts", [], _LIST, "additional volume mounts of the container"),
+        ChartValue(
             "podDisruptionBudget.enabled",
             True,
-            FLAG,
+            BOOLEAN,
             "create a PodDisruptionBudget, so that only one Pod is evicted at a time",
         ),
     )
 
 
-ACCOUNT = (
-    Value("serviceAccount.create", True, FLAG, "create the operator's ServiceAccount"),
-    Value(
+ACCOUNT_VALUES = (
+    ChartValue("serviceAccount.create", True, BOOLEAN, "create the operator's ServiceAccount"),
+    ChartValue(
         "serviceAccount.name",
         "",
         NAME,
         "name of the ServiceAccount; default: the name of the chart's objects, or `default` if `create` is false",
     ),
-    Value("serviceAccount.annotations", {}, WORDS, "annotations of the ServiceAccount"),
-    Value(
+    ChartValue("serviceAccount.annotations", {}, STRING_MAP, "annotations of the ServiceAccount"),
+    ChartValue(
         "serviceAccount.automount",
         True,
-        FLAG,
+        BOOLEAN,
         "mount the ServiceAccount's token; the operator needs it to call the Kubernetes API",
     ),
-    Value(
+    ChartValue(
         "rbac.create",
         True,
-        FLAG,
+        BOOLEAN,
         "create the ClusterRoles of the operator and of Metacontroller, and bind the operator's",
     ),
 )
 
-NETWORK = (
-    Value(
+NETWORK_VALUES = (
+    ChartValue(
         "networkPolicy.enabled",
         True,
-        FLAG,
+        BOOLEAN,
         "create a NetworkPolicy that allows webhook calls only from Metacontroller's Namespace",
     ),
-    Value("networkPolicy.hooksFrom", [], _LIST, "additional NetworkPolicy peers that may call the webhooks"),
-    Value(
+    ChartValue("networkPolicy.hooksFrom", [], _LIST, "additional NetworkPolicy peers that may call the webhooks"),
+    ChartValue(
         "networkPolicy.metricsFrom",
         [],
         _LIST,
         "NetworkPolicy peers that may read metrics and health; if empty, only the kubelet's probes get through",
     ),
-    Value(
+    ChartValue(
         "metricsService.type",
         "ClusterIP",
         one_of("ClusterIP", "NodePort", "LoadBalancer"),
         "type of the Service for metrics",
     ),
-    Value("serviceMonitor.enabled", False, FLAG, "create a ServiceMonitor for the Prometheus operator"),
-    Value("serviceMonitor.interval", "30s", TEXT, "scrape interval"),
-    Value(
+    ChartValue("serviceMonitor.enabled", False, BOOLEAN, "create a ServiceMonitor for the Prometheus operator"),
+    ChartValue("serviceMonitor.interval", "30s", STRING, "scrape interval"),
+    ChartValue(
         "serviceMonitor.labels",
         {},
-        WORDS,
+        STRING_MAP,
         "additional labels of the ServiceMonitor, if your Prometheus selects by label",
     ),
 )
 
-ALERTING = (
-    Value("prometheusRule.enabled", False, FLAG, "create a PrometheusRule with the alerts"),
-    Value("prometheusRule.labels", {}, WORDS, "additional labels of the PrometheusRule"),
-    Value("dashboard.enabled", False, FLAG, "create a ConfigMap with the dashboard for Grafana"),
-    Value("dashboard.labels", {"grafana_dashboard": "1"}, WORDS, "labels by which Grafana finds that ConfigMap"),
+ALERTING_VALUES = (
+    ChartValue("prometheusRule.enabled", False, BOOLEAN, "create a PrometheusRule with the alerts"),
+    ChartValue("prometheusRule.labels", {}, STRING_MAP, "additional labels of the PrometheusRule"),
+    ChartValue("dashboard.enabled", False, BOOLEAN, "create a ConfigMap with the dashboard for Grafana"),
+    ChartValue(
+        "dashboard.labels", {"grafana_dashboard": "1"}, STRING_MAP, "labels by which Grafana finds that ConfigMap"
+    ),
 )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from hooks.meta.objects import Raw
 
 
-def selects(selector: str, item: Raw) -> bool:
+def selector_matches(selector: str, item: Raw) -> bool:
     """Whether the selector matches the object. An empty selector matches all."""
     labels = item["metadata"].get("labels") or {}
     key, is_set, values = selector.partition(" in (")

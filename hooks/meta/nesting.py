@@ -6,15 +6,15 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-DEPTH = 200
+MAX_DEPTH = 200
 """Levels that values and manifests may have."""
-READ = DEPTH + 50
-"""Levels that are kept of an object that is too deep to parse. What is cut still has more than `DEPTH`."""
+KEPT_DEPTH = MAX_DEPTH + 50
+"""Levels that are kept of an object that is too deep to parse. What is cut still has more than `MAX_DEPTH`."""
 
 _TOKEN = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"?|[\[\]{}]')
 
 
-def too_deep(value: Any, depth: int = DEPTH) -> bool:
+def is_too_deep(value: Any, depth: int = MAX_DEPTH) -> bool:
     level = [value] if isinstance(value, dict | list) else []
     for _ in range(depth):
         level = [
@@ -28,16 +28,16 @@ def too_deep(value: Any, depth: int = DEPTH) -> bool:
     return True
 
 
-def cut(value: Any, depth: int = READ) -> Any:
+def truncate_depth(value: Any, depth: int = KEPT_DEPTH) -> Any:
     """Returns the value with None for each list and object below these levels."""
     if isinstance(value, dict):
-        return {key: cut(item, depth - 1) for key, item in value.items()} if depth else None
+        return {key: truncate_depth(item, depth - 1) for key, item in value.items()} if depth else None
     if isinstance(value, list):
-        return [cut(item, depth - 1) for item in value] if depth else None
+        return [truncate_depth(item, depth - 1) for item in value] if depth else None
     return value
 
 
-def cut_text(text: str, depth: int = READ) -> str:
+def truncate_text_depth(text: str, depth: int = KEPT_DEPTH) -> str:
     """Does the same to JSON text, in linear time. A part that does not end stays as it is."""
     parts: list[str] = []
     level = start = kept = 0
@@ -53,9 +53,9 @@ def cut_text(text: str, depth: int = READ) -> str:
     return "".join([*parts, text[kept:]])
 
 
-def parsed(parse: Callable[[Any], Any], content: Any) -> Any:
+def parse_any_depth(parse: Callable[[Any], Any], content: Any) -> Any:
     """Parses bytes of JSON of any depth, so that one object never makes its neighbours unreadable."""
     try:
         return parse(content)
     except RecursionError:
-        return parse(cut_text(bytes(content).decode()))
+        return parse(truncate_text_depth(bytes(content).decode()))

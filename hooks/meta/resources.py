@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 
-class Resource(NamedTuple):
+class ApiResource(NamedTuple):
     """A kind in one version."""
 
     group: str
@@ -21,24 +21,24 @@ class Resource(NamedTuple):
         return f"{self.group}/{self.version}" if self.group else self.version
 
 
-class Resources:
+class ApiResources:
     """All kinds that the API server serves; the preferred version of a group comes first."""
 
-    def __init__(self, found: Iterable[Resource], unavailable: frozenset[str] = frozenset()) -> None:
-        self._by_kind: dict[tuple[str, str], list[Resource]] = {}
-        for resource in found:
+    def __init__(self, resources: Iterable[ApiResource], unavailable: frozenset[str] = frozenset()) -> None:
+        self._by_kind: dict[tuple[str, str], list[ApiResource]] = {}
+        for resource in resources:
             self._by_kind.setdefault((resource.group, resource.kind), []).append(resource)
         self.unavailable = unavailable
         """Groups of which the API server cannot say now what they serve."""
 
-    def __iter__(self) -> Iterator[Resource]:
+    def __iter__(self) -> Iterator[ApiResource]:
         """Yields each kind once, in its preferred version."""
         return (versions[0] for versions in self._by_kind.values())
 
-    def all_versions(self) -> Iterator[Resource]:
+    def all_versions(self) -> Iterator[ApiResource]:
         return (resource for versions in self._by_kind.values() for resource in versions)
 
-    def find(self, group: str, kind: str, version: str = "") -> Resource | None:
+    def find(self, group: str, kind: str, version: str = "") -> ApiResource | None:
         """Returns the kind in this version; without a version, in the preferred one."""
         versions = self._by_kind.get((group, kind), [])
         return next((resource for resource in versions if version in ("", resource.version)), None)

@@ -17,7 +17,7 @@ class SecretValue(NamedTuple):
     annotations: Mapping[str, str] = MappingProxyType({})
 
 
-def value_of(secret: Raw, key: str, secret_type: str) -> SecretValue | None:
+def secret_value_of(secret: Raw, key: str, secret_type: str) -> SecretValue | None:
     """Returns None unless the Secret has this type and key."""
     encoded, meta = (secret.get("data") or {}).get(key), secret["metadata"]
     if encoded is None or secret.get("type") != secret_type:

@@ -36,7 +36,7 @@ class SlimObject(TypedDict, total=False):
     binaryData: Any
 
 
-def trim(raw: Any, group: str) -> Any:
+def trim_metadata(raw: Any, group: str) -> Any:
     """Removes what no pass reads from another object, and returns it.
 
     These are `managedFields`, and the labels and annotations outside of the operator's API group and its subdomains.

@@ -6,25 +6,25 @@ import re
 import unicodedata
 from collections.abc import Iterable, Sequence
 
-NAMED = 5
+MAX_LISTED = 5
 """How many items a message lists."""
-LIMIT = 1024
+MAX_LINE_LENGTH = 1024
 
 _ESCAPES = re.compile(r"\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)?")
 _NAME = re.compile(r"[\w-]+[./]\w")
-_READ = 16
+_SCAN_FACTOR = 16
 
 
-def one_line(text: str, limit: int = LIMIT) -> str:
+def one_line(text: str, limit: int = MAX_LINE_LENGTH) -> str:
     """Returns at most `limit` characters without escape sequences, control characters and repeated spaces."""
-    seen = text[: _READ * limit]
-    if not seen.isprintable():
-        seen = "".join(map(_visible, _ESCAPES.sub("", seen)))
-    line = " ".join(seen.split())
+    start = text[: _SCAN_FACTOR * limit]
+    if not start.isprintable():
+        start = "".join(map(_to_printable, _ESCAPES.sub("", start)))
+    line = " ".join(start.split())
     return line if len(line) <= limit else line[: limit - 1].rstrip() + "…"
 
 
-def _visible(char: str) -> str:
+def _to_printable(char: str) -> str:
     """Replaces a control character by a space and removes invisible format characters."""
     if char.isspace():
         return char
@@ -32,7 +32,7 @@ def _visible(char: str) -> str:
     return " " if category == "Cc" else "" if category[0] == "C" else char
 
 
-def hide(text: str, secrets: Iterable[str]) -> str:
+def redact(text: str, secrets: Iterable[str]) -> str:
     """Replaces these secrets in the text: a server may repeat them in its response."""
     for secret in secrets:
         if secret:
@@ -40,11 +40,11 @@ def hide(text: str, secrets: Iterable[str]) -> str:
     return text
 
 
-def some_of(items: Sequence[str]) -> str:
+def list_first(items: Sequence[str]) -> str:
     """Returns the first items as a list in a text, and says whether there are more."""
-    return ", ".join(items[:NAMED]) + (", and more" if len(items) > NAMED else "")
+    return ", ".join(items[:MAX_LISTED]) + (", and more" if len(items) > MAX_LISTED else "")
 
 
-def sentence(text: str) -> str:
+def capitalize(text: str) -> str:
     """Returns the text with a capital first letter, unless it begins with the name of a field or file."""
     return text if _NAME.match(text) else text[:1].upper() + text[1:]

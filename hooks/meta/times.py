@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from datetime import UTC, datetime, timedelta
 
-LONGEST = 8760 * 3600.0
+MAX_DURATION = 8760 * 3600.0
 """A year in seconds. Times could overflow with longer durations."""
-LONGEST_TEXT = 64
+MAX_TEXT_LENGTH = 64
 """Characters of a duration or a time. The search for units takes quadratic time in a text of digits."""
 EARLIEST, LATEST = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
 """Between these times, neither adding a duration nor changing the time zone overflows."""
@@ -17,17 +17,17 @@ _PART = re.compile(r"(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)")
 
 def parse_duration(text: str) -> timedelta:
     """Parses a Go duration such as `10m`, `1h30m` or `500ms`. Raises ValueError for anything else, also for signs."""
-    total, at = 0.0, 0
-    for part in _PART.finditer(text[:LONGEST_TEXT]):
-        if part.start() != at:
+    total, offset = 0.0, 0
+    for part in _PART.finditer(text[:MAX_TEXT_LENGTH]):
+        if part.start() != offset:
             break
         total += float(part[1]) * _UNITS[part[2]]
-        at = part.end()
+        offset = part.end()
     if text == "0":
         return timedelta()
-    if not text or at != len(text):
-        raise ValueError(f"{text[:LONGEST_TEXT]!r} is not a duration: write it like 90s, 10m or 1h30m")
-    if total > LONGEST:
+    if not text or offset != len(text):
+        raise ValueError(f"{text[:MAX_TEXT_LENGTH]!r} is not a duration: write it like 90s, 10m or 1h30m")
+    if total > MAX_DURATION:
         raise ValueError(f"{text[:40]!r} is too long: use at most 8760h")
     return timedelta(seconds=total)
 
@@ -45,7 +45,7 @@ def format_duration(span: timedelta) -> str:
 
 def parse_time(text: object) -> datetime | None:
     """Parses an RFC 3339 time, limited to EARLIEST and LATEST. Returns None for anything else."""
-    if not isinstance(text, str) or len(text) > LONGEST_TEXT:
+    if not isinstance(text, str) or len(text) > MAX_TEXT_LENGTH:
         return None
     try:
         at = datetime.fromisoformat(text)

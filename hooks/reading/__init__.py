@@ -4,5 +4,5 @@
 - `documents`: from bytes or text to Kubernetes objects, maps and merged values.
 - `files`: from the names on a command line to bytes.
 
-All of them raise `fault.Unreadable`. This module imports nothing, so that a render worker starts quickly.
+All of them raise `fault.InvalidFileError`. This module imports nothing, so that a render worker starts quickly.
 """

@@ -15,24 +15,24 @@ _CAUSES = {
     re.compile(r"[ -]*\xa0|[^#:]*:\xa0"): "the line has a no-break space, as in text from a web page: use plain spaces",
 }
 _TAB = {re.compile(r"[ -]*\t"): "the line is indented with a tab, which YAML forbids: use spaces"}
-_ABOUT_TABS = re.compile("tab character|cannot start any token")
+_TAB_ERRORS = re.compile("tab character|cannot start any token")
 """A tab is valid inside a text, so it is the cause only of these faults."""
 _JSON = re.compile(r'\s*\{\s*"')
 
 
-def explained(fault: ParseFault, document: str) -> ParseFault | None:
+def explain_syntax_error(fault: ParseFault, document: str) -> ParseFault | None:
     """Returns the cause, if it is in the line of the fault or next to it. Parsers often name a neighbour."""
-    rows, line = document.split("\n"), fault.line or 1
-    near = [number for number in (line, line + 1, line - 1) if 0 < number <= len(rows)]
+    lines, line = document.split("\n"), fault.line or 1
+    nearby = [number for number in (line, line + 1, line - 1) if 0 < number <= len(lines)]
     in_json = _JSON.match(document)
-    for pattern, cause in (_CAUSES | _TAB if _ABOUT_TABS.search(fault.text) and not in_json else _CAUSES).items():
-        for number in near:
-            if pattern.match(rows[number - 1]):
+    for pattern, cause in (_CAUSES | _TAB if _TAB_ERRORS.search(fault.text) and not in_json else _CAUSES).items():
+        for number in nearby:
+            if pattern.match(lines[number - 1]):
                 return ParseFault(cause, number)
-    return _json_fault(document) if in_json else None
+    return _json_error(document) if in_json else None
 
 
-def _json_fault(document: str) -> ParseFault | None:
+def _json_error(document: str) -> ParseFault | None:
     with suppress(RecursionError, ValueError):
         try:
             json.JSONDecoder().raw_decode(document, document.index("{"))

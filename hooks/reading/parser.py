@@ -7,14 +7,14 @@ from typing import Any
 
 import yaml
 
-from hooks.meta.nesting import DEPTH, too_deep
+from hooks.meta.nesting import MAX_DEPTH, is_too_deep
 from hooks.reading import fault as words
 from hooks.reading.fault import ParseFault
-from hooks.reading.scalars import TAG, as_key, as_value, resolved
+from hooks.reading.scalars import TAG, resolve_scalar, to_json_key, to_json_value
 
-REPEATED = 400_000
+MAX_ALIASED_VALUES = 400_000
 """How many values aliases may add. A few lines could otherwise exhaust the memory when the result is copied."""
-_APOSTROPHES = 100
+_MAX_APOSTROPHE_ESCAPES = 100
 _OUTDENTED = "this line is indented less than the first one of the document"
 
 
@@ -29,17 +29,17 @@ def parse(text: str) -> dict[str, Any] | ParseFault:
         except yaml.reader.ReaderError as error:
             return ParseFault(error.reason, text.encode().count(b"\n", 0, error.position) + 1)
         except yaml.MarkedYAMLError as error:
-            problem, mark = str(error.problem), _place(error)
+            problem, mark = str(error.problem), _error_mark(error)
         if (
             "unknown escape" not in problem
             or not text.startswith("\\'", mark.index)
-            or text.count("\\'") > _APOSTROPHES
+            or text.count("\\'") > _MAX_APOSTROPHE_ESCAPES
         ):
-            return ParseFault(builder.too_much or problem, mark.line + 1)
+            return ParseFault(builder.trailing_error or problem, mark.line + 1)
         text = text[: mark.index] + text[mark.index + 1 :]  # only Kubernetes knows this escape
 
 
-def _place(error: yaml.MarkedYAMLError) -> Any:
+def _error_mark(error: yaml.MarkedYAMLError) -> Any:
     """Without a closing quote or a colon, the parser notices only later that something is wrong."""
     early = "end of stream" in str(error.problem) or "expected ':'" in str(error.problem)
     return (early and error.context_mark) or error.problem_mark
@@ -49,9 +49,9 @@ class _Builder:
     def __init__(self, events: Iterator[yaml.Event]) -> None:
         self._events = events
         self._anchors: dict[str, tuple[Any, int]] = {}
-        self._values = self._repeated = 0
+        self._values = self._aliased = 0
         self.line = 1
-        self.too_much = ""
+        self.trailing_error = ""
         """The cause of a fault after the end of the object."""
 
     def document(self) -> dict[str, Any]:
@@ -59,14 +59,14 @@ class _Builder:
         if isinstance(self._next(), yaml.StreamEndEvent):
             return {}
         first = self._next()
-        line, found = self.line, self._node(first, 0)
+        line, found = self.line, self._read_node(first, 0)
         if not isinstance(found, dict | None):
             self.line = line
-            raise ValueError(words.A_LIST if isinstance(found, list) else words.A_VALUE)
-        self.too_much = words.TEXT_FOLLOWS if getattr(first, "flow_style", False) else _OUTDENTED
+            raise ValueError(words.IS_LIST if isinstance(found, list) else words.IS_SCALAR)
+        self.trailing_error = words.TEXT_FOLLOWS if getattr(first, "flow_style", False) else _OUTDENTED
         self._next()
         self._next()
-        if self._repeated and too_deep(found):
+        if self._aliased and is_too_deep(found):
             raise ValueError(words.TOO_DEEP)
         return found or {}
 
@@ -75,44 +75,46 @@ class _Builder:
         self.line = event.start_mark.line + 1
         return event
 
-    def _node(self, event: Any, depth: int) -> Any:
+    def _read_node(self, event: Any, depth: int) -> Any:
         if isinstance(event, yaml.AliasEvent):
-            return self._alias(str(event.anchor))
+            return self._resolve_alias(str(event.anchor))
         before = self._values
         self._values += 1
         if isinstance(event, yaml.ScalarEvent):
-            value = resolved(event.value, event.tag, quoted=bool(event.style))
-        elif depth >= DEPTH:
+            value = resolve_scalar(event.value, event.tag, quoted=bool(event.style))
+        elif depth >= MAX_DEPTH:
             raise ValueError(words.TOO_DEEP)
         else:
-            value = self._map(depth + 1) if isinstance(event, yaml.MappingStartEvent) else self._list(depth + 1)
+            value = (
+                self._read_map(depth + 1) if isinstance(event, yaml.MappingStartEvent) else self._read_list(depth + 1)
+            )
         if event.anchor:
             self._anchors[event.anchor] = value, self._values - before
         return value
 
-    def _alias(self, name: str) -> Any:
+    def _resolve_alias(self, name: str) -> Any:
         if name not in self._anchors:
             raise ValueError(words.NO_ANCHOR)
         value, size = self._anchors[name]
         self._values += size
-        self._repeated += size
-        if self._repeated > REPEATED:
+        self._aliased += size
+        if self._aliased > MAX_ALIASED_VALUES:
             raise ValueError("document contains excessive aliasing")
         return value
 
-    def _list(self, depth: int) -> list[Any]:
+    def _read_list(self, depth: int) -> list[Any]:
         items = []
         while not isinstance(event := self._next(), yaml.SequenceEndEvent):
-            items.append(as_value(self._node(event, depth)))
+            items.append(to_json_value(self._read_node(event, depth)))
         return items
 
-    def _map(self, depth: int) -> dict[str, Any]:
+    def _read_map(self, depth: int) -> dict[str, Any]:
         found: dict[str, Any] = {}
         while not isinstance(event := self._next(), yaml.MappingEndEvent):
-            key = self._node(event, depth)
+            key = self._read_node(event, depth)
             if isinstance(key, dict | list):
                 raise ValueError(words.MAP_AS_KEY)
-            key, value = as_key(key), self._node(self._next(), depth)
+            key, value = to_json_key(key), self._read_node(self._next(), depth)
             if (
                 key == "<<"
                 and isinstance(event, yaml.ScalarEvent)
@@ -124,5 +126,5 @@ class _Builder:
                         raise ValueError("map merge requires map or sequence of maps as the value")
                     found |= other
             else:
-                found[key] = as_value(value)
+                found[key] = to_json_value(value)
         return found

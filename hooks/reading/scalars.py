@@ -26,10 +26,10 @@ _FLOAT = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?")
 _TYPES = {"bool": (bool,), "int": (int,), "float": (int, float), "null": (type(None),)}
 
 
-def resolved(text: str, tag: str | None, *, quoted: bool) -> Any:
+def resolve_scalar(text: str, tag: str | None, *, quoted: bool) -> Any:
     """Raises ValueError with a sentence that does not quote the text."""
     if tag is None:
-        return text if quoted else _plain(text)
+        return text if quoted else _resolve_plain(text)
     name = tag.removeprefix(TAG)
     if name == "binary":
         try:
@@ -38,12 +38,12 @@ def resolved(text: str, tag: str | None, *, quoted: bool) -> Any:
             raise ValueError("a value with the tag !!binary is not base64") from None
     if name not in _TYPES:
         return text
-    if type(value := _plain(text)) not in _TYPES[name]:
+    if type(value := _resolve_plain(text)) not in _TYPES[name]:
         raise ValueError(f"a value does not fit its tag !!{name}")
     return value
 
 
-def as_value(scalar: Any) -> Any:
+def to_json_value(scalar: Any) -> Any:
     """JSON does not tell 1.0 from 1."""
     if not isinstance(scalar, float):
         return scalar
@@ -52,15 +52,15 @@ def as_value(scalar: Any) -> Any:
     return int(scalar) if scalar.is_integer() and abs(scalar) < 2**63 else scalar
 
 
-def as_key(scalar: Any) -> str:
+def to_json_key(scalar: Any) -> str:
     if scalar is None:
         raise ValueError(NULL_AS_KEY)
     if isinstance(scalar, float):
-        return _short(scalar)
+        return _format_float_key(scalar)
     return str(scalar).lower() if isinstance(scalar, bool) else str(scalar)
 
 
-def _plain(text: str) -> Any:
+def _resolve_plain(text: str) -> Any:
     if text in _WORDS:
         return _WORDS[text]
     if text[0] not in "+-.0123456789":
@@ -68,15 +68,15 @@ def _plain(text: str) -> Any:
     if _INFINITE.fullmatch(text):
         return float(text.replace(".", ""))
     digits = re.sub(r"(?<=\d)_(?=\d)", "", text) if text[0] == "." else text.replace("_", "")
-    if (whole := _INTEGER.fullmatch(digits)) and -(2**63) <= (number := int(digits, 8 if whole[1] else 0)) < 2**64:
+    if (match := _INTEGER.fullmatch(digits)) and -(2**63) <= (number := int(digits, 8 if match[1] else 0)) < 2**64:
         return number
     return float(digits) if _FLOAT.fullmatch(digits) and math.isfinite(float(digits)) else text
 
 
-def _short(number: float) -> str:
+def _format_float_key(number: float) -> str:
     """Writes a key as Go does: with the fewest digits that give the same number of 32 bits."""
     if not abs(number) < 3.4e38:
         return ".nan" if math.isnan(number) else "-.inf" if number < 0 else ".inf"
     texts = (f"{number:.{digits}e}" for digits in range(17))
-    text = next(one for one in texts if struct.pack("f", float(one)) == struct.pack("f", number))
+    text = next(candidate for candidate in texts if struct.pack("f", float(candidate)) == struct.pack("f", number))
     return repr(float(text)).removesuffix(".0") if -4 <= int(text.partition("e")[2]) < 6 else text

@@ -12,7 +12,7 @@ _STRING = re.compile(r'("[^"\\]*(?:\\.[^"\\]*)*")(?:(\s+):)?')
 _ESCAPE = re.compile(r"\\ud[89ab]\w\w\\ud[c-f]\w\w|\\.|[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]", re.IGNORECASE)
 
 
-def split(text: str) -> Iterator[tuple[int, str]]:
+def split_documents(text: str) -> Iterator[tuple[int, str]]:
     """Yields the documents that have content as YAML, each with the number of its first line."""
     line = 1
     for part in _MARKER.split(text):
@@ -38,16 +38,16 @@ def json_documents(text: str, line: int = 1) -> list[tuple[int, str]]:
         except (ValueError, RecursionError):  # the YAML parser reads it, or names the place
             return []
         line, previous = line + text.count("\n", previous, start), start
-        documents.append((line, _STRING.sub(_as_yaml, text[start:end]).replace("\t", " ")))
+        documents.append((line, _STRING.sub(_string_to_yaml, text[start:end]).replace("\t", " ")))
     return documents
 
 
-def _as_yaml(string: re.Match[str]) -> str:
+def _string_to_yaml(string: re.Match[str]) -> str:
     """YAML needs the colon on the line of its key."""
-    return _ESCAPE.sub(_character, string[1]) + (f":{string[2]}" if string[2] else "")
+    return _ESCAPE.sub(_escape_for_yaml, string[1]) + (f":{string[2]}" if string[2] else "")
 
 
-def _character(found: re.Match[str]) -> str:
+def _escape_for_yaml(found: re.Match[str]) -> str:
     """YAML lacks the escapes of a slash and of pairs of surrogates, and needs one for some characters."""
     if len(found[0]) == 1:
         return f"\\u{ord(found[0]):04x}"

@@ -58,25 +58,25 @@ async def patch_if_fresh(
 ) -> Patched | Stale | KubeFailure | SchemaChanged:
     """Does what `check_fresh` with `whole` and then `patch_metadata` do, usually with one request."""
     meta = {name: value or None for name, value in parent.metadata.model_dump(mode="json").items()}
-    shown = {"metadata": meta, "spec": parent.spec, "status": parent.status}
+    expected = {"metadata": meta, "spec": parent.spec, "status": parent.status}
     merged = {
         name: {key: value for key, value in {**(meta[name] or {}), **changes}.items() if value is not None}
         for name, changes in (("annotations", annotations), ("labels", labels))
         if changes
     }
     return (
-        await kube.patch_if_equal(plural, shown, merged, deadline)
-        or await check_fresh(kube, plural, parent, deadline, whole=True)
+        await kube.patch_if_equal(plural, expected, merged, deadline)
+        or await check_fresh(kube, plural, parent, deadline, compare_content=True)
         or await patch_metadata(kube, plural, parent, deadline, annotations, labels)
     )
 
 
 async def check_fresh(
-    kube: KubePort, plural: str, parent: Parent, deadline: Deadline, whole: bool = False
+    kube: KubePort, plural: str, parent: Parent, deadline: Deadline, compare_content: bool = False
 ) -> Stale | KubeFailure | SchemaChanged | None:
     """Reads the live object and rejects the hook call if it shows another version.
 
-    `whole`: also compares the content, so that a forged call cannot cause a write.
+    `compare_content`: also compares the content, so that a forged call cannot cause a write.
     """
     meta = parent.metadata
     raw = await kube.get_object(plural, meta.namespace or "", meta.name, deadline)
@@ -87,25 +87,25 @@ async def check_fresh(
         return Stale("the live object is another one, or its deletion has just started")
     if live.get("resourceVersion") != meta.resourceVersion:
         return Stale("the object has changed since the hook call")
-    return _compare(raw or {}, parent) if whole else None
+    return _compare(raw or {}, parent) if compare_content else None
 
 
 def _compare(raw: Raw, parent: Parent) -> Stale | SchemaChanged | None:
     """Compares two objects of the same version. If all common fields are equal, only the schema changed."""
     live = Parent.model_validate(raw)
     if live.metadata == parent.metadata:
-        now, shown = (live.spec, live.status or {}), (parent.spec, parent.status or {})
-        if now == shown:
+        current, received = (live.spec, live.status or {}), (parent.spec, parent.status or {})
+        if current == received:
             return None
-        if _consistent(now, shown):
+        if _agree_on_common_fields(current, received):
             return SchemaChanged(raw)
     return Stale("the live object has other values than the hook call")
 
 
-def _consistent(one: object, other: object) -> bool:
+def _agree_on_common_fields(left: object, right: object) -> bool:
     """Whether both have the same values in all fields that both have."""
-    if isinstance(one, dict) and isinstance(other, dict):
-        return all(_consistent(one[name], other[name]) for name in one.keys() & other.keys())
-    if isinstance(one, (list, tuple)) and isinstance(other, (list, tuple)):
-        return len(one) == len(other) and all(map(_consistent, one, other))
-    return one == other
+    if isinstance(left, dict) and isinstance(right, dict):
+        return all(_agree_on_common_fields(left[name], right[name]) for name in left.keys() & right.keys())
+    if isinstance(left, (list, tuple)) and isinstance(right, (list, tuple)):
+        return len(left) == len(right) and all(map(_agree_on_common_fields, left, right))
+    return left == right

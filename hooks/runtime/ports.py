@@ -32,9 +32,9 @@ class KubePort(Protocol):
         """Merges annotations and labels; None removes a key. Fenced by UID and resourceVersion (protocol §4.3)."""
 
     async def patch_if_equal(
-        self, plural: str, shown: Raw, metadata: Raw, deadline: Deadline
+        self, plural: str, expected_object: Raw, metadata: Raw, deadline: Deadline
     ) -> Patched | KubeFailure | None:
-        """Sets fields of the metadata if the live object has all values of `shown`, where None stands for no value.
+        """Sets fields of the metadata if the live object has all values of `expected_object`, where None stands for no value.
 
         Returns None if it changed nothing: the object differs, or the API server cannot compare it in this way.
         """
@@ -47,7 +47,7 @@ class KubePort(Protocol):
         """Reads a live object that other passes may ask for too; they can share the request."""
         return await self.get_object(plural, namespace, name, deadline)
 
-    async def together(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
+    async def gather(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
         """Makes calls that do not depend on each other, side by side if that is quicker."""
         return [await call for call in calls]
 
@@ -83,14 +83,14 @@ class KubePort(Protocol):
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns an ID of the cluster; empty if it has none. Only the first call needs a request."""
 
-    async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
+    async def is_crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
         """Whether the CustomResourceDefinition of these objects is itself being deleted."""
 
     def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
         """Records an Event in the background: it never delays or fails a pass. Each `occasion` gets its own."""
 
 
-class Clock(Protocol):
+class PassClock(Protocol):
     """The time of a pass. `now` follows the API server's clock, so that replicas agree."""
 
     def now(self) -> datetime: ...

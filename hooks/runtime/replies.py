@@ -17,18 +17,18 @@ from hooks.contract.replies import RetryLater, SyncReply
 from hooks.contract.requests import Parent
 from hooks.meta.objects import Raw
 
-OBJECTS = 10_000
-KEPT_FOR = 60.0
+MAX_OBJECTS = 10_000
+TTL = 60.0
 """Seconds; longer than the longest wait of an object that is not at rest."""
-CACHE_LAG, LONGEST_LAG = 2.0, 10.0
+MIN_LAG, MAX_LAG = 2.0, 10.0
 """A reply that no call shows may be lost after half its requeue time, kept between these seconds."""
 USUAL_VERSIONS = 4
 """Versions that an object has once it is ready, for example while it gets its user."""
-BEHIND = RetryLater(15, "the call does not show the last reply yet")
+RETRY_WHEN_STORED = RetryLater(15, "the call does not show the last reply yet")
 """The event of that reply starts the next pass. The time only counts if the reply was lost."""
 
 
-class View(Enum):
+class CallFreshness(Enum):
     """What a hook call shows, compared with this replica's last reply."""
 
     CURRENT = auto()
@@ -38,25 +38,25 @@ class View(Enum):
     UNKNOWN = auto()
 
 
-class _Last(NamedTuple):
+class _LastReply(NamedTuple):
     """Digests of the status in a call and in its reply."""
 
-    shown: int | None
+    received: int | None
     replied: int
     version: str | None
     """The version that had the status already; None if the object got a new version."""
     stored_by: float
 
 
-class LastReplies:
+class ReplyCache:
     """The last reply for each object, by UID."""
 
     def __init__(self, monotonic: Callable[[], float]) -> None:
         self._monotonic = monotonic
-        self._last: TTLCache[str, _Last] = TTLCache(OBJECTS, KEPT_FOR, monotonic)
-        self._versions: LRUCache[str, tuple[str, int]] = LRUCache(OBJECTS // 10)
+        self._last: TTLCache[str, _LastReply] = TTLCache(MAX_OBJECTS, TTL, monotonic)
+        self._versions: LRUCache[str, tuple[str, int]] = LRUCache(MAX_OBJECTS // 10)
 
-    def view(self, parent: Parent) -> View:
+    def classify(self, parent: Parent) -> CallFreshness:
         """Classifies a call. Returns BEHIND once per reply, because Metacontroller may have failed to store it.
 
         A reply counts for one version only. Two replicas that each confirmed their own status in every new version
@@ -65,16 +65,16 @@ class LastReplies:
         meta = parent.metadata
         last = self._last.get(meta.uid)
         if last is None:
-            return View.UNKNOWN
-        shown = _digest(parent.status)
-        if shown == last.replied:
-            return View.CURRENT if last.version in (None, meta.resourceVersion) else View.UNKNOWN
-        if shown != last.shown or self._monotonic() > last.stored_by:
-            return View.UNKNOWN
-        self._last[meta.uid] = last._replace(shown=None)
-        return View.BEHIND
+            return CallFreshness.UNKNOWN
+        received = _digest(parent.status)
+        if received == last.replied:
+            return CallFreshness.CURRENT if last.version in (None, meta.resourceVersion) else CallFreshness.UNKNOWN
+        if received != last.received or self._monotonic() > last.stored_by:
+            return CallFreshness.UNKNOWN
+        self._last[meta.uid] = last._replace(received=None)
+        return CallFreshness.BEHIND
 
-    def keeps_changing(self, parent: Parent) -> bool:
+    def is_flapping(self, parent: Parent) -> bool:
         """Counts the versions of a ready object, and says whether this call shows a new one beyond the usual number.
 
         Two statuses that each look final replace each other without end if every call shows the one before.
@@ -88,12 +88,12 @@ class LastReplies:
 
     def record(self, parent: Parent, reply: SyncReply) -> None:
         """Remembers the reply to a call that showed the current status."""
-        meta, shown = parent.metadata, _digest(parent.status)
-        stored_by = self._monotonic() + min(max(CACHE_LAG, reply.resyncAfterSeconds / 2), LONGEST_LAG)
+        meta, received = parent.metadata, _digest(parent.status)
+        stored_by = self._monotonic() + min(max(MIN_LAG, reply.resyncAfterSeconds / 2), MAX_LAG)
         if reply.status == parent.status:
-            self._last[meta.uid] = _Last(None, shown, meta.resourceVersion, stored_by)
+            self._last[meta.uid] = _LastReply(None, received, meta.resourceVersion, stored_by)
         else:
-            self._last[meta.uid] = _Last(shown, _digest(reply.status), None, stored_by)
+            self._last[meta.uid] = _LastReply(received, _digest(reply.status), None, stored_by)
 
 
 def _digest(status: Raw | None) -> int:

@@ -25,11 +25,11 @@ POLL_INTERVAL = 15.0
 """Seconds between later lookups."""
 MAX_WAIT = 30.0
 """Seconds after which every waiting object gets a pass, in case an event was lost."""
-LONGEST_RETRY = 60.0
+MAX_RETRY_AFTER = 60.0
 """Seconds of the longest wait that a Kubernetes API can ask for. A longer one would delay edits and deletions."""
 CHANGE_VISIBLE_AFTER = 60.0
 """Seconds that the cloud has to show an accepted change, before the operator sends it again."""
-SHARED = 0.1
+GROUP_WINDOW = 0.1
 """The part of a resync period within which the objects of one group are due, so that they share a listing."""
 
 
@@ -43,19 +43,19 @@ def poll_times(
     """
     elapsed = (now - start).total_seconds()
     early = (0.0,) * at_once + FIRST_POLLS[bisect_left(FIRST_POLLS, first) :]
-    at = bisect_right(early, elapsed)
-    if at < len(early):
-        last = None if at == 0 else start + timedelta(seconds=early[at - 1])
-        return last, start + timedelta(seconds=early[at])
+    index = bisect_right(early, elapsed)
+    if index < len(early):
+        last = None if index == 0 else start + timedelta(seconds=early[index - 1])
+        return last, start + timedelta(seconds=early[index])
     beyond = int((elapsed - early[-1]) // POLL_INTERVAL)
     last = start + timedelta(seconds=early[-1] + beyond * POLL_INTERVAL)
     return last, last + timedelta(seconds=POLL_INTERVAL)
 
 
 @lru_cache(1024)
-def jitter(uid: str, turn: int = 0) -> float:
+def jitter(uid: str, cycle: int = 0) -> float:
     """Returns a number in [0, 1) that depends only on the object, so that no random source is needed."""
-    digest = hashlib.sha256(f"{uid}/{turn}".encode()).digest()
+    digest = hashlib.sha256(f"{uid}/{cycle}".encode()).digest()
     return int.from_bytes(digest[:4], "big") / 2**32
 
 
@@ -72,20 +72,20 @@ def resync_times(period: timedelta, group: str, uid: str, now: datetime) -> tupl
     0.95 periods apart and a reading may be 0.1 periods older, so a change is noticed within 1.05 periods.
     """
     step = period.total_seconds() * 0.95
-    offset = jitter(group) * step + jitter(uid) * step * SHARED
-    turn = floor((now.timestamp() - offset) / step)
-    last = datetime.fromtimestamp(turn * step + offset, UTC)
+    offset = jitter(group) * step + jitter(uid) * step * GROUP_WINDOW
+    cycle = floor((now.timestamp() - offset) / step)
+    last = datetime.fromtimestamp(cycle * step + offset, UTC)
     return last, last + timedelta(seconds=step)
 
 
-def retry_kubernetes(parent: Parent, failure: KubeFailure, now: datetime, what: str = "") -> RetryLater:
+def retry_kubernetes(parent: Parent, failure: KubeFailure, now: datetime, prefix: str = "") -> RetryLater:
     """Returns a 429 after a failed call to Kubernetes: the pass knows too little to report anything.
 
-    The API server chooses the wait, up to `LONGEST_RETRY`. Otherwise it grows with the time in the phase.
+    The API server chooses the wait, up to `MAX_RETRY_AFTER`. Otherwise it grows with the time in the phase.
     """
-    own = backoff(seconds_in_phase(parent, now), parent.metadata.uid, cap=POLL_INTERVAL)
-    wait = min(failure.retry_after or min(own, POLL_INTERVAL), LONGEST_RETRY)
-    return RetryLater(max(1, ceil(wait)), f"{what}{failure.text}")
+    delay = backoff(seconds_in_phase(parent, now), parent.metadata.uid, cap=POLL_INTERVAL)
+    wait = min(failure.retry_after or min(delay, POLL_INTERVAL), MAX_RETRY_AFTER)
+    return RetryLater(max(1, ceil(wait)), f"{prefix}{failure.text}")
 
 
 def last_progress(status: Raw) -> datetime | None:
@@ -95,5 +95,5 @@ def last_progress(status: Raw) -> datetime | None:
 
 def seconds_in_phase(parent: Parent, now: datetime) -> float:
     """Returns the seconds since the phase began, or since the object was created."""
-    began = last_progress(parent.status or {}) or parent.metadata.creationTimestamp or now
-    return (now - began).total_seconds()
+    start = last_progress(parent.status or {}) or parent.metadata.creationTimestamp or now
+    return (now - start).total_seconds()

@@ -3,7 +3,7 @@
 Each operator has its own settings class.
 """
 
-from hooks.settings.common import CommonSettings, Loaded
-from hooks.settings.watched import Watched
+from hooks.settings.common import CommonSettings, LoadResult
+from hooks.settings.watched import SettingsWatcher
 
-__all__ = ["CommonSettings", "Loaded", "Watched"]
+__all__ = ["CommonSettings", "LoadResult", "SettingsWatcher"]

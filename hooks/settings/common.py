@@ -12,16 +12,16 @@ from collections.abc import Iterator, Mapping
 from dataclasses import Field, dataclass, field, fields
 from typing import Any, ClassVar, Generic, NamedTuple, Self, TypeVar
 
-from hooks.reading.text import bare
+from hooks.reading.text import strip_invisible
 from hooks.settings.parsing import Parse, count, level, one_of, tokens
 
 S = TypeVar("S", bound="CommonSettings")
 
-_SERVICE = re.compile(r"_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT|PORT_\d+_(TCP|UDP|SCTP)(_\w+)?)$")
+_SERVICE_VARIABLE = re.compile(r"_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT|PORT_\d+_(TCP|UDP|SCTP)(_\w+)?)$")
 """Matches variables that Kubernetes sets for each Service; the name of a Service may begin like `PREFIX`."""
 
 
-def by(parse: Parse, *, alias: str = "", fallback: str = "", in_secret: bool = False) -> dict[str, Any]:
+def parsed_by(parse: Parse, *, alias: str = "", fallback: str = "", in_secret: bool = False) -> dict[str, Any]:
     """Returns field metadata: the parser, a second key, and a variable without prefix that has the lowest precedence.
 
     `in_secret` is for a value that belongs in the Secret although messages may show it.
@@ -29,7 +29,7 @@ def by(parse: Parse, *, alias: str = "", fallback: str = "", in_secret: bool = F
     return {"parse": parse, "alias": alias, "fallback": fallback, "in_secret": in_secret}
 
 
-class Loaded(NamedTuple, Generic[S]):
+class LoadResult(NamedTuple, Generic[S]):
     """The settings, or None and one line for each error."""
 
     settings: S | None
@@ -43,11 +43,11 @@ class CommonSettings:
 
     PREFIX: ClassVar[str]
 
-    hook_auth: str = field(default="required", metadata=by(one_of("required", "none")))
-    hook_token: tuple[str, ...] = field(default=(), repr=False, metadata=by(tokens))
-    body_limit: int = field(default=64 * 2**20, metadata=by(count(2**40)))
-    in_flight: int = field(default=200, metadata=by(count(100_000)))
-    log_level: str = field(default="info", metadata=by(level, fallback="LOG_LEVEL"))
+    hook_auth: str = field(default="required", metadata=parsed_by(one_of("required", "none")))
+    hook_token: tuple[str, ...] = field(default=(), repr=False, metadata=parsed_by(tokens))
+    body_limit: int = field(default=64 * 2**20, metadata=parsed_by(count(2**40)))
+    in_flight: int = field(default=200, metadata=parsed_by(count(100_000)))
+    log_level: str = field(default="info", metadata=parsed_by(level, fallback="LOG_LEVEL"))
 
     def required(self) -> Mapping[str, str]:
         """Returns the fields that must be set, with a description of the expected value."""
@@ -73,67 +73,72 @@ class CommonSettings:
         return cls.PREFIX + name.replace("-", "_").upper()
 
     @classmethod
-    def load(cls, config: Mapping[str, str], secret: Mapping[str, str], environ: Mapping[str, str]) -> Loaded[Self]:
+    def load(cls, config: Mapping[str, str], secret: Mapping[str, str], environ: Mapping[str, str]) -> LoadResult[Self]:
         """Parses the settings. `config` and `secret` are file contents by key; they take precedence over `environ`."""
         aliases = {spec.metadata["alias"]: _key(spec) for spec in cls.all_fields() if spec.metadata["alias"]}
         files = {aliases.get(key, key): raw for source in (config, secret) for key, raw in source.items()}
         values: dict[str, Any] = {}
         faults = []
         for spec in cls.all_fields():
-            raw, source = _find(cls, spec, files, environ)
+            raw, source = _find_value(cls, spec, files, environ)
             if not raw:
                 continue
             try:
                 values[spec.name] = spec.metadata["parse"](raw)
             except ValueError as fault:
-                faults.append(_fault(spec, raw, source, fault))
+                faults.append(_describe_invalid(spec, raw, source, fault))
         loaded = cls(**values)
-        faults += [*_missing(loaded, faults), *loaded.conflicts()]
-        return Loaded(None if faults else loaded, tuple(faults), (*_unknown(cls, files, environ), *loaded.remarks()))
+        faults += [*_describe_missing(loaded, faults), *loaded.conflicts()]
+        return LoadResult(
+            None if faults else loaded, tuple(faults), (*_describe_unknown(cls, files, environ), *loaded.remarks())
+        )
 
 
 def _key(spec: Field[Any]) -> str:
     return spec.name.replace("_", "-")
 
 
-def _find(
+def _find_value(
     cls: type[CommonSettings], spec: Field[Any], files: Mapping[str, str], environ: Mapping[str, str]
 ) -> tuple[str, str]:
     """Returns the text of a setting and its source. Empty text counts as unset, because ConfigMaps have empty keys."""
     alias, fallback = spec.metadata["alias"], spec.metadata["fallback"]
     variables = [cls.variable(spec.name), *([cls.variable(alias)] if alias else []), *([fallback] if fallback else [])]
-    places = [(files.get(_key(spec), ""), f"file {_key(spec)}"), *((environ.get(name, ""), name) for name in variables)]
-    return next(((bare(raw), source) for raw, source in places if bare(raw)), ("", ""))
+    candidates = [
+        (files.get(_key(spec), ""), f"file {_key(spec)}"),
+        *((environ.get(name, ""), name) for name in variables),
+    ]
+    return next(((strip_invisible(raw), source) for raw, source in candidates if strip_invisible(raw)), ("", ""))
 
 
-def _fault(spec: Field[Any], raw: str, source: str, why: ValueError) -> str:
+def _describe_invalid(spec: Field[Any], raw: str, source: str, error: ValueError) -> str:
     shown = "(hidden)" if not spec.repr else repr(raw if len(raw) <= 80 else raw[:80] + "…")
-    return f"{_key(spec)}: {shown} ({source}): {why}"
+    return f"{_key(spec)}: {shown} ({source}): {error}"
 
 
-def _missing(settings: CommonSettings, faults: list[str]) -> Iterator[str]:
+def _describe_missing(settings: CommonSettings, faults: list[str]) -> Iterator[str]:
     by_name = {spec.name: spec for spec in settings.all_fields()}
     for name, expected in settings.required().items():
         key = _key(by_name[name])
         if not getattr(settings, name) and not any(fault.startswith(f"{key}:") for fault in faults):
-            yield f"{key}: missing: expected {expected}, {_place(settings, by_name[name])}"
+            yield f"{key}: missing: expected {expected}, {_describe_location(settings, by_name[name])}"
 
 
-def _place(settings: CommonSettings, spec: Field[Any]) -> str:
+def _describe_location(settings: CommonSettings, spec: Field[Any]) -> str:
     folder = "--secret-dir" if spec.metadata["in_secret"] or not spec.repr else "--config-dir"
     return f"as file {_key(spec)} in {folder} or in {settings.variable(spec.name)}"
 
 
-def _unknown(cls: type[CommonSettings], files: Mapping[str, str], environ: Mapping[str, str]) -> Iterator[str]:
+def _describe_unknown(cls: type[CommonSettings], files: Mapping[str, str], environ: Mapping[str, str]) -> Iterator[str]:
     keys = {_key(spec) for spec in cls.all_fields()}
     variables = {cls.variable(key) for key in (*keys, *(spec.metadata["alias"] for spec in cls.all_fields())) if key}
     for key in sorted(set(files) - keys):
-        yield f"{key}: unknown key, ignored{_near(key, keys)}"
-    ours = {name for name in environ if name.startswith(cls.PREFIX) and not _SERVICE.search(name)}
-    for name in sorted(ours - variables):
-        yield f"{name}: unknown variable, ignored{_near(name, variables)}"
+        yield f"{key}: unknown key, ignored{_suggest(key, keys)}"
+    prefixed = {name for name in environ if name.startswith(cls.PREFIX) and not _SERVICE_VARIABLE.search(name)}
+    for name in sorted(prefixed - variables):
+        yield f"{name}: unknown variable, ignored{_suggest(name, variables)}"
 
 
-def _near(word: str, words: set[str]) -> str:
-    close = difflib.get_close_matches(word, words, n=1)
+def _suggest(name: str, names: set[str]) -> str:
+    close = difflib.get_close_matches(name, names, n=1)
     return f"; did you mean {close[0]}?" if close else ""

@@ -46,10 +46,10 @@ def tokens(raw: str) -> tuple[str, ...]:
     return found
 
 
-def one_of(*words: str) -> Parse:
+def one_of(*choices: str) -> Parse:
     def parse(raw: str) -> str:
-        if raw not in words:
-            raise ValueError(f"expected one of {', '.join(words)}")
+        if raw not in choices:
+            raise ValueError(f"expected one of {', '.join(choices)}")
         return raw
 
     return parse
@@ -63,12 +63,12 @@ def level(raw: str) -> str:
     return str(one_of("trace", "debug", "info", "warn", "error")(raw.lower()))
 
 
-def span(least: float) -> Parse:
+def duration(minimum: float) -> Parse:
     def parse(raw: str) -> timedelta:
-        span = parse_duration(raw)
-        if span < timedelta(seconds=least):
-            raise ValueError(f"expected a duration of {least:g}s or more")
-        return span
+        value = parse_duration(raw)
+        if value < timedelta(seconds=minimum):
+            raise ValueError(f"expected a duration of {minimum:g}s or more")
+        return value
 
     return parse
 
@@ -80,10 +80,10 @@ def rate(raw: str) -> float:
     return float(found[1])
 
 
-def count(most: int) -> Parse:
+def count(maximum: int) -> Parse:
     def parse(raw: str) -> int:
-        if not raw.isascii() or not raw.isdecimal() or not 1 <= int(raw) <= most:
-            raise ValueError(f"expected a whole number from 1 to {most}")
+        if not raw.isascii() or not raw.isdecimal() or not 1 <= int(raw) <= maximum:
+            raise ValueError(f"expected a whole number from 1 to {maximum}")
         return int(raw)
 
     return parse

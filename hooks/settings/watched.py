@@ -8,18 +8,18 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Generic, NamedTuple, TypeVar
 
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 from hooks.reading.files import read_file
 from hooks.reading.text import read_text
 from hooks.settings.common import CommonSettings
 
 S_co = TypeVar("S_co", bound=CommonSettings, covariant=True)
-INTERVAL = 0.25
+CHECK_INTERVAL = 0.25
 BURST = 500
 """Checks that are made at once after a quiet time."""
 
 
-class Watched(Generic[S_co]):
+class SettingsWatcher(Generic[S_co]):
     """Reads the settings again when a file changes, and keeps the last valid ones."""
 
     def __init__(
@@ -30,7 +30,7 @@ class Watched(Generic[S_co]):
         environ: Mapping[str, str],
         monotonic: Callable[[], float] | None = None,
     ) -> None:
-        """With `monotonic`, a busy process checks the files only every `INTERVAL` seconds."""
+        """With `monotonic`, a busy process checks the files only every `CHECK_INTERVAL` seconds."""
         self._monotonic = monotonic
         self._next_check = -math.inf
         self._settings = settings
@@ -49,13 +49,13 @@ class Watched(Generic[S_co]):
             now = self._monotonic()
             if now < self._next_check:
                 return False
-            self._next_check = max(self._next_check, now - BURST * INTERVAL) + INTERVAL
+            self._next_check = max(self._next_check, now - BURST * CHECK_INTERVAL) + CHECK_INTERVAL
         stamp = tuple(_stamp(directory) for directory in self._dirs.values())
         if stamp == self._stamp:
             return False
         self._stamp = stamp
         before = self.current
-        config, secret = (_read(flag, directory) for flag, directory in self._dirs.items())
+        config, secret = (_read_directory(flag, directory) for flag, directory in self._dirs.items())
         loaded = self._settings.load(config.texts, secret.texts, self._environ)
         self.faults, self.warnings = config.faults + secret.faults + loaded.faults, loaded.warnings
         if not self.faults and loaded.settings is not None:
@@ -71,27 +71,29 @@ class _Files(NamedTuple):
 def _entries(directory: Path) -> list[os.DirEntry[str]]:
     """Returns the files of a mounted ConfigMap or Secret, without the kubelet's hidden links."""
     with os.scandir(directory) as found:
-        return sorted((one for one in found if one.name[0] != "." and one.is_file()), key=lambda one: one.name)
+        return sorted(
+            (entry for entry in found if entry.name[0] != "." and entry.is_file()), key=lambda entry: entry.name
+        )
 
 
 def _stamp(directory: Path | None) -> object:
     """Returns a value that changes with the files."""
     try:
-        stats = [(one.name, one.stat()) for one in _entries(directory)] if directory else []
+        stats = [(entry.name, entry.stat()) for entry in _entries(directory)] if directory else []
     except OSError as fault:
         return str(fault)
     return tuple((name, stat.st_mtime_ns, stat.st_ino, stat.st_size) for name, stat in stats)
 
 
-def _read(flag: str, directory: Path | None) -> _Files:
+def _read_directory(flag: str, directory: Path | None) -> _Files:
     if directory is None:
         return _Files({}, ())
     if not directory.is_dir():
         return _Files({}, (f"{flag}: '{directory}': expected a directory with one file per key",))
     texts, faults = {}, []
-    for one in _entries(directory):
+    for entry in _entries(directory):
         try:
-            texts[one.name] = read_text(one.path, read_file(one.path))
-        except Unreadable as fault:
-            faults.append(f"{one.name}: not readable ({flag}): {fault}")
+            texts[entry.name] = read_text(entry.path, read_file(entry.path))
+        except InvalidFileError as fault:
+            faults.append(f"{entry.name}: not readable ({flag}): {fault}")
     return _Files(texts, tuple(faults))

@@ -4,7 +4,16 @@ The package shares no code with the operator, so that a mistake in one cannot hi
 """
 
 from hooks.simulator.app import Simulator, token_path
-from hooks.simulator.edge import ADMIN, Dropped
+from hooks.simulator.edge import ADMIN_PATH, ConnectionDroppedError
 from hooks.simulator.timings import FAST, REALISTIC, Timings, load_timings
 
-__all__ = ["ADMIN", "FAST", "REALISTIC", "Dropped", "Simulator", "Timings", "load_timings", "token_path"]
+__all__ = [
+    "ADMIN_PATH",
+    "FAST",
+    "REALISTIC",
+    "ConnectionDroppedError",
+    "Simulator",
+    "Timings",
+    "load_timings",
+    "token_path",
+]

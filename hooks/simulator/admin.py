@@ -15,11 +15,11 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.simulator import console
-from hooks.simulator.calls import stamp
+from hooks.simulator.calls import format_time
 from hooks.simulator.collection import Collection
-from hooks.simulator.console import Change, NewResource
+from hooks.simulator.console import NewResource, ResourceChange
 from hooks.simulator.container import kubeconfig, pools
-from hooks.simulator.database.contents import Contents
+from hooks.simulator.database.contents import NamedCollection
 from hooks.simulator.errors import ApiError
 from hooks.simulator.faults import Fault
 from hooks.simulator.quirks import Quirks
@@ -54,10 +54,10 @@ _FAULTS = TypeAdapter(list[Fault])
 _OBJECT = TypeAdapter(dict[str, Any])
 
 
-class Admin:
+class AdminApi:
     """Handlers of the admin calls. An invalid body returns 400 with the reason."""
 
-    def __init__(self, world: World, collections: Mapping[str, Collection | Contents]) -> None:
+    def __init__(self, world: World, collections: Mapping[str, Collection | NamedCollection]) -> None:
         self.world = world
         self.collections = collections
 
@@ -82,34 +82,34 @@ class Admin:
     def state(self, request: Request, body: bytes) -> Any:
         now = self.world.settle()
         include_deleted = request.query_params.get("all", "0") not in ("", "0", "false")
-        shown = [row(one) for one in self.world.store if one.alive or include_deleted]
-        return {"now": stamp(now), "resources": shown}
+        rows = [to_state_row(item) for item in self.world.store if item.alive or include_deleted]
+        return {"now": format_time(now), "resources": rows}
 
     def calls(self, request: Request, body: bytes) -> Any:
         return self.world.calls.since(int(request.query_params.get("since", "0")))
 
     def reset(self, request: Request, body: bytes) -> Any:
-        sent = Reset.model_validate_json(body or b"{}")
-        self.world.reset(self.world.seed if sent.seed is None else sent.seed)
-        return {"now": stamp(self.world.now())}
+        change = Reset.model_validate_json(body or b"{}")
+        self.world.reset(self.world.seed if change.seed is None else change.seed)
+        return {"now": format_time(self.world.now())}
 
     def clock(self, request: Request, body: bytes) -> Any:
-        return {"now": stamp(self.world.settle()), "mode": self.world.clock.mode}
+        return {"now": format_time(self.world.settle()), "mode": self.world.clock.mode}
 
     def set_clock(self, request: Request, body: bytes) -> Any:
-        sent = ClockChange.model_validate_json(body)
-        if sent.mode is not None:
-            self.world.clock.switch(sent.mode)
-        if sent.advance is not None:
-            self.world.clock.advance(sent.advance)
+        change = ClockChange.model_validate_json(body)
+        if change.mode is not None:
+            self.world.clock.switch(change.mode)
+        if change.advance is not None:
+            self.world.clock.advance(change.advance)
         return self.clock(request, body)
 
     def faults(self, request: Request, body: bytes) -> Any:
-        return self.world.faults.shown()
+        return self.world.faults.as_json()
 
     def add_faults(self, request: Request, body: bytes) -> Any:
         self.world.faults.append(_FAULTS.validate_json(body))
-        return self.world.faults.shown()
+        return self.world.faults.as_json()
 
     def clear_faults(self, request: Request, body: bytes) -> Any:
         self.world.faults.clear()
@@ -118,17 +118,17 @@ class Admin:
     def add_resource(self, request: Request, body: bytes) -> Any:
         self.world.settle()
         new = NewResource.model_validate_json(body)
-        return row(console.add(self.world, self.collections, new))
+        return to_state_row(console.add_resource(self.world, self.collections, new))
 
     def change_resource(self, request: Request, body: bytes) -> Any:
         resource = self._find(request)
-        console.change(self.world, resource, Change.model_validate_json(body))
-        return row(resource)
+        console.change_resource(self.world, resource, ResourceChange.model_validate_json(body))
+        return to_state_row(resource)
 
     def remove_resource(self, request: Request, body: bytes) -> Any:
         resource = self._find(request)
-        console.remove(self.world, resource)
-        return row(resource)
+        console.remove_resource(self.world, resource)
+        return to_state_row(resource)
 
     def password(self, request: Request, body: bytes) -> Any:
         return {"password": self._find(request, "DBaaSUser").hidden["password"]}
@@ -139,7 +139,7 @@ class Admin:
     def set_pool(self, request: Request, body: bytes) -> Any:
         """Adds or changes the pool `name`, as a person or the autoscaler does. The cluster keeps its state."""
         stored = self._find(request, "KaaS").properties
-        stored["nodePools"] = pools.changed(self.world, stored["nodePools"], _OBJECT.validate_json(body))
+        stored["nodePools"] = pools.with_changed_pool(self.world, stored["nodePools"], _OBJECT.validate_json(body))
         return stored["nodePools"]
 
     def remove_pool(self, request: Request, body: bytes) -> Any:
@@ -148,7 +148,7 @@ class Admin:
         return stored["nodePools"]
 
     def kubeconfig(self, request: Request, body: bytes) -> Any:
-        return {"content": kubeconfig.current(self.world, self._find(request, "KaaS"))}
+        return {"content": kubeconfig.current_kubeconfig(self.world, self._find(request, "KaaS"))}
 
     def rotate_kubeconfig(self, request: Request, body: bytes) -> Any:
         """Gives one cluster the kubeconfig `content`, or else a new token."""
@@ -163,24 +163,24 @@ class Admin:
         return {"content": self.world.kubeconfig}
 
     def tokens(self, request: Request, body: bytes) -> Any:
-        sent, tokens = TokenChange.model_validate_json(body), self.world.tokens
-        tokens.clients |= sent.clients
-        if sent.lifetime is not None:
-            tokens.lifetime = sent.lifetime
-        return {"revoked": tokens.revoke(sent.revoke) if sent.revoke else 0, "lifetime": tokens.lifetime}
+        change, tokens = TokenChange.model_validate_json(body), self.world.tokens
+        tokens.clients |= change.clients
+        if change.lifetime is not None:
+            tokens.lifetime = change.lifetime
+        return {"revoked": tokens.revoke(change.revoke) if change.revoke else 0, "lifetime": tokens.lifetime}
 
     def quirks(self, request: Request, body: bytes) -> Any:
         return self.world.quirks.model_dump(by_alias=True)
 
     def set_quirks(self, request: Request, body: bytes) -> Any:
         self.world.settle()
-        known = self.world.quirks.model_dump(by_alias=True)
-        self.world.set_quirks(Quirks.model_validate(known | _OBJECT.validate_json(body)))
+        current = self.world.quirks.model_dump(by_alias=True)
+        self.world.set_quirks(Quirks.model_validate(current | _OBJECT.validate_json(body)))
         return self.quirks(request, body)
 
     def _find(self, request: Request, kind: str | None = None) -> Resource:
         self.world.settle()
-        resource = console.existing(self.world, request.path_params["id"])
+        resource = console.require_existing(self.world, request.path_params["id"])
         if kind not in (None, resource.kind.name):
             raise LookupError(f"resource {resource.id} is a {resource.kind.name}, not a {kind}")
         return resource
@@ -189,7 +189,7 @@ class Admin:
 Handler = Callable[[Request, bytes], Any]
 
 
-def row(resource: Resource) -> dict[str, Any]:
+def to_state_row(resource: Resource) -> dict[str, Any]:
     """Returns the resource as `GET state` lists it."""
     return {
         "kind": resource.kind.name + ("Mirror" if resource.hidden.get("mirror") else ""),
@@ -199,32 +199,32 @@ def row(resource: Resource) -> dict[str, Any]:
         "tags": resource.tags or [],
         "state": resource.state,
         "uri": resource.uri,
-        "createdAt": stamp(resource.created),
-        "deletedAt": stamp(resource.deleted) if resource.deleted else None,
+        "createdAt": format_time(resource.created),
+        "deletedAt": format_time(resource.deleted) if resource.deleted else None,
     }
 
 
 def _route(path: str, **handlers: Handler) -> Route:
-    return Route(path, _guarded(handlers), methods=list(handlers))
+    return Route(path, _with_error_responses(handlers), methods=list(handlers))
 
 
-def _guarded(handlers: Mapping[str, Handler]) -> Callable[[Request], Awaitable[Response]]:
-    async def answer(request: Request) -> Response:
+def _with_error_responses(handlers: Mapping[str, Handler]) -> Callable[[Request], Awaitable[Response]]:
+    async def handle(request: Request) -> Response:
         body = await request.body()
         try:
             return JSONResponse(handlers[request.method](request, body))
-        except LookupError as problem:
-            return JSONResponse({"error": str(problem)}, 404)
-        except (ApiError, ValidationError, ValueError) as problem:
-            return JSONResponse({"error": _reason(problem)}, 400)
+        except LookupError as error:
+            return JSONResponse({"error": str(error)}, 404)
+        except (ApiError, ValidationError, ValueError) as error:
+            return JSONResponse({"error": _describe_error(error)}, 400)
 
-    return answer
+    return handle
 
 
-def _reason(problem: Exception) -> str:
-    if isinstance(problem, ApiError) and problem.findings:
-        return "; ".join(f"{field}: {message}" for field, message in problem.findings)
-    if isinstance(problem, ValidationError):
-        found = json.loads(problem.json(include_url=False, include_context=False))
-        return "; ".join(": ".join([*filter(None, [".".join(map(str, one["loc"]))]), one["msg"]]) for one in found)
-    return str(problem)
+def _describe_error(error: Exception) -> str:
+    if isinstance(error, ApiError) and error.findings:
+        return "; ".join(f"{field}: {message}" for field, message in error.findings)
+    if isinstance(error, ValidationError):
+        found = json.loads(error.json(include_url=False, include_context=False))
+        return "; ".join(": ".join([*filter(None, [".".join(map(str, item["loc"]))]), item["msg"]]) for item in found)
+    return str(error)

@@ -34,7 +34,7 @@ class ApiRequest:
     body: Any
 
 
-_ROUTING = MappingProxyType({404: not_found, 405: method_not_allowed})
+_ROUTING_ERRORS = MappingProxyType({404: not_found, 405: method_not_allowed})
 
 Handler = Callable[[ApiRequest], Response]
 
@@ -42,7 +42,7 @@ Handler = Callable[[ApiRequest], Response]
 def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
     """Builds the route of one path; the router returns 405 for methods without a handler."""
 
-    async def answer(request: Request) -> Response:
+    async def handle(request: Request) -> Response:
         body = read_body("", await request.body())
         world.settle()
         client = world.tokens.owner(request.headers.get("authorization", ""), world.now())
@@ -52,26 +52,26 @@ def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
         original = request.scope[ORIGINAL_PATH]
         return handler(ApiRequest(client, original, request.path_params, dict(request.query_params), body))
 
-    return Route(path, answer, methods=list(handlers))
+    return Route(path, handle, methods=list(handlers))
 
 
 def error_handler(world: World) -> Callable[[Request, Exception], Awaitable[Response]]:
     """Returns the exception handler that builds error responses."""
 
-    async def answer(request: Request, raised: Exception) -> Response:
-        error = raised if isinstance(raised, ApiError) else _ROUTING.get(_status(raised), not_found)()
+    async def handle(request: Request, raised: Exception) -> Response:
+        error = raised if isinstance(raised, ApiError) else _ROUTING_ERRORS.get(_status_code(raised), not_found)()
         instance = request.scope.get(ORIGINAL_PATH, request.url.path)
         body = error.body(instance, world.ids.trace(), world.quirks.error_shape)
         return JSONResponse(body, error.status)
 
-    return answer
+    return handle
 
 
-def _status(raised: Exception) -> int:
+def _status_code(raised: Exception) -> int:
     return raised.status_code if isinstance(raised, HTTPException) else 404
 
 
-def visible_project(request: ApiRequest, project: Resource) -> bool:
+def can_see_project(request: ApiRequest, project: Resource) -> bool:
     """Reports whether the client may see a project: its own, or one without an owner."""
     return project.owner in (None, request.client)
 
@@ -80,12 +80,12 @@ def locate(world: World, request: ApiRequest, kind: Kind) -> Resource:
     """Returns the resource in the path, even if it is deleted; raises 404 or 403 if a parent is not accessible."""
     found: Resource | None = None
     for step in kind.lineage:
-        if found is not None and not world.readable(found):
+        if found is not None and not world.is_readable(found):
             raise not_found()
         child = world.store.find(request.ids[step.name.lower()])
         if child is None or child.kind is not step or child.parent is not found:
             raise not_found()
-        if child.parent is None and not visible_project(request, child):
+        if child.parent is None and not can_see_project(request, child):
             raise forbidden()
         found = child
     if found is None:

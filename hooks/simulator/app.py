@@ -13,30 +13,30 @@ from starlette.routing import Mount, Route
 from starlette.types import ASGIApp
 
 from hooks.clock import Clock
-from hooks.simulator.admin import Admin
+from hooks.simulator.admin import AdminApi
 from hooks.simulator.api import error_handler
 from hooks.simulator.calls import read_body
-from hooks.simulator.clock import SteeredClock
+from hooks.simulator.clock import AdjustableClock
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute import routes as compute
 from hooks.simulator.container.kaas import KaaSRules
-from hooks.simulator.container.registry import Registries, RegistryRules
-from hooks.simulator.container.routes import Clusters
+from hooks.simulator.container.registry import RegistryCollection, RegistryRules
+from hooks.simulator.container.routes import ClusterCollection
 from hooks.simulator.database.backups import DatabaseBackupRules
-from hooks.simulator.database.contents import Contents, Databases, Grants, Users
+from hooks.simulator.database.contents import DatabaseCollection, GrantCollection, NamedCollection, UserCollection
 from hooks.simulator.database.dbaas import DBaaSRules
-from hooks.simulator.edge import ADMIN, Edge
+from hooks.simulator.edge import ADMIN_PATH, RequestMiddleware
 from hooks.simulator.errors import ApiError
 from hooks.simulator.network import routes as network
-from hooks.simulator.project.routes import Projects
+from hooks.simulator.project.routes import ProjectCollection
 from hooks.simulator.project.rules import ProjectRules
 from hooks.simulator.schedule.jobs import JobRules
-from hooks.simulator.security.contents import Endpoints, Flat, KeyRules, KMIPRules
-from hooks.simulator.security.kms import KMSRules, Services
+from hooks.simulator.security.contents import FlatBodyCollection, KeyRules, KmipCollection, KMIPRules
+from hooks.simulator.security.kms import KmsCollection, KMSRules
 from hooks.simulator.storage import routes as storage
 from hooks.simulator.timings import FAST, Timings
-from hooks.simulator.tokens import DEFAULT_CLIENTS, Denied
-from hooks.simulator.world import Spontaneous, World
+from hooks.simulator.tokens import DEFAULT_CLIENTS, OAuthError
+from hooks.simulator.world import StateOverride, World
 
 _REALM_ENDPOINT = "/auth/realms/{realm}/protocol/openid-connect/token"
 
@@ -60,18 +60,18 @@ class Simulator:
         seed: int = 0,
         timings: Timings = FAST,
         clients: Mapping[str, str] | None = None,
-        spontaneous: Spontaneous | None = None,
+        spontaneous: StateOverride | None = None,
     ) -> None:
-        known = DEFAULT_CLIENTS if clients is None else clients
-        self.world = World(SteeredClock(clock), seed, timings, known, spontaneous)
-        self.app: ASGIApp = Edge(_router(self.world), self.world)
+        secrets = DEFAULT_CLIENTS if clients is None else clients
+        self.world = World(AdjustableClock(clock), seed, timings, secrets, spontaneous)
+        self.app: ASGIApp = RequestMiddleware(_build_router(self.world), self.world)
 
 
-def _router(world: World) -> Starlette:
-    collections = _collections(world)
+def _build_router(world: World) -> Starlette:
+    collections = _build_collections(world)
     routes = [route for collection in collections.values() for route in collection.routes()]
     token = Route(_REALM_ENDPOINT, _token_endpoint(world), methods=["POST"])
-    admin = Mount(ADMIN, routes=Admin(world, collections).routes())
+    admin = Mount(ADMIN_PATH, routes=AdminApi(world, collections).routes())
     respond_with_error = error_handler(world)
     app = Starlette(
         routes=[token, admin, *routes],
@@ -81,27 +81,30 @@ def _router(world: World) -> Starlette:
     return app
 
 
-def _collections(world: World) -> Mapping[str, Collection | Contents]:
+def _build_collections(world: World) -> Mapping[str, Collection | NamedCollection]:
     """Returns all collections by CR kind."""
-    families = [*network.collections(world), *compute.collections(world), *storage.collections(world)]
-    vpcs = families[0]
-    projects = Projects(world, ProjectRules(), vpcs)
-    basic = {one.kind.name: one for one in (projects, *families)}
-    managed: list[Collection | Contents] = [Clusters(world, KaaSRules(basic)), Collection(world, DBaaSRules())]
-    managed += [Registries(world, RegistryRules()), Services(world, KMSRules())]
-    managed += [Flat(world, KeyRules()), Endpoints(world, KMIPRules())]
-    managed += [Databases(world), Users(world), Grants(world)]
+    infrastructure = [*network.collections(world), *compute.collections(world), *storage.collections(world)]
+    vpcs = infrastructure[0]
+    projects = ProjectCollection(world, ProjectRules(), vpcs)
+    basic = {item.kind.name: item for item in (projects, *infrastructure)}
+    managed: list[Collection | NamedCollection] = [
+        ClusterCollection(world, KaaSRules(basic)),
+        Collection(world, DBaaSRules()),
+    ]
+    managed += [RegistryCollection(world, RegistryRules()), KmsCollection(world, KMSRules())]
+    managed += [FlatBodyCollection(world, KeyRules()), KmipCollection(world, KMIPRules())]
+    managed += [DatabaseCollection(world), UserCollection(world), GrantCollection(world)]
     managed += [Collection(world, DatabaseBackupRules()), Collection(world, JobRules())]
-    return MappingProxyType({**basic, **{one.kind.name: one for one in managed}})
+    return MappingProxyType({**basic, **{item.kind.name: item for item in managed}})
 
 
 def _token_endpoint(world: World) -> Callable[[Request], Awaitable[Response]]:
-    async def answer(request: Request) -> Response:
+    async def handle(request: Request) -> Response:
         form = read_body(request.headers.get("content-type", ""), await request.body())
         fields = form if isinstance(form, dict) else {}
         try:
             return JSONResponse(world.tokens.grant(request.headers.get("authorization", ""), fields, world.now()))
-        except Denied as denied:
+        except OAuthError as denied:
             return JSONResponse(denied.body, denied.status)
 
-    return answer
+    return handle

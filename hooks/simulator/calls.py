@@ -13,12 +13,12 @@ from datetime import datetime
 from typing import Any
 from urllib.parse import parse_qs
 
-BLANK = "***"
-_SECRET = frozenset({"client_secret", "clientsecret", "password", "userdata", "secret"})
+MASK = "***"
+_SECRET_FIELDS = frozenset({"client_secret", "clientsecret", "password", "userdata", "secret"})
 
 
 @dataclass
-class Call:
+class RecordedCall:
     n: int
     time: str
     method: str
@@ -30,18 +30,20 @@ class Call:
     requestBody: Any  # noqa: N815
 
 
-class Calls:
+class CallLog:
     """The recorded calls. `n` starts at 1, so the call `n` has the index n - 1."""
 
     def __init__(self) -> None:
-        self._calls: list[Call] = []
+        self._calls: list[RecordedCall] = []
 
-    def arrive(
+    def record(
         self, now: datetime, method: str, path: str, query: str, headers: Mapping[str, str], body: bytes
-    ) -> Call:
+    ) -> RecordedCall:
         n = len(self._calls) + 1
         parsed = _without_secrets(read_body(headers.get("content-type", ""), body))
-        call = Call(n, stamp(now), method, path, _blanked(_flat(query)), None, None, None, parsed)
+        call = RecordedCall(
+            n, format_time(now), method, path, _mask_fields(_parse_query(query)), None, None, None, parsed
+        )
         self._calls.append(call)
         return call
 
@@ -49,9 +51,9 @@ class Calls:
         return [vars(call).copy() for call in self._calls[max(n, 0) :]]
 
 
-def stamp(when: datetime) -> str:
+def format_time(time: datetime) -> str:
     """Formats a time as the cloud does: ISO 8601 in UTC, with `Z`."""
-    return when.isoformat(timespec="microseconds").replace("+00:00", "Z")
+    return time.isoformat(timespec="microseconds").replace("+00:00", "Z")
 
 
 def read_body(content_type: str, body: bytes) -> Any:
@@ -63,7 +65,7 @@ def read_body(content_type: str, body: bytes) -> Any:
     if not text:
         return None
     if content_type.startswith("application/x-www-form-urlencoded"):
-        return _flat(text)
+        return _parse_query(text)
     try:
         parsed = json.loads(text)
         if "\\u" in text:
@@ -73,7 +75,7 @@ def read_body(content_type: str, body: bytes) -> Any:
     return parsed
 
 
-def _flat(query: str) -> dict[str, Any]:
+def _parse_query(query: str) -> dict[str, Any]:
     fields = parse_qs(query, keep_blank_values=True)
     return {name: values[0] if len(values) == 1 else values for name, values in fields.items()}
 
@@ -81,11 +83,11 @@ def _flat(query: str) -> dict[str, Any]:
 def _without_secrets(body: Any) -> Any:
     """Masks secrets. Text that could not be parsed is masked completely if it contains the name of a secret field."""
     if isinstance(body, str):
-        return BLANK if any(word in body.lower() for word in _SECRET) else body
-    return _blanked(body)
+        return MASK if any(word in body.lower() for word in _SECRET_FIELDS) else body
+    return _mask_fields(body)
 
 
-def _blanked(value: Any) -> Any:
+def _mask_fields(value: Any) -> Any:
     if isinstance(value, dict):
-        return {key: BLANK if key.lower() in _SECRET else _blanked(one) for key, one in value.items()}
-    return [_blanked(one) for one in value] if isinstance(value, list) else value
+        return {key: MASK if key.lower() in _SECRET_FIELDS else _mask_fields(item) for key, item in value.items()}
+    return [_mask_fields(item) for item in value] if isinstance(value, list) else value

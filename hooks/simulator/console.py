@@ -14,12 +14,12 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute.server import bind
-from hooks.simulator.database.contents import Contents, drop
+from hooks.simulator.database.contents import NamedCollection, delete_now
 from hooks.simulator.resource import Json, Kind, Resource
 from hooks.simulator.validation import REGION, last_segment
 from hooks.simulator.world import World
 
-_MINIMAL: Mapping[str, Json] = {
+_DEFAULT_PROPERTIES: Mapping[str, Json] = {
     "Subnet": {"type": "Basic"},
     "SecurityRule": {"direction": "Ingress", "protocol": "ANY", "target": {"kind": "Ip", "value": "0.0.0.0/0"}},
     "KeyPair": {"value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIA== console"},
@@ -42,7 +42,7 @@ _MINIMAL: Mapping[str, Json] = {
 }
 
 
-class Change(BaseModel):
+class ResourceChange(BaseModel):
     """`properties` and `metadata` replace existing members, also with null. `reasons` explain the state `Disabled`.
 
     `uses` has IDs of resources to bind, as a cluster does with the elastic IP of a load balancer.
@@ -73,7 +73,7 @@ class NewResource(BaseModel):
     properties: dict[str, Any] = Field(default_factory=dict)
 
 
-def change(world: World, resource: Resource, changes: Change) -> None:
+def change_resource(world: World, resource: Resource, changes: ResourceChange) -> None:
     """Applies a change. Only a new state cancels the current transition."""
     if changes.state is not None:
         resource.transition = None
@@ -89,35 +89,37 @@ def change(world: World, resource: Resource, changes: Change) -> None:
         resource.tags = metadata.pop("tags")
     resource.overrides |= metadata
     for other in changes.uses:
-        bind(resource, existing(world, other), world.now())
+        bind(resource, require_existing(world, other), world.now())
 
 
-def existing(world: World, resource_id: str) -> Resource:
+def require_existing(world: World, resource_id: str) -> Resource:
     resource = world.store.find(resource_id.lower())
     if resource is None or not resource.alive:
         raise LookupError(f"resource {resource_id} does not exist or was deleted")
     return resource
 
 
-def remove(world: World, resource: Resource) -> None:
+def remove_resource(world: World, resource: Resource) -> None:
     """Deletes the resource at once, with its children, even if it is in use."""
-    drop(world, resource)
+    delete_now(world, resource)
 
 
-def add(world: World, collections: Mapping[str, Collection | Contents], new: NewResource) -> Resource:
+def add_resource(world: World, collections: Mapping[str, Collection | NamedCollection], new: NewResource) -> Resource:
     """Creates a resource that is ready at once. Raises a 400 error, or LookupError for an unknown kind or parent."""
     if new.kind not in collections:
         raise LookupError(f"unknown kind {new.kind}; use one of {', '.join(collections)}")
     collection = collections[new.kind]
-    parent = _parent(world, collection.kind, new)
-    if isinstance(collection, Contents):
+    parent = _find_parent(world, collection.kind, new)
+    if isinstance(collection, NamedCollection):
         if parent is None:
             raise LookupError(f"a {new.kind} needs a parent")
-        return collection.make(parent, _flat_body(new))
+        return collection.create_resource(parent, _flat_body(new))
     metadata = {"name": new.name, "tags": new.tags, "location": {"value": REGION}}
-    body = {"metadata": metadata, "properties": {**_MINIMAL.get(new.kind, {}), **new.properties}}
-    resource = collection.make(parent, body, {"api-version": "1.1"}, parent.project.owner if parent else None)
-    _finish(resource, world.now())
+    body = {"metadata": metadata, "properties": {**_DEFAULT_PROPERTIES.get(new.kind, {}), **new.properties}}
+    resource = collection.create_resource(
+        parent, body, {"api-version": "1.1"}, parent.project.owner if parent else None
+    )
+    _finish_transition(resource, world.now())
     return resource
 
 
@@ -128,13 +130,13 @@ def _flat_body(new: NewResource) -> Json:
     return {**names, "role": {"name": "liteadmin"}, **new.properties, "password": password}
 
 
-def _finish(resource: Resource, now: datetime) -> None:
+def _finish_transition(resource: Resource, now: datetime) -> None:
     if resource.transition is not None:
         transition, resource.transition = resource.transition, None
         transition.done(now)
 
 
-def _parent(world: World, kind: Kind, new: NewResource) -> Resource | None:
+def _find_parent(world: World, kind: Kind, new: NewResource) -> Resource | None:
     parent_kind = kind.parent
     if parent_kind is None:
         return None
@@ -144,10 +146,10 @@ def _parent(world: World, kind: Kind, new: NewResource) -> Resource | None:
     candidates = (
         [project]
         if parent_kind.parent is None
-        else [one for one in world.store.below(project) if one.kind is parent_kind]
+        else [item for item in world.store.descendants(project) if item.kind is parent_kind]
     )
     parent_id = new.parentId or (_parent_from_reference(new) if parent_kind.parent else None)
-    matching = [one for one in candidates if parent_id in (None, one.id)]
+    matching = [item for item in candidates if parent_id in (None, item.id)]
     if len(matching) != 1:
         raise LookupError(f"{len(matching)} of {len(candidates)} {parent_kind.name} resources match; set parentId")
     return matching[0]

@@ -13,19 +13,19 @@ from starlette.responses import JSONResponse, Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from hooks.simulator.api import ORIGINAL_PATH
-from hooks.simulator.calls import Call, read_body
+from hooks.simulator.calls import RecordedCall, read_body
 from hooks.simulator.faults import Effect
 from hooks.simulator.tokens import client_credentials
 from hooks.simulator.world import World
 
-ADMIN = "/_simulator"
+ADMIN_PATH = "/_simulator"
 
 
-class Dropped(Exception):
+class ConnectionDroppedError(Exception):
     """Raised instead of cutting the connection when a test calls the app without a network transport."""
 
 
-class Edge:
+class RequestMiddleware:
     """ASGI middleware around the app's router."""
 
     def __init__(self, app: ASGIApp, world: World) -> None:
@@ -33,15 +33,15 @@ class Edge:
         self.world = world
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if scope["type"] != "http" or scope["path"].startswith(ADMIN):
+        if scope["type"] != "http" or scope["path"].startswith(ADMIN_PATH):
             await self.app(scope, receive, send)
             return
-        body = await _read(receive)
-        call = self._log(scope, body)
+        body = await _read_body(receive)
+        call = self._record_call(scope, body)
         started = self.world.now()
         try:
-            effect = self.world.faults.strike(scope["method"], scope["path"])
-            exchange = _Exchange(self.app, _routable(scope), body, receive, send, call)
+            effect = self.world.faults.next_effect(scope["method"], scope["path"])
+            exchange = _Exchange(self.app, _with_lowercase_path(scope), body, receive, send, call)
             await self._respond(exchange, effect or Effect())
         finally:
             call.ms = round((self.world.now() - started).total_seconds() * 1000, 3)
@@ -56,25 +56,27 @@ class Edge:
         elif effect.has_response:
             await exchange.respond(_response_of(effect))
 
-    def _log(self, scope: Scope, body: bytes) -> Call:
+    def _record_call(self, scope: Scope, body: bytes) -> RecordedCall:
         headers, query = Headers(scope=scope), scope["query_string"].decode("latin-1")
         world = self.world
-        call = world.calls.arrive(world.now(), scope["method"], scope["path"], query, headers, body)
-        call.clientId = self._client(headers, body)
+        call = world.calls.record(world.now(), scope["method"], scope["path"], query, headers, body)
+        call.clientId = self._client_id(headers, body)
         return call
 
-    def _client(self, headers: Mapping[str, str], body: bytes) -> str | None:
+    def _client_id(self, headers: Mapping[str, str], body: bytes) -> str | None:
         """Returns the client ID from the token, or from the request for a token."""
         authorization = headers.get("authorization", "")
         form = read_body(headers.get("content-type", ""), body)
-        known = self.world.tokens.known(authorization)
-        return known or client_credentials(authorization, form if isinstance(form, dict) else {})[0] or None
+        from_token = self.world.tokens.client_of(authorization)
+        return from_token or client_credentials(authorization, form if isinstance(form, dict) else {})[0] or None
 
 
 class _Exchange:
     """One request and the ways to handle it: process it, send a response, cut the connection."""
 
-    def __init__(self, app: ASGIApp, scope: Scope, body: bytes, receive: Receive, send: Send, call: Call) -> None:
+    def __init__(
+        self, app: ASGIApp, scope: Scope, body: bytes, receive: Receive, send: Send, call: RecordedCall
+    ) -> None:
         self._app = app
         self._scope = scope
         self._body: bytes | None = body
@@ -93,7 +95,7 @@ class _Exchange:
         transport = getattr(getattr(self._send, "__self__", None), "transport", None)
         abort = getattr(transport, "abort", None)
         if abort is None:
-            raise Dropped
+            raise ConnectionDroppedError
         abort()
         while (await self._receive())["type"] != "http.disconnect":
             pass
@@ -110,7 +112,7 @@ class _Exchange:
         return {"type": "http.request", "body": body, "more_body": False}
 
 
-def _routable(scope: Scope) -> Scope:
+def _with_lowercase_path(scope: Scope) -> Scope:
     """Converts cloud paths to lower case for routing and keeps the original. IDs are always lower case."""
     path = scope["path"]
     routed = path.lower() if path.lower().startswith(("/projects", "/providers")) else path
@@ -130,7 +132,7 @@ async def _discard(message: Message) -> None:
     """Drops the response of a request that was processed."""
 
 
-async def _read(receive: Receive) -> bytes:
+async def _read_body(receive: Receive) -> bytes:
     body = bytearray()
     while True:
         message = await receive()

@@ -8,19 +8,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-Finding = tuple[str, str]
+FieldError = tuple[str, str]
 
 _RFC = "https://tools.ietf.org/html/rfc9110#section-15.5."
 _TYPES = {400: _RFC + "1", 401: _RFC + "2", 403: _RFC + "4", 404: _RFC + "5", 405: _RFC + "6"}
-_KEYS = {1: ("field", "message"), 2: ("fieldName", "errorMessage"), 3: ("propertyName", "errorMessage")}
-DICTIONARY = 4
+_ERROR_KEYS = {1: ("field", "message"), 2: ("fieldName", "errorMessage"), 3: ("propertyName", "errorMessage")}
+DICTIONARY_SHAPE = 4
 
 
 class ApiError(Exception):
     """An error response. `findings` are pairs of field and message; `shape` is the format of `errors` (api §5.3)."""
 
     def __init__(
-        self, status: int, title: str, detail: str | None = None, findings: Sequence[Finding] = (), shape: int = 1
+        self, status: int, title: str, detail: str | None = None, findings: Sequence[FieldError] = (), shape: int = 1
     ) -> None:
         super().__init__(detail or title)
         self.status = status
@@ -37,21 +37,21 @@ class ApiError(Exception):
             document["detail"] = self.detail
         document |= {"instance": instance.lstrip("/"), "traceId": trace_id}
         if self.findings:
-            document["errors"] = _shaped(self.findings, shape or self.shape)
+            document["errors"] = _format_errors(self.findings, shape or self.shape)
         return document
 
 
-def _shaped(findings: Sequence[Finding], shape: int) -> Any:
-    if shape == DICTIONARY:
+def _format_errors(findings: Sequence[FieldError], shape: int) -> Any:
+    if shape == DICTIONARY_SHAPE:
         fields: dict[str, list[str]] = {}
         for field, message in findings:
             fields.setdefault(field, []).append(message)
         return fields
-    field_key, message_key = _KEYS[shape]
+    field_key, message_key = _ERROR_KEYS[shape]
     return [{field_key: field, message_key: message} for field, message in findings]
 
 
-def invalid(*findings: Finding) -> ApiError:
+def invalid(*findings: FieldError) -> ApiError:
     """The request is invalid; a retry cannot succeed. `errors` lists the reasons."""
     return ApiError(400, "One or more validation errors occurred.", findings=findings)
 
@@ -66,8 +66,8 @@ def dependency(detail: str) -> ApiError:
     return ApiError(400, "Bad Request", detail)
 
 
-def not_settled(what: str) -> ApiError:
-    return dependency(f"{what} not in valid status")
+def not_settled(label: str) -> ApiError:
+    return dependency(f"{label} not in valid status")
 
 
 def in_use() -> ApiError:

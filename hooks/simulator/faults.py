@@ -27,11 +27,11 @@ class Match(_Strict):
     def _compiles(cls, value: str) -> str:
         try:
             re.compile(value)
-        except re.error as problem:
-            raise ValueError(f"{value!r} is no regular expression: {problem}") from problem
+        except re.error as error:
+            raise ValueError(f"{value!r} is no regular expression: {error}") from error
         return value
 
-    def hits(self, method: str, path: str) -> bool:
+    def matches(self, method: str, path: str) -> bool:
         return (self.method or method).upper() == method and re.search(self.path, path) is not None
 
 
@@ -66,35 +66,35 @@ class Fault(_Strict):
     then: Effect
 
 
-class Faults:
+class FaultInjector:
     """The active faults, in the order in which they were added."""
 
     def __init__(self) -> None:
-        self._faults: list[tuple[Fault, _Tally]] = []
+        self._faults: list[tuple[Fault, _FaultCounter]] = []
 
     def append(self, faults: list[Fault]) -> None:
-        self._faults += [(fault, _Tally()) for fault in faults]
+        self._faults += [(fault, _FaultCounter()) for fault in faults]
 
     def clear(self) -> None:
         self._faults.clear()
 
-    def strike(self, method: str, path: str) -> Effect | None:
+    def next_effect(self, method: str, path: str) -> Effect | None:
         """Returns the effect for this request, and counts it."""
-        for fault, tally in self._faults:
-            if fault.match.hits(method, path) and tally.armed(fault):
+        for fault, counter in self._faults:
+            if fault.match.matches(method, path) and counter.count_request(fault):
                 return fault.then
         return None
 
-    def shown(self) -> list[dict[str, Any]]:
-        return [fault.model_dump() | {"struck": tally.struck} for fault, tally in self._faults]
+    def as_json(self) -> list[dict[str, Any]]:
+        return [fault.model_dump() | {"struck": counter.struck} for fault, counter in self._faults]
 
 
-class _Tally:
+class _FaultCounter:
     def __init__(self) -> None:
         self.passed = 0
         self.struck = 0
 
-    def armed(self, fault: Fault) -> bool:
+    def count_request(self, fault: Fault) -> bool:
         if fault.times is not None and self.struck >= fault.times:
             return False
         if self.passed < fault.after:

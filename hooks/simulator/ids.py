@@ -4,17 +4,19 @@ from __future__ import annotations
 
 from ipaddress import IPv4Network
 
-from hooks.clock import Random, seeded
+from hooks.clock import Random, seeded_random
 
 # Ranges for documentation (RFC 5737) and, after them, for benchmarks (RFC 2544): they belong to nobody.
-_PUBLIC = tuple(IPv4Network(net) for net in ("203.0.113.0/24", "198.51.100.0/24", "192.0.2.0/24", "198.18.0.0/15"))
+_PUBLIC_NETWORKS = tuple(
+    IPv4Network(net) for net in ("203.0.113.0/24", "198.51.100.0/24", "192.0.2.0/24", "198.18.0.0/15")
+)
 
 
-class Ids:
+class IdGenerator:
     """IDs, tokens and trace IDs are random; addresses are counted up."""
 
     def __init__(self, seed: int) -> None:
-        self._random: Random = seeded(seed)
+        self._random: Random = seeded_random(seed)
         self._addresses = 0
         self._interfaces = 0
 
@@ -38,7 +40,7 @@ class Ids:
         """Returns the next unused public address."""
         index = self._addresses
         self._addresses += 1
-        for network in _PUBLIC:
+        for network in _PUBLIC_NETWORKS:
             usable = network.num_addresses - 2
             if index < usable:
                 return str(network[index + 1])

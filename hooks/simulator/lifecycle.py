@@ -6,10 +6,10 @@ from collections.abc import Callable
 from datetime import datetime
 
 from hooks.simulator.resource import Resource
-from hooks.simulator.transitions import Progress
+from hooks.simulator.transitions import TransitionDuration
 from hooks.simulator.world import World
 
-Effect = Callable[[datetime], None]
+OnComplete = Callable[[datetime], None]
 
 
 def settled_state(resource: Resource) -> str:
@@ -19,38 +19,42 @@ def settled_state(resource: Resource) -> str:
     return str(resource.hidden.get("power", resource.kind.settled))
 
 
-def begin(world: World, resource: Resource, state: str, operation: str, effect: Effect | None = None) -> None:
+def begin_transition(
+    world: World, resource: Resource, state: str, operation: str, effect: OnComplete | None = None
+) -> None:
     """Starts a transition with the kind's timing. At its end `effect` runs, then the resource has its settled state."""
-    begin_with_pace(world, resource, state, world.timings.pace(resource.kind.name, operation), effect)
+    begin_timed_transition(world, resource, state, world.timings.duration(resource.kind.name, operation), effect)
 
 
-def begin_with_pace(world: World, resource: Resource, state: str, pace: Progress, effect: Effect | None = None) -> None:
-    """Like `begin`, with another timing: a volume takes as long as the server that attaches it."""
+def begin_timed_transition(
+    world: World, resource: Resource, state: str, pace: TransitionDuration, effect: OnComplete | None = None
+) -> None:
+    """Like `begin_transition`, with another timing: a volume takes as long as the server that attaches it."""
 
-    def done(when: datetime) -> None:
+    def on_done(when: datetime) -> None:
         if effect is not None:
             effect(when)
         _settle(world, resource, when)
 
     resource.enter(state, world.now())
-    world.timeline.start(resource, pace, done, world.now())
+    world.timeline.start(resource, pace, on_done, world.now())
 
 
 def begin_failing(world: World, resource: Resource, reason: str) -> None:
     """Starts a creation that takes the usual time, and ends in the state `Failed`."""
 
-    def done(when: datetime) -> None:
+    def on_done(when: datetime) -> None:
         resource.failure_reason = reason or None
         resource.enter("Failed", when)
 
     resource.enter("InCreation", world.now())
-    world.timeline.start(resource, world.timings.pace(resource.kind.name, "create"), done, world.now())
+    world.timeline.start(resource, world.timings.duration(resource.kind.name, "create"), on_done, world.now())
 
 
 def _settle(world: World, resource: Resource, when: datetime) -> None:
-    end = settled_state(resource)
-    replacement = world.spontaneous(resource.kind.name, resource.id, end) if world.spontaneous else None
-    resource.enter(replacement or end, when)
+    final_state = settled_state(resource)
+    replacement = world.spontaneous(resource.kind.name, resource.id, final_state) if world.spontaneous else None
+    resource.enter(replacement or final_state, when)
 
 
 def refresh_state(resource: Resource, when: datetime) -> None:
@@ -59,21 +63,21 @@ def refresh_state(resource: Resource, when: datetime) -> None:
         resource.enter(settled_state(resource), when)
 
 
-def begin_delete(world: World, resource: Resource, after: Effect | None = None) -> None:
+def begin_delete(world: World, resource: Resource, after: OnComplete | None = None) -> None:
     """Starts a deletion; `after` runs when it is complete."""
 
-    def done(when: datetime) -> None:
+    def on_done(when: datetime) -> None:
         delete(world, resource, when)
         if after is not None:
             after(when)
 
     resource.enter("Deleting", world.now())
-    world.timeline.start(resource, world.timings.pace(resource.kind.name, "delete"), done, world.now())
+    world.timeline.start(resource, world.timings.duration(resource.kind.name, "delete"), on_done, world.now())
 
 
 def delete(world: World, resource: Resource, when: datetime) -> None:
     """Marks the resource as deleted, with its children and what it made for itself, and releases what they used."""
-    for part in world.store.below(resource):
+    for part in world.store.descendants(resource):
         _delete_one(world, part, when)
     _delete_one(world, resource, when)
     for own in resource.hidden.get("own", ()):

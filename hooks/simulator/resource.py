@@ -21,10 +21,10 @@ class Transition:
 
 Json = dict[str, Any]
 
-TRANSITORY = frozenset(
+TRANSITORY_STATES = frozenset(
     {"InCreation", "Creating", "Pending", "Provisioning", "Updating", "Deleting", "Disabling", "Enabling"}
 )
-BROKEN = frozenset({"Failed", "Error", "Disabled", "Deleted"})
+UNUSABLE_STATES = frozenset({"Failed", "Error", "Disabled", "Deleted"})
 
 
 @dataclass(frozen=True)
@@ -71,7 +71,7 @@ class Resource:
     region: str | None = None
     state: str = ""
     since: datetime | None = None
-    before: tuple[str, datetime | None] | None = None
+    previous_state: tuple[str, datetime | None] | None = None
     failure_reason: str | None = None
     disabled_for: list[str] = field(default_factory=list)
     updated: datetime | None = None
@@ -101,7 +101,7 @@ class Resource:
     @property
     def settled(self) -> bool:
         """Whether other resources can use this one: it is neither changing nor failed."""
-        return self.state not in TRANSITORY and self.state not in BROKEN
+        return self.state not in TRANSITORY_STATES and self.state not in UNUSABLE_STATES
 
     @property
     def used(self) -> bool:
@@ -109,33 +109,33 @@ class Resource:
 
     def enter(self, state: str, when: datetime) -> None:
         if state != self.state:
-            self.before = (self.state, self.since)
+            self.previous_state = (self.state, self.since)
             self.state, self.since = state, when
 
-    def bound(self, kind: str) -> list[Resource]:
+    def linked(self, kind: str) -> list[Resource]:
         """Returns the linked resources of one kind."""
         return [other for other in self.links.values() if other.kind.name == kind]
 
 
-def link(one: Resource, other: Resource) -> None:
-    one.links[other.id] = other
-    other.links[one.id] = one
+def link(first: Resource, second: Resource) -> None:
+    first.links[second.id] = second
+    second.links[first.id] = first
 
 
-def unlink(one: Resource, other: Resource) -> None:
-    one.links.pop(other.id, None)
-    other.links.pop(one.id, None)
+def unlink(first: Resource, second: Resource) -> None:
+    first.links.pop(second.id, None)
+    second.links.pop(first.id, None)
 
 
-class Store:
+class ResourceStore:
     """Finds resources by ID, including deleted ones, and existing ones also by parent and project, oldest first."""
 
     def __init__(self) -> None:
         self._all: dict[str, Resource] = {}
         self._projects: dict[str, Resource] = {}
         self._children: dict[tuple[str, str], dict[str, Resource]] = {}
-        self._parts: dict[str, dict[str, Resource]] = {}
-        self._inside: dict[str, dict[str, Resource]] = {}
+        self._by_parent: dict[str, dict[str, Resource]] = {}
+        self._by_project: dict[str, dict[str, Resource]] = {}
 
     def __iter__(self) -> Iterator[Resource]:
         return iter(self._all.values())
@@ -150,16 +150,20 @@ class Store:
     def children(self, parent: Resource, kind: str) -> list[Resource]:
         return list(self._children.get((parent.id, kind), {}).values())
 
-    def inside(self, project: Resource) -> list[Resource]:
+    def in_project(self, project: Resource) -> list[Resource]:
         """Returns the existing resources of a project, at any depth."""
-        return list(self._inside.get(project.id, {}).values())
+        return list(self._by_project.get(project.id, {}).values())
 
-    def count_inside(self, project: Resource) -> int:
-        return len(self._inside.get(project.id, {}))
+    def count_in_project(self, project: Resource) -> int:
+        return len(self._by_project.get(project.id, {}))
 
-    def below(self, parent: Resource) -> list[Resource]:
+    def descendants(self, parent: Resource) -> list[Resource]:
         """Returns the existing descendants, deepest first."""
-        return [one for child in self._parts.get(parent.id, {}).values() for one in (*self.below(child), child)]
+        return [
+            resource
+            for child in self._by_parent.get(parent.id, {}).values()
+            for resource in (*self.descendants(child), child)
+        ]
 
     def add(self, resource: Resource) -> None:
         self._all[resource.id] = resource
@@ -177,8 +181,8 @@ class Store:
     def _indexes(self, resource: Resource) -> list[dict[str, Resource]]:
         if resource.parent is None:
             return [self._projects]
-        family = self._children.setdefault((resource.parent.id, resource.kind.name), {})
-        parts = self._parts.setdefault(resource.parent.id, {})
+        siblings = self._children.setdefault((resource.parent.id, resource.kind.name), {})
+        parts = self._by_parent.setdefault(resource.parent.id, {})
         if resource.kind.flat or resource.kind.inner:
-            return [family, parts]
-        return [family, parts, self._inside.setdefault(resource.project.id, {})]
+            return [siblings, parts]
+        return [siblings, parts, self._by_project.setdefault(resource.project.id, {})]

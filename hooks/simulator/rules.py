@@ -9,17 +9,17 @@ from typing import ClassVar
 
 from hooks.simulator.errors import in_use
 from hooks.simulator.resource import Done, Json, Kind, Resource
-from hooks.simulator.validation import Reader
+from hooks.simulator.validation import BodyReader
 from hooks.simulator.world import World
 
 
 @dataclass(frozen=True)
-class Draft:
+class CreateRequest:
     """A create request during its validation."""
 
     parent: Resource | None
-    metadata: Reader
-    properties: Reader
+    metadata: BodyReader
+    properties: BodyReader
     region: str | None
     query: Mapping[str, str]
 
@@ -34,58 +34,62 @@ class Draft:
         self.metadata.check()
 
 
-class Rules:
+class KindRules:
     """One kind: facts about its API as class variables, behaviour as methods to override."""
 
     kind: ClassVar[Kind]
     regional: ClassVar[bool] = False  # a create must name the region; otherwise the parent's applies
-    owned: ClassVar[bool] = True  # metadata shows the owner, the manager and linked resources
-    filters: ClassVar[bool] = True  # lists apply `filter`
+    shows_owner: ClassVar[bool] = True  # metadata shows the owner, the manager and linked resources
+    supports_filter: ClassVar[bool] = True  # lists apply `filter`
     deleted_flag: ClassVar[str] = ""  # query parameter with which GET returns deleted resources
-    puts: ClassVar[int | None] = 200  # status code of a PUT; None: not supported
-    deletes: ClassVar[int] = 202  # status code of a DELETE
+    put_status: ClassVar[int | None] = 200  # status code of a PUT; None: not supported
+    delete_status: ClassVar[int] = 202  # status code of a DELETE
     delete_body: ClassVar[bool] = False
-    paused: ClassVar[str | None] = None  # a state that allows a PUT, although the resource is not usable
-    parts: ClassVar[tuple[str, ...]] = ()  # child kinds that prevent a deletion
-    flags: ClassVar[tuple[str, ...]] = ()  # properties that the quirk `unsafeDefaults` sets if a request omits them
+    paused_state: ClassVar[str | None] = None  # a state that allows a PUT, although the resource is not usable
+    blocking_kinds: ClassVar[tuple[str, ...]] = ()  # child kinds that prevent a deletion
+    unsafe_flags: ClassVar[
+        tuple[str, ...]
+    ] = ()  # properties that the quirk `unsafeDefaults` sets if a request omits them
     delete_flags: ClassVar[tuple[str, ...]] = ()  # the same for the query parameters of a DELETE
 
-    def draft(self, world: World, draft: Draft) -> Json:
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
         """Validates the body of a create and returns the properties to store. Raises an error if it is invalid."""
         return {}
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
         """Runs after the resource was stored: links resources and creates presets."""
 
-    def completed(self, world: World, resource: Resource, when: datetime) -> None:
+    def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         """Runs when the creation is complete: sets the values that the platform chooses."""
 
-    def failure(self, world: World, resource: Resource) -> str | None:
+    def failure_reason(self, world: World, resource: Resource) -> str | None:
         """Returns the reason, which may be empty, if the creation ends in the state `Failed`."""
         return None
 
-    def pace(self, resource: Resource) -> str:
+    def create_operation(self, resource: Resource) -> str:
         """Returns the operation that sets the duration of the creation."""
         return "create"
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """Validates a PUT and stores the changed properties. Raises an error if it is invalid."""
 
-    def updated(self, world: World, resource: Resource, when: datetime) -> None:
+    def on_updated(self, world: World, resource: Resource, when: datetime) -> None:
         """Runs when an update is complete."""
 
-    def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         """Raises an error if the resource cannot be deleted; by default, while it has children or is in use."""
-        if any(self.blocks(part) for kind in self.parts for part in world.store.children(resource, kind)):
+        if any(
+            self.blocks_deletion(part) for kind in self.blocking_kinds for part in world.store.children(resource, kind)
+        ):
             raise in_use()
         if resource.used:
             raise in_use()
 
-    def blocks(self, part: Resource) -> bool:
+    def blocks_deletion(self, part: Resource) -> bool:
         """Reports whether this child prevents the deletion of its parent."""
         return True
 
-    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
         """Runs when a DELETE is accepted. Returns what happens when the deletion is complete."""
         return None
 
@@ -93,19 +97,19 @@ class Rules:
         """Returns the properties for a response."""
         return dict(resource.properties)
 
-    def extras(self, resource: Resource) -> Json:
+    def extra_fields(self, resource: Resource) -> Json:
         """Returns members for a response besides metadata, status and properties."""
         return {}
 
-    def shape(self, body: Json) -> Json:
+    def adjust_body(self, body: Json) -> Json:
         """Returns any response with the resource, if its metadata or status differ from the usual ones."""
         return body
 
-    def remains(self, world: World) -> str | None:
+    def deleted_state(self, world: World) -> str | None:
         """Returns the state in which a deleted resource stays readable, if it does."""
         return None
 
-    def read(self, world: World, resource: Resource, body: Json, *, listed: bool) -> Json:
+    def read_response(self, world: World, resource: Resource, body: Json, *, listed: bool) -> Json:
         """Returns the response to a GET, or the item of a list, if it differs from the usual body."""
         return body
 

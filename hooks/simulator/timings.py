@@ -12,11 +12,11 @@ from types import MappingProxyType
 
 from hooks.meta.times import parse_duration
 from hooks.reading.documents import read_map
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 from hooks.reading.files import read_file
-from hooks.simulator.transitions import AfterReads, AfterSeconds, AtOnce, Progress
+from hooks.simulator.transitions import AfterReads, AfterSeconds, Immediately, TransitionDuration
 
-Paces = Mapping[str, Mapping[str, Progress]]
+DurationTable = Mapping[str, Mapping[str, TransitionDuration]]
 
 # `createBootable`: create a volume with an image. `action`: change power, elastic IPs, subnets or security groups of a
 # server. `attach`: change its volumes. `warmUp`: the time in which a new DBaaS is `Active` but refuses users,
@@ -29,28 +29,31 @@ _FALLBACK = {"createBootable": "create", "attach": "action", "action": "update"}
 class Timings:
     """The duration of each operation, by CR kind."""
 
-    paces: Paces
+    paces: DurationTable
 
-    def pace(self, kind: str, operation: str) -> Progress:
+    def duration(self, kind: str, operation: str) -> TransitionDuration:
         """Returns the duration of an operation; if it is not set, that of the more general operation in `_FALLBACK`."""
-        given = self.paces.get(kind, {})
-        while operation not in given and operation in _FALLBACK:
+        durations = self.paces.get(kind, {})
+        while operation not in durations and operation in _FALLBACK:
             operation = _FALLBACK[operation]
-        return given.get(operation, AtOnce())
+        return durations.get(operation, Immediately())
 
 
-def _table(**kinds: Mapping[str, float]) -> Timings:
-    paces = {kind: MappingProxyType({op: _after(s) for op, s in given.items()}) for kind, given in kinds.items()}
+def _build_timings(**kinds: Mapping[str, float]) -> Timings:
+    paces = {
+        kind: MappingProxyType({op: _from_seconds(s) for op, s in durations.items()})
+        for kind, durations in kinds.items()
+    }
     return Timings(MappingProxyType(paces))
 
 
-def _after(seconds: float) -> Progress:
-    return AfterSeconds(seconds) if seconds > 0 else AtOnce()
+def _from_seconds(seconds: float) -> TransitionDuration:
+    return AfterSeconds(seconds) if seconds > 0 else Immediately()
 
 
 _AT_ONCE = {"create": 0.0, "update": 0.0, "delete": 0.0}
 
-FAST = _table(
+FAST = _build_timings(
     Project=_AT_ONCE,
     KeyPair=_AT_ONCE,
     VPC={"create": 0.4, "update": 0.2, "delete": 0.4},
@@ -77,7 +80,7 @@ FAST = _table(
     KaaS={"create": 0.8, "update": 0.3, "delete": 0.6},
 )
 
-REALISTIC = _table(
+REALISTIC = _build_timings(
     Project=_AT_ONCE,
     KeyPair={"create": 0.5, "delete": 1.0},
     VPC={"create": 5.0, "update": 1.0, "delete": 5.0},
@@ -104,41 +107,43 @@ REALISTIC = _table(
     KaaS={"create": 1200.0, "update": 300.0, "delete": 720.0},
 )
 
-_NAMED = MappingProxyType({"fast": FAST, "realistic": REALISTIC})
+_PRESETS = MappingProxyType({"fast": FAST, "realistic": REALISTIC})
 _READS = re.compile(r"(\d+) reads?")
 
 
-def load_timings(given: str) -> Timings:
+def load_timings(source: str) -> Timings:
     """Returns the timings `fast` or `realistic`, or reads a YAML file: `{VPC: {create: 5s, delete: 5s}, …}`.
 
     A value is a duration (`5s`, `1m30s`, `500ms`, `0`) or a number of reads (`3 reads`). Kinds that the file does not
     contain use `fast`. Raises ValueError if the file cannot be read or contains an invalid value.
     """
-    if given in _NAMED:
-        return _NAMED[given]
+    if source in _PRESETS:
+        return _PRESETS[source]
     try:
-        content = read_map(given, read_file(given))
-    except Unreadable as problem:
-        raise ValueError(f"timings {given!r}: must be fast, realistic or a readable YAML file: {problem}") from problem
-    return Timings({**FAST.paces, **{kind: _kind(kind, paces) for kind, paces in content.items()}})
+        content = read_map(source, read_file(source))
+    except InvalidFileError as error:
+        raise ValueError(f"timings {source!r}: must be fast, realistic or a readable YAML file: {error}") from error
+    return Timings({**FAST.paces, **{kind: _parse_kind(kind, paces) for kind, paces in content.items()}})
 
 
-def _kind(kind: object, paces: object) -> Mapping[str, Progress]:
+def _parse_kind(kind: object, paces: object) -> Mapping[str, TransitionDuration]:
     if not isinstance(kind, str) or kind not in FAST.paces:
         raise ValueError(f"timings: unknown kind {kind!r}; use one of {', '.join(FAST.paces)}")
     if not isinstance(paces, dict):
         raise ValueError(f"timings: {kind}: must be a mapping of operations, not {paces!r}")
-    given = {str(operation): _pace(f"{kind}.{operation}", operation, value) for operation, value in paces.items()}
-    return {**{op: pace for op, pace in FAST.paces[kind].items() if _FALLBACK.get(op) not in given}, **given}
+    durations = {
+        str(operation): _parse_duration(f"{kind}.{operation}", operation, value) for operation, value in paces.items()
+    }
+    return {**{op: pace for op, pace in FAST.paces[kind].items() if _FALLBACK.get(op) not in durations}, **durations}
 
 
-def _pace(key: str, operation: object, value: object) -> Progress:
+def _parse_duration(key: str, operation: object, value: object) -> TransitionDuration:
     if operation not in OPERATIONS:
         raise ValueError(f"timings: {key}: unknown operation (value {value!r}); use one of {', '.join(OPERATIONS)}")
     text = str(value).strip()
     if reads := _READS.fullmatch(text):
         return AfterReads(int(reads[1]))
     try:
-        return _after(parse_duration(text).total_seconds())
-    except ValueError as problem:
-        raise ValueError(f"timings: {key}: {problem}") from problem
+        return _from_seconds(parse_duration(text).total_seconds())
+    except ValueError as error:
+        raise ValueError(f"timings: {key}: {error}") from error

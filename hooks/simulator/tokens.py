@@ -12,14 +12,14 @@ from types import MappingProxyType
 from typing import Any
 from urllib.parse import unquote_plus
 
-from hooks.simulator.ids import Ids
+from hooks.simulator.ids import IdGenerator
 
 DEFAULT_LIFETIME = 3600.0
 DEFAULT_CLIENTS: Mapping[str, str] = MappingProxyType({"aruba-local": "aruba-local-secret"})
 _BAD_CLIENT = "Invalid client or Invalid client credentials"
 
 
-class Denied(Exception):
+class OAuthError(Exception):
     """An OAuth error response."""
 
     def __init__(self, status: int, error: str, description: str) -> None:
@@ -34,10 +34,10 @@ class _Token:
     expires: datetime
 
 
-class Tokens:
+class TokenIssuer:
     """The known clients with their secrets, and the issued tokens."""
 
-    def __init__(self, clients: Mapping[str, str], ids: Ids) -> None:
+    def __init__(self, clients: Mapping[str, str], ids: IdGenerator) -> None:
         self.clients = dict(clients)
         self.lifetime = DEFAULT_LIFETIME
         self._ids = ids
@@ -47,34 +47,34 @@ class Tokens:
         """Issues a token for the credentials in the HTTP Basic header or the form; raises Denied if they are wrong."""
         grant = form.get("grant_type")
         if grant is None:
-            raise Denied(400, "invalid_request", "Missing form parameter: grant_type")
+            raise OAuthError(400, "invalid_request", "Missing form parameter: grant_type")
         if grant != "client_credentials":
-            raise Denied(400, "unsupported_grant_type", "Unsupported grant_type")
+            raise OAuthError(400, "unsupported_grant_type", "Unsupported grant_type")
         client, secret = client_credentials(authorization, form)
         if client not in self.clients:
-            raise Denied(401, "invalid_client", _BAD_CLIENT)
+            raise OAuthError(401, "invalid_client", _BAD_CLIENT)
         if self.clients[client] != secret:
-            raise Denied(401, "unauthorized_client", _BAD_CLIENT)
+            raise OAuthError(401, "unauthorized_client", _BAD_CLIENT)
         return self._issue(client, now)
 
     def owner(self, authorization: str, now: datetime) -> str | None:
         """Returns the client ID of a valid token."""
-        token = self._token(authorization)
+        token = self._find_token(authorization)
         return token.client if token and token.expires > now else None
 
-    def known(self, authorization: str) -> str | None:
+    def client_of(self, authorization: str) -> str | None:
         """Returns the client ID of a token, even if it has expired."""
-        token = self._token(authorization)
+        token = self._find_token(authorization)
         return token.client if token else None
 
     def revoke(self, client: str) -> int:
         """Revokes the tokens of one client, or of `all`; returns their number."""
-        gone = [text for text, token in self._tokens.items() if client in ("all", token.client)]
-        for text in gone:
+        revoked = [text for text, token in self._tokens.items() if client in ("all", token.client)]
+        for text in revoked:
             del self._tokens[text]
-        return len(gone)
+        return len(revoked)
 
-    def _token(self, authorization: str) -> _Token | None:
+    def _find_token(self, authorization: str) -> _Token | None:
         scheme, _, text = authorization.partition(" ")
         return self._tokens.get(text.strip()) if scheme.lower() == "bearer" else None
 
@@ -82,7 +82,7 @@ class Tokens:
         expires = now + timedelta(seconds=self.lifetime)
         claims = {"azp": client, "exp": int(expires.timestamp()), "iat": int(now.timestamp()), "jti": self._ids.hex(32)}
         text = ".".join(
-            (_part({"alg": "RS256", "typ": "JWT"}), _part(claims), _base64(bytes.fromhex(self._ids.hex(64))))
+            (_jwt_part({"alg": "RS256", "typ": "JWT"}), _jwt_part(claims), _base64(bytes.fromhex(self._ids.hex(64))))
         )
         self._tokens[text] = _Token(client, expires)
         return {
@@ -107,7 +107,7 @@ def client_credentials(authorization: str, form: Mapping[str, Any]) -> tuple[str
     return unquote_plus(client), unquote_plus(secret)
 
 
-def _part(value: Mapping[str, Any]) -> str:
+def _jwt_part(value: Mapping[str, Any]) -> str:
     return _base64(json.dumps(value).encode())
 
 

@@ -14,7 +14,7 @@ from hooks.simulator.resource import Done, Resource, Transition
 
 
 @dataclass(frozen=True)
-class AtOnce:
+class Immediately:
     """The transition ends before the response to the request that started it."""
 
 
@@ -32,47 +32,47 @@ class AfterReads:
     count: int
 
 
-Progress = AtOnce | AfterSeconds | AfterReads
+TransitionDuration = Immediately | AfterSeconds | AfterReads
 
 
 class Timeline:
-    """All transitions in progress. Those of the kind `stuck` never end (quirk `neverSettle`)."""
+    """All transitions in progress. Those of the kind `stuck_kind` never end (quirk `neverSettle`)."""
 
     def __init__(self) -> None:
-        self.stuck: str | None = None
+        self.stuck_kind: str | None = None
         self._due: list[tuple[datetime, int, Resource, Transition]] = []
         self._count = 0
 
-    def start(self, resource: Resource, progress: Progress, done: Done, now: datetime) -> None:
+    def start(self, resource: Resource, duration: TransitionDuration, done: Done, now: datetime) -> None:
         """Starts a transition, which replaces the current one of the resource."""
         transition = resource.transition = Transition(done)
-        match progress:
+        match duration:
             case AfterSeconds(seconds):
                 self._push(now + timedelta(seconds=seconds), resource, transition)
             case AfterReads(count):
                 transition.reads_left = count
-            case AtOnce():
+            case Immediately():
                 self._push(now, resource, transition)
                 self.settle(now)
 
     def settle(self, now: datetime) -> None:
         """Ends all transitions that are due."""
-        held = []
+        stuck = []
         while self._due and self._due[0][0] <= now:
             due, _, resource, transition = heapq.heappop(self._due)
             if resource.transition is not transition:
                 continue
-            if resource.kind.name == self.stuck:
-                held.append((due, resource, transition))
+            if resource.kind.name == self.stuck_kind:
+                stuck.append((due, resource, transition))
                 continue
             self._finish(resource, transition, due)
-        for due, resource, transition in held:
+        for due, resource, transition in stuck:
             self._push(due, resource, transition)
 
-    def read(self, resource: Resource, now: datetime) -> None:
+    def count_read(self, resource: Resource, now: datetime) -> None:
         """Counts one read of the resource, which can end its transition."""
         transition = resource.transition
-        if transition is None or transition.reads_left is None or resource.kind.name == self.stuck:
+        if transition is None or transition.reads_left is None or resource.kind.name == self.stuck_kind:
             return
         transition.reads_left -= 1
         if transition.reads_left < 0:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from hooks.simulator.calls import stamp
+from hooks.simulator.calls import format_time
 from hooks.simulator.resource import Json, Kind, Resource
 from hooks.simulator.world import World
 
@@ -22,8 +22,8 @@ def uri(world: World, resource: Resource) -> str:
     """Returns the path of the resource, in another spelling with the quirk `uriCasing`."""
     path = resource.uri.replace("/registries/", "/containerRegistries/")  # no request may use it (api §8.21)
     if world.quirks.uri_casing:
-        for usual, other in _CASINGS.items():
-            path = path.replace(usual, other)
+        for spelling, other in _CASINGS.items():
+            path = path.replace(spelling, other)
     return path
 
 
@@ -31,15 +31,15 @@ def reference(world: World, resource: Resource) -> Json:
     return {"uri": uri(world, resource)}
 
 
-def linked(world: World, resources: list[Resource]) -> list[Json]:
+def links(world: World, resources: list[Resource]) -> list[Json]:
     return [{"uri": uri(world, resource), "strictCorrelation": False} for resource in resources]
 
 
-def users(world: World, resource: Resource, others: Sequence[Resource] = ()) -> list[Json] | None:
+def user_links(world: World, resource: Resource, others: Sequence[Resource] = ()) -> list[Json] | None:
     """Returns `linkedResources` of something that servers use: `others`, and the servers (quirk `backLinks`)."""
     if world.quirks.back_links == "null":
         return None
-    return linked(world, [*others, *(() if world.quirks.back_links else resource.links.values())])
+    return links(world, [*others, *(() if world.quirks.back_links else resource.links.values())])
 
 
 def location(region: str | None) -> Json | None:
@@ -53,7 +53,7 @@ def category(kind: Kind) -> Json:
 
 def metadata(world: World, resource: Resource, *, owned: bool) -> Json:
     """Returns the full metadata. `owned` adds the members that key pairs and servers lack."""
-    shown: Json = {
+    fields: Json = {
         "id": resource.id,
         "uri": uri(world, resource),
         "name": resource.name,
@@ -61,29 +61,29 @@ def metadata(world: World, resource: Resource, *, owned: bool) -> Json:
         "project": {"id": resource.project.id},
         "tags": resource.tags,
         "category": category(resource.kind),
-        "creationDate": stamp(resource.created),
+        "creationDate": format_time(resource.created),
         "createdBy": ACCOUNT,
-        "updateDate": stamp(resource.updated) if resource.updated else None,
+        "updateDate": format_time(resource.updated) if resource.updated else None,
         "updatedBy": ACCOUNT if resource.updated else None,
         "version": f"{resource.revision}.0",
         "createdUser": ACCOUNT,
         "updatedUser": ACCOUNT if resource.updated else None,
     }
     if owned:
-        shown |= {"ownerId": ACCOUNT, "linkedResources": [], "managedBy": None}
+        fields |= {"ownerId": ACCOUNT, "linkedResources": [], "managedBy": None}
     if resource.region is None:
-        del shown["location"]
-    return shown | resource.overrides
+        del fields["location"]
+    return fields | resource.overrides
 
 
 def status(resource: Resource) -> Json:
     disabled: Json = {"isDisabled": resource.state == "Disabled", "reasons": list(resource.disabled_for)}
-    if resource.before and resource.before[0] and resource.disabled_for:
-        state, since = resource.before
-        disabled["previousStatus"] = {"state": state, "creationDate": stamp(since) if since else None}
+    if resource.previous_state and resource.previous_state[0] and resource.disabled_for:
+        state, since = resource.previous_state
+        disabled["previousStatus"] = {"state": state, "creationDate": format_time(since) if since else None}
     return {
         "state": resource.state,
-        "creationDate": stamp(resource.since) if resource.since else None,
+        "creationDate": format_time(resource.since) if resource.since else None,
         "disableStatusInfo": disabled,
         "failureReason": resource.failure_reason,
     }

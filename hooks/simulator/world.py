@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
 
-from hooks.simulator.calls import Calls
-from hooks.simulator.clock import SteeredClock
-from hooks.simulator.faults import Faults
-from hooks.simulator.ids import Ids
+from hooks.simulator.calls import CallLog
+from hooks.simulator.clock import AdjustableClock
+from hooks.simulator.faults import FaultInjector
+from hooks.simulator.ids import IdGenerator
 from hooks.simulator.quirks import Quirks
-from hooks.simulator.resource import Resource, Store
+from hooks.simulator.resource import Resource, ResourceStore
 from hooks.simulator.timings import Timings
-from hooks.simulator.tokens import Tokens
+from hooks.simulator.tokens import TokenIssuer
 from hooks.simulator.transitions import Timeline
 
 # Called when a create, update or action ends, with (kind, id, state). Returns another state, or None to keep it.
-Spontaneous = Callable[[str, str, str], str | None]
+StateOverride = Callable[[str, str, str], str | None]
 
 
 class World:
@@ -24,11 +24,11 @@ class World:
 
     def __init__(
         self,
-        clock: SteeredClock,
+        clock: AdjustableClock,
         seed: int,
         timings: Timings,
         clients: Mapping[str, str],
-        spontaneous: Spontaneous | None,
+        spontaneous: StateOverride | None,
     ) -> None:
         self.clock = clock
         self.seed = seed
@@ -39,18 +39,18 @@ class World:
 
     def reset(self, seed: int) -> None:
         """Deletes all state, but keeps the clock's time."""
-        self.ids = Ids(seed)
-        self.store = Store()
+        self.ids = IdGenerator(seed)
+        self.store = ResourceStore()
         self.timeline = Timeline()
-        self.calls = Calls()
-        self.faults = Faults()
-        self.tokens = Tokens(self.clients, self.ids)
+        self.calls = CallLog()
+        self.faults = FaultInjector()
+        self.tokens = TokenIssuer(self.clients, self.ids)
         self.kubeconfig: str | None = None  # what every cluster gives, unless it has its own
         self.set_quirks(Quirks())
 
     def set_quirks(self, quirks: Quirks) -> None:
         self.quirks = quirks
-        self.timeline.stuck = quirks.never_settle
+        self.timeline.stuck_kind = quirks.never_settle
 
     def now(self) -> datetime:
         return self.clock.now()
@@ -61,13 +61,13 @@ class World:
         self.timeline.settle(now)
         return now
 
-    def readable(self, resource: Resource) -> bool:
+    def is_readable(self, resource: Resource) -> bool:
         """Reports whether a GET of the resource succeeds."""
-        return resource.alive and self._older(resource, self.quirks.read_lag)
+        return resource.alive and self._is_older_than(resource, self.quirks.read_lag)
 
-    def listed(self, resource: Resource) -> bool:
+    def is_listed(self, resource: Resource) -> bool:
         """Reports whether lists contain the resource."""
-        return resource.alive and self._older(resource, self.quirks.list_lag)
+        return resource.alive and self._is_older_than(resource, self.quirks.list_lag)
 
-    def _older(self, resource: Resource, lag: float) -> bool:
+    def _is_older_than(self, resource: Resource, lag: float) -> bool:
         return lag == 0 or resource.created + timedelta(seconds=lag) <= self.now()

@@ -3,7 +3,7 @@
 Only the command `local` may import `hooks.stack.local`: a production image lacks its dependencies.
 """
 
-from hooks.stack.operator import Operator, assemble, pool, reader, start_telemetry
+from hooks.stack.operator import OperatorApp, assemble_app, outbound_client, settings_reader, start_telemetry
 from hooks.stack.serving import serve
 
-__all__ = ["Operator", "assemble", "pool", "reader", "serve", "start_telemetry"]
+__all__ = ["OperatorApp", "assemble_app", "outbound_client", "serve", "settings_reader", "start_telemetry"]

@@ -14,20 +14,20 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from hooks.clock import Clock, unpredictable
-from hooks.edge import Server, watch_app
+from hooks.clock import Clock, system_random
+from hooks.edge import Server, build_metrics_app
 from hooks.http import AsyncClient, HTTPError
 from hooks.kube import connect
-from hooks.local.guard import CONTROLLERS, DEFINITIONS, Guard
+from hooks.local.guard import CONTROLLERS_PATH, CRDS_PATH, ClusterGuard
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
-from hooks.local.kubernetes.registry.lifecycle import Warn
+from hooks.local.kubernetes.registry.lifecycle import WarningPolicy
 from hooks.local.lean_client import LeanClient
 from hooks.local.loopback import Loopback
 from hooks.local.metacontroller import Metacontroller
 from hooks.manifests import OperatorNames, composite_controllers
-from hooks.reading.text import decoded
+from hooks.reading.text import decode_text
 from hooks.settings.common import S
-from hooks.stack.operator import Operator
+from hooks.stack.operator import OperatorApp
 from hooks.telemetry.log import Log
 
 CRD_INTERVAL = 0.5
@@ -51,12 +51,12 @@ class LocalOptions:
     """The cluster that each simulated KaaS leads to: `builtin`, or the path of a kubeconfig."""
 
 
-class Cluster(NamedTuple):
+class LocalCluster(NamedTuple):
     """The cluster that this session uses; `name` is its User-Agent and field manager there."""
 
     kube: AsyncClient
     kubeconfig: Path
-    guard: Guard
+    guard: ClusterGuard
     clock: Clock
     name: str
     builtin: KubernetesApi | None = None
@@ -70,31 +70,31 @@ async def open_cluster(
     name: str,
     group: str,
     no_orphans: str = "",
-    warn: Warn | None = None,
-) -> Cluster:
+    warn: WarningPolicy | None = None,
+) -> LocalCluster:
     """Starts the small Kubernetes API, or connects to the given cluster. `group` is the operator's API group.
 
     `no_orphans` says why the small API refuses `--cascade=orphan`, as an admission policy does in a cluster.
-    Raises `Unusable` for an invalid kubeconfig, and `NotOurs` for a cluster with other objects of the operator.
+    Raises `Unusable` for an invalid kubeconfig, and `ForeignClusterError` for a cluster with other objects of the operator.
     """
     options.state_dir.mkdir(parents=True, exist_ok=True)
     refusals = {group: no_orphans}
     api = (
-        KubernetesApi(clock, unpredictable(), no_orphans=refusals, warn=warn)
+        KubernetesApi(clock, system_random(), no_orphans=refusals, warn=warn)
         if options.kubernetes == "builtin"
         else None
     )
-    config = Path(options.kubernetes) if api is None else await _kubernetes(stack, options, api)
+    config = Path(options.kubernetes) if api is None else await _serve_builtin_cluster(stack, options, api)
     kube = await stack.enter_async_context(connect(config, name))
-    guard = Guard(kube, options.state_dir, clock, group)
+    guard = ClusterGuard(kube, options.state_dir, clock, group)
     await guard.check()
-    return Cluster(kube, config, guard, clock, name, api)
+    return LocalCluster(kube, config, guard, clock, name, api)
 
 
-async def install(
+async def install_operator(
     stack: AsyncExitStack,
-    cluster: Cluster,
-    operator: Operator,
+    cluster: LocalCluster,
+    operator: OperatorApp,
     crds: list[dict[str, Any]],
     names: Callable[[str], OperatorNames],
     options: LocalOptions,
@@ -104,31 +104,31 @@ async def install(
 
     `names` returns the names of the operator for a base URL. `others` are further endpoints.
     """
-    hooks = await served(stack, cluster.guard.around(operator.app))
-    metrics = await served(stack, watch_app(operator.telemetry.metrics))
-    await _apply(cluster, DEFINITIONS, crds)
-    controllers = composite_controllers(names(hooks))
+    webhooks = await serve_app(stack, cluster.guard.wrap(operator.app))
+    metrics = await serve_app(stack, build_metrics_app(operator.telemetry.metrics))
+    await _apply(cluster, CRDS_PATH, crds)
+    controllers = composite_controllers(names(webhooks))
     if options.metacontroller == "builtin":
-        await _metacontroller(stack, cluster, controllers)
+        await _start_metacontroller(stack, cluster, controllers)
     else:
-        await _external(stack, cluster, controllers, operator.telemetry.log)
+        await _apply_controllers(stack, cluster, controllers, operator.telemetry.log)
     endpoints = {
-        "hooks": hooks,
+        "hooks": webhooks,
         "metrics": f"{metrics}/metrics",
         "kubernetes": str(cluster.kube.base_url).rstrip("/"),
         "kubeconfig": str(cluster.kubeconfig),
         "pid": os.getpid(),
         **others,
     }
-    publish(endpoints, options)
+    publish_endpoints(endpoints, options)
     return endpoints
 
 
-def publish(endpoints: Mapping[str, Any], options: LocalOptions) -> None:
+def publish_endpoints(endpoints: Mapping[str, Any], options: LocalOptions) -> None:
     """Writes the endpoints to the state directory and to the ready file."""
     for file in (options.state_dir / "endpoints.json", options.ready_file):
         if file is not None:
-            _write(file, json.dumps(endpoints, indent=1))
+            _write_atomically(file, json.dumps(endpoints, indent=1))
 
 
 def load_settings(kind: type[S], environ: Mapping[str, str], defaults: Mapping[str, str]) -> S:
@@ -143,7 +143,7 @@ def load_settings(kind: type[S], environ: Mapping[str, str], defaults: Mapping[s
     return loaded.settings
 
 
-async def served(stack: AsyncExitStack, app: Any) -> str:
+async def serve_app(stack: AsyncExitStack, app: Any) -> str:
     """Serves an app on a free port until the stack is closed. Returns its URL."""
     server = Server(app)
     await server.start()
@@ -151,72 +151,76 @@ async def served(stack: AsyncExitStack, app: Any) -> str:
     return server.url
 
 
-async def _kubernetes(stack: AsyncExitStack, options: LocalOptions, api: KubernetesApi) -> Path:
+async def _serve_builtin_cluster(stack: AsyncExitStack, options: LocalOptions, api: KubernetesApi) -> Path:
     """Serves the small Kubernetes API and returns its kubeconfig."""
     file = (options.state_dir / "kubeconfig").absolute()
-    _write(file, kubeconfig(await _served_api(stack, api)))
+    _write_atomically(file, kubeconfig(await _serve_api(stack, api)))
     return file
 
 
-async def second_cluster(stack: AsyncExitStack, options: LocalOptions, clock: Clock) -> str:
+async def kaas_kubeconfig(stack: AsyncExitStack, options: LocalOptions, clock: Clock) -> str:
     """Returns the text of a kubeconfig for the cluster of `options.kaas`. Raises OSError."""
     if options.kaas != "builtin":
-        return decoded(Path(options.kaas).read_bytes())  # noqa: ASYNC240 - once, before anything is served
-    return kubeconfig(await _served_api(stack, KubernetesApi(clock, unpredictable())))
+        return decode_text(Path(options.kaas).read_bytes())  # noqa: ASYNC240 - once, before anything is served
+    return kubeconfig(await _serve_api(stack, KubernetesApi(clock, system_random())))
 
 
-async def _served_api(stack: AsyncExitStack, api: KubernetesApi) -> str:
-    url = await served(stack, api.app)
+async def _serve_api(stack: AsyncExitStack, api: KubernetesApi) -> str:
+    url = await serve_app(stack, api.app)
     stack.push_async_callback(api.aclose)  # ends open watches first, because the server waits for them
     return url
 
 
-async def _apply(cluster: Cluster, path: str, objects: list[dict[str, Any]]) -> None:
+async def _apply(cluster: LocalCluster, path: str, objects: list[dict[str, Any]]) -> None:
     """Applies the objects server-side, marked as objects of this session."""
     for item in objects:
-        body = cluster.guard.marked(item)
+        body = cluster.guard.annotate(item)
         url = f"{path}/{body['metadata']['name']}"
         headers = {"Content-Type": "application/apply-patch+yaml"}
         query = {"fieldManager": cluster.name, "force": "true"}
-        answer = await cluster.kube.patch(url, params=query, content=json.dumps(body), headers=headers)
-        if answer.status_code not in (200, 201):
-            raise ValueError(f"{item['kind']} {item['metadata']['name']} was rejected: {answer.text[:500]}")
+        response = await cluster.kube.patch(url, params=query, content=json.dumps(body), headers=headers)
+        if response.status_code not in (200, 201):
+            raise ValueError(f"{item['kind']} {item['metadata']['name']} was rejected: {response.text[:500]}")
 
 
-async def _external(stack: AsyncExitStack, cluster: Cluster, controllers: list[dict[str, Any]], log: Log) -> None:
+async def _apply_controllers(
+    stack: AsyncExitStack, cluster: LocalCluster, controllers: list[dict[str, Any]], log: Log
+) -> None:
     """Applies the CompositeControllers: now, or in the background when their CRD is installed.
 
     It cannot wait for the CRD: users install it after the ready file tells them where the API is.
     """
-    if await _served_at(cluster.kube, CONTROLLERS):
-        await _apply(cluster, CONTROLLERS, controllers)
+    if await _is_served(cluster.kube, CONTROLLERS_PATH):
+        await _apply(cluster, CONTROLLERS_PATH, controllers)
         return
     log.warning("the CompositeControllers are applied when the CRDs of Metacontroller are installed")
 
     async def once_served() -> None:
-        while not await _served_at(cluster.kube, CONTROLLERS):
+        while not await _is_served(cluster.kube, CONTROLLERS_PATH):
             await cluster.clock.sleep(CRD_INTERVAL)
         try:
-            await _apply(cluster, CONTROLLERS, controllers)
-        except (ValueError, HTTPError) as fault:
-            log.exception("the CompositeControllers could not be applied", error=str(fault))
+            await _apply(cluster, CONTROLLERS_PATH, controllers)
+        except (ValueError, HTTPError) as error:
+            log.exception("the CompositeControllers could not be applied", error=str(error))
         else:
             log.info("the CompositeControllers are applied")
 
     stack.push_async_callback(_cancel, asyncio.get_running_loop().create_task(once_served()))
 
 
-async def _served_at(kube: AsyncClient, path: str) -> bool:
+async def _is_served(kube: AsyncClient, path: str) -> bool:
     try:
         return (await kube.get(path, params={"limit": "1"})).status_code == 200
     except HTTPError:
         return False
 
 
-async def _metacontroller(stack: AsyncExitStack, cluster: Cluster, controllers: list[dict[str, Any]]) -> None:
-    kube = await stack.enter_async_context(_client_of_metacontroller(cluster))
-    hooks = await stack.enter_async_context(LeanClient(timeout=None, trust_env=False))
-    engine = Metacontroller(controllers, kube=kube, hooks=hooks, clock=cluster.clock)
+async def _start_metacontroller(
+    stack: AsyncExitStack, cluster: LocalCluster, controllers: list[dict[str, Any]]
+) -> None:
+    kube = await stack.enter_async_context(_metacontroller_client(cluster))
+    webhooks = await stack.enter_async_context(LeanClient(timeout=None, trust_env=False))
+    engine = Metacontroller(controllers, kube=kube, hooks=webhooks, clock=cluster.clock)
     running = asyncio.get_running_loop().create_task(engine.run())
     stack.push_async_callback(_cancel, running)
     await engine.started()
@@ -224,7 +228,7 @@ async def _metacontroller(stack: AsyncExitStack, cluster: Cluster, controllers: 
         running.result()
 
 
-def _client_of_metacontroller(cluster: Cluster) -> AsyncClient:
+def _metacontroller_client(cluster: LocalCluster) -> AsyncClient:
     """Connects one fake to the other without a socket, which would cost more than the call."""
     if cluster.builtin is None:
         return connect(cluster.kubeconfig, cluster.name)
@@ -237,8 +241,8 @@ async def _cancel(task: asyncio.Task[None]) -> None:
     await asyncio.gather(task, return_exceptions=True)
 
 
-def _write(file: Path, text: str) -> None:
+def _write_atomically(file: Path, text: str) -> None:
     """Replaces the file in one step, so that readers never see a part of it."""
-    draft = file.with_name(f"{file.name}.{os.getpid()}")
-    draft.write_text(text, encoding="utf-8")
-    draft.replace(file)
+    temporary = file.with_name(f"{file.name}.{os.getpid()}")
+    temporary.write_text(text, encoding="utf-8")
+    temporary.replace(file)

@@ -11,16 +11,16 @@ from starlette.applications import Starlette
 
 from hooks.clock import Clock
 from hooks.contract.controller import Controller
-from hooks.edge import OPEN, Front, Gate, Health, Limits, build
-from hooks.edge.health import Viewed
+from hooks.edge import OPEN_ACCESS, AccessPolicy, HealthChecks, InFlightLimiter, ServerLimits, build_webhook_app
+from hooks.edge.health import HealthSource
 from hooks.http import AsyncClient
-from hooks.kube import Kube
+from hooks.kube import KubeClient
 from hooks.meta.deadline import Deadline
-from hooks.settings import CommonSettings, Watched
+from hooks.settings import CommonSettings, SettingsWatcher
 from hooks.settings.common import S
-from hooks.stack.proxies import Proxies, variable_for
+from hooks.stack.proxies import ProxyTransport, proxy_variable
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import adopt, logger
+from hooks.telemetry.log import create_logger, redirect_loggers
 from hooks.telemetry.metrics import Metrics
 from hooks.transport.clients import OutboundClient
 
@@ -32,45 +32,49 @@ Close = Callable[[Deadline], Awaitable[None]]
 
 
 @dataclass(frozen=True)
-class Operator:
+class OperatorApp:
     """The webhooks as an ASGI app, and the parts that must be stopped."""
 
     app: Starlette
-    gate: Gate
-    health: Health
+    limiter: InFlightLimiter
+    health: HealthChecks
     telemetry: Telemetry
     closing: tuple[Close, ...]
     """Called at the end, after the last pass."""
 
 
-def assemble(
-    tables: Iterable[Mapping[str, Controller]],
-    settings: Watched[S] | S,
+def assemble_app(
+    groups: Iterable[Mapping[str, Controller]],
+    settings: SettingsWatcher[S] | S,
     *,
-    kube: Kube,
+    kube: KubeClient,
     clock: Clock,
     telemetry: Telemetry,
-    peers: Mapping[str, Viewed],
-    front: Front = OPEN,
+    peers: Mapping[str, HealthSource],
+    access: AccessPolicy = OPEN_ACCESS,
     closing: tuple[Close, ...] = (),
-) -> Operator:
+) -> OperatorApp:
     """Builds the operator with one app for all controllers. Each table maps a plural to its controller.
 
     `peers` are the systems that the operator calls. `/readyz` lists them by name. `closing` ends what passes use.
     """
-    current = reader(settings)()
-    gate = Gate(Limits(body=current.body_limit, budget=PASS_BUDGET, in_flight=current.in_flight))
-    health = Health(own=front.own, notes=lambda: (*_notes(settings), *front.notes()), peers=peers)
-    controllers = {plural: controller for table in tables for plural, controller in table.items()}
-    app = build(controllers, gate=gate, clock=clock, telemetry=telemetry, health=health, authorise=front.authorise)
-    return Operator(app, gate, health, telemetry, (kube.drain, *closing))
+    current = settings_reader(settings)()
+    limiter = InFlightLimiter(ServerLimits(body=current.body_limit, budget=PASS_BUDGET, in_flight=current.in_flight))
+    health = HealthChecks(
+        unready=access.unready, notes=lambda: (*_settings_notes(settings), *access.notes()), peers=peers
+    )
+    controllers = {plural: controller for group in groups for plural, controller in group.items()}
+    app = build_webhook_app(
+        controllers, limiter=limiter, clock=clock, telemetry=telemetry, health=health, authorise=access.authorise
+    )
+    return OperatorApp(app, limiter, health, telemetry, (kube.drain, *closing))
 
 
-def reader(settings: Watched[S] | S) -> Callable[[], S]:
+def settings_reader(settings: SettingsWatcher[S] | S) -> Callable[[], S]:
     """Returns a function for the present settings. It reads mounted files again if they have changed."""
 
     def read() -> S:
-        if not isinstance(settings, Watched):
+        if not isinstance(settings, SettingsWatcher):
             return settings
         settings.refresh()
         if settings.current is None:
@@ -80,9 +84,9 @@ def reader(settings: Watched[S] | S) -> Callable[[], S]:
     return read
 
 
-def _notes(settings: Watched[S] | S) -> tuple[str, ...]:
+def _settings_notes(settings: SettingsWatcher[S] | S) -> tuple[str, ...]:
     """Returns the errors and warnings of the present files; with errors, the last valid settings stay in force."""
-    if not isinstance(settings, Watched):
+    if not isinstance(settings, SettingsWatcher):
         return ()
     settings.refresh()
     return (*settings.faults, *settings.warnings)
@@ -90,11 +94,11 @@ def _notes(settings: Watched[S] | S) -> tuple[str, ...]:
 
 def start_telemetry(settings: CommonSettings, clock: Clock, metrics: str) -> Telemetry:
     """Returns log and metrics for a process; `metrics` is the prefix of metric names."""
-    log = logger(sys.stderr, settings.log_level, clock.now)
-    adopt(log)
+    log = create_logger(sys.stderr, settings.log_level, clock.now)
+    redirect_loggers(log)
     return Telemetry(log, Metrics(metrics))
 
 
-def pool(timeout: float = 5.0) -> AsyncClient:
+def outbound_client(timeout: float = 5.0) -> AsyncClient:
     """Returns the HTTP client for all calls but those to Kubernetes. It uses proxies, and follows no redirects."""
-    return OutboundClient(Proxies(os.environ), timeout, lambda url: not variable_for(url, os.environ))
+    return OutboundClient(ProxyTransport(os.environ), timeout, lambda url: not proxy_variable(url, os.environ))

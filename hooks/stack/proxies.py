@@ -22,20 +22,20 @@ from hooks.http import (
     TransportError,
 )
 
-THIS_MACHINE = "localhost,127.0.0.0/8,::1"
+LOOPBACK_HOSTS = "localhost,127.0.0.0/8,::1"
 LIMITS = Limits(max_connections=100, max_keepalive_connections=50)
 
 
-def variable_for(url: URL, environ: Mapping[str, str]) -> str:
+def proxy_variable(url: URL, environ: Mapping[str, str]) -> str:
     """Returns the name of the variable with the proxy for this URL, or an empty text for a direct connection."""
-    exceptions = f"{THIS_MACHINE},{environ.get('no_proxy') or environ.get('NO_PROXY', '')}"
-    if any(_covers(entry.strip().lower(), url) for entry in exceptions.split(",")):
+    exceptions = f"{LOOPBACK_HOSTS},{environ.get('no_proxy') or environ.get('NO_PROXY', '')}"
+    if any(_matches_no_proxy(entry.strip().lower(), url) for entry in exceptions.split(",")):
         return ""
     names = (f"{url.scheme}_proxy", f"{url.scheme.upper()}_PROXY", "all_proxy", "ALL_PROXY")
     return next((name for name in names if environ.get(name)), "")
 
 
-def _covers(entry: str, url: URL) -> bool:
+def _matches_no_proxy(entry: str, url: URL) -> bool:
     """Matches an entry of NO_PROXY: `*`, an address, a network, or a domain with or without a port."""
     with suppress(ValueError):
         return ip_address(url.host) in ip_network(entry.strip("[]"), strict=False)
@@ -43,7 +43,7 @@ def _covers(entry: str, url: URL) -> bool:
     return entry == "*" or f".{url.host.rstrip('.')}".endswith(f".{domain}")
 
 
-class Proxies(AsyncBaseTransport):
+class ProxyTransport(AsyncBaseTransport):
     """Reads a proxy's address at first use, so that an invalid one fails only the requests that need it."""
 
     def __init__(self, environ: Mapping[str, str]) -> None:
@@ -51,7 +51,7 @@ class Proxies(AsyncBaseTransport):
         self._pools = {"": AsyncHTTPTransport(limits=LIMITS)}
 
     async def handle_async_request(self, request: Request) -> Response:
-        variable = variable_for(request.url, self._environ)
+        variable = proxy_variable(request.url, self._environ)
         if not variable:
             return await self._pools[""].handle_async_request(request)
         proxy = self._address(variable)
@@ -59,11 +59,11 @@ class Proxies(AsyncBaseTransport):
             self._pools[variable] = AsyncHTTPTransport(limits=LIMITS, proxy=proxy)
         try:
             return await self._pools[variable].handle_async_request(request)
-        except TransportError as fault:
+        except TransportError as cause:
             # The type tells callers whether the request may have arrived. Without a tunnel, it has not.
-            error = ConnectError if isinstance(fault, ProxyError) else type(fault)
-            reason = str(fault) or type(fault).__name__
-            raise error(f"{reason} (through the proxy {proxy.netloc.decode()} of {variable})") from fault
+            error = ConnectError if isinstance(cause, ProxyError) else type(cause)
+            reason = str(cause) or type(cause).__name__
+            raise error(f"{reason} (through the proxy {proxy.netloc.decode()} of {variable})") from cause
 
     def _address(self, variable: str) -> URL:
         text = self._environ[variable]

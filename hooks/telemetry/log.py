@@ -32,7 +32,7 @@ LEVELS = {
     "error": logging.ERROR,
 }
 _LEVEL_NAMES = {"warning": "WARN", "exception": "ERROR"}
-LONGEST = 16_384
+MAX_FIELD_LENGTH = 16_384
 """Characters of one field: enough for a traceback, but HTML pages from a gateway are cut."""
 HIDDEN = "(hidden)"
 
@@ -48,15 +48,15 @@ _TOKEN = re.compile(r"\beyJ[\w-]{8,}(?:\.[\w-]*){1,4}|\b(?:hv[sbr]|s)\.[A-Za-z0-
 """Matches JWTs and Vault tokens."""
 _SEPARATOR = re.compile(r"[\s=:.]")
 """Every match of the two patterns above contains one of these, and most fields of a line do not."""
-ABOUT: ContextVar[Mapping[str, Any]] = ContextVar("about", default=MappingProxyType({}))
-"""The fields that `about` has set for the current task."""
+CONTEXT_FIELDS: ContextVar[Mapping[str, Any]] = ContextVar("about", default=MappingProxyType({}))
+"""The fields that `log_context` has set for the current task."""
 
 
-def logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Log:
+def create_logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Log:
     """Returns a logger that writes JSON lines to `stream`; `level` is a key of `LEVELS`."""
     log = structlog.wrap_logger(
         structlog.WriteLogger(cast(TextIO, _BestEffortStream(stream))),
-        processors=[partial(_line, now)],
+        processors=[partial(_render_line, now)],
         wrapper_class=structlog.make_filtering_bound_logger(LEVELS[level]),
         context_class=dict,
         cache_logger_on_first_use=True,
@@ -65,23 +65,23 @@ def logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Log:
 
 
 @contextmanager
-def about(**names: Any) -> Iterator[None]:
+def log_context(**fields: Any) -> Iterator[None]:
     """Adds these fields to every line that the current task logs inside the `with` block."""
-    before = ABOUT.get()
-    ABOUT.set({**before, **{key: value for key, value in names.items() if value is not None}})
+    before = CONTEXT_FIELDS.get()
+    CONTEXT_FIELDS.set({**before, **{key: value for key, value in fields.items() if value is not None}})
     try:
         yield
     finally:
-        ABOUT.set(before)
+        CONTEXT_FIELDS.set(before)
 
 
-def _line(now: Callable[[], datetime], log: Any, method: str, event: EventDict) -> str:
+def _render_line(now: Callable[[], datetime], log: Any, method: str, event: EventDict) -> str:
     """Renders a line. It hides fields that are named like a secret, and text that looks like a token."""
     if "exc_info" in event:
         event = structlog.processors.format_exc_info(log, method, event)
     line = {"timestamp": format_precise(now()), "level": _LEVEL_NAMES.get(method) or method.upper()}
-    for key, value in {"message": event.pop("event", ""), **ABOUT.get(), **event}.items():
-        line[key] = _clean(key, value, 0)
+    for key, value in {"message": event.pop("event", ""), **CONTEXT_FIELDS.get(), **event}.items():
+        line[key] = _sanitize(key, value, 0)
     try:
         return msgspec.json.format(msgspec.json.encode(line), indent=0).decode()
     except (UnicodeError, TypeError):  # half of a surrogate pair, or a subclass of str
@@ -93,19 +93,19 @@ def _is_secret(key: str) -> bool:
     return _SECRET_KEY.match(key) is not None
 
 
-def _clean(key: str, value: Any, depth: int) -> Any:
+def _sanitize(key: str, value: Any, depth: int) -> Any:
     if _is_secret(key) and value not in (None, "", True, False):
         return HIDDEN
     if isinstance(value, str):
-        text = value if len(value) <= LONGEST else value[:LONGEST] + "…"
+        text = value if len(value) <= MAX_FIELD_LENGTH else value[:MAX_FIELD_LENGTH] + "…"
         return _TOKEN.sub(HIDDEN, _SECRET_TEXT.sub(rf"\1{HIDDEN}", text)) if _SEPARATOR.search(text) else text
     if isinstance(value, (int, float)):
         return value
     if isinstance(value, dict) and depth < 8:
-        return {str(name): _clean(str(name), item, depth + 1) for name, item in value.items()}
+        return {str(name): _sanitize(str(name), item, depth + 1) for name, item in value.items()}
     if isinstance(value, list | tuple | set | frozenset) and depth < 8:
-        return [_clean(key, item, depth + 1) for item in value]
-    return None if value is None else _clean(key, str(value), depth)
+        return [_sanitize(key, item, depth + 1) for item in value]
+    return None if value is None else _sanitize(key, str(value), depth)
 
 
 class _Forward(logging.Handler):
@@ -124,7 +124,7 @@ class _Forward(logging.Handler):
         )
 
 
-def adopt(log: Log, names: Iterable[str] = ("uvicorn", "asyncio")) -> None:
+def redirect_loggers(log: Log, names: Iterable[str] = ("uvicorn", "asyncio")) -> None:
     """Redirects these loggers of the standard library to `log`, from level warning."""
     for name in names:
         library = logging.getLogger(name)

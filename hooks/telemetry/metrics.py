@@ -1,6 +1,6 @@
 """The metrics that all operators have, for Prometheus.
 
-Label values come from fixed lists. If a label has more than `BOUND` values, further ones are counted as `other`.
+Label values come from fixed lists. If a label has more than `MAX_LABEL_VALUES` values, further ones are counted as `other`.
 """
 
 from __future__ import annotations
@@ -13,10 +13,10 @@ from prometheus_client.exposition import CONTENT_TYPE_LATEST, generate_latest
 
 Metric = TypeVar("Metric", Counter, Histogram)
 CONTENT_TYPE = CONTENT_TYPE_LATEST
-BOUND = 64
+MAX_LABEL_VALUES = 64
 """Distinct values of one label."""
 
-_CALL = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 20, 30)
+_CALL_BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 20, 30)
 
 
 class Metrics:
@@ -30,26 +30,28 @@ class Metrics:
         self._seen: dict[str, set[str]] = {}
         self._series: dict[tuple[object, ...], Any] = {}
         ProcessCollector(registry=self.registry)
-        step = ("resource_kind", "previous_phase", "previous_reason", "phase", "reason", "result")
-        self._hooks = self.histogram("hook_duration_seconds", "Duration of hook calls.", "kind", "hook", "outcome")
+        pass_labels = ("resource_kind", "previous_phase", "previous_reason", "phase", "reason", "result")
+        self._webhooks = self.histogram("hook_duration_seconds", "Duration of hook calls.", "kind", "hook", "outcome")
         self._steps = self.histogram(
-            "reconcile_step_duration_seconds", "Duration of passes.", *step, buckets=Histogram.DEFAULT_BUCKETS
+            "reconcile_step_duration_seconds", "Duration of passes.", *pass_labels, buckets=Histogram.DEFAULT_BUCKETS
         )  # name, labels and buckets are those of the Go operator (go §3.4)
         self._transitions = self.counter("phase_transitions", "Replies with a new phase.", "kind", "from", "to")
-        ask = ("verb", "resource", "status")
-        self._kube = self.histogram("kubernetes_request_duration_seconds", "Duration of Kubernetes requests.", *ask)
+        request_labels = ("verb", "resource", "status")
+        self._kube = self.histogram(
+            "kubernetes_request_duration_seconds", "Duration of Kubernetes requests.", *request_labels
+        )
 
     def counter(self, name: str, text: str, *labels: str) -> Counter:
         return Counter(f"{self._prefix}_{name}", text, labels, registry=self.registry)
 
-    def histogram(self, name: str, text: str, *labels: str, buckets: Sequence[float] = _CALL) -> Histogram:
+    def histogram(self, name: str, text: str, *labels: str, buckets: Sequence[float] = _CALL_BUCKETS) -> Histogram:
         return Histogram(f"{self._prefix}_{name}", text, labels, registry=self.registry, buckets=buckets)
 
-    def hook(self, kind: str, hook: str, outcome: str, seconds: float) -> None:
+    def record_webhook(self, kind: str, webhook: str, outcome: str, seconds: float) -> None:
         """Records one webhook call."""
-        self.series(self._hooks, kind=kind, hook=hook, outcome=outcome).observe(seconds)
+        self.series(self._webhooks, kind=kind, hook=webhook, outcome=outcome).observe(seconds)
 
-    def step(self, kind: str, before: tuple[str, str], after: tuple[str, str], ok: bool, seconds: float) -> None:
+    def record_pass(self, kind: str, before: tuple[str, str], after: tuple[str, str], ok: bool, seconds: float) -> None:
         """Records one pass; `before` and `after` are phase and reason."""
         start = {"kind": kind, "phase_before": before[0]}
         end = {"phase": after[0], "reason": after[1], "result": "success" if ok else "error"}
@@ -57,29 +59,29 @@ class Metrics:
         if ok and before[0] != after[0]:
             self.series(self._transitions, **start, phase=after[0]).inc()
 
-    def kubernetes(self, verb: str, resource: str, status: int, seconds: float) -> None:
+    def record_kube_request(self, verb: str, resource: str, status: int, seconds: float) -> None:
         """Records one request to the Kubernetes API; status 0 means that there was no response."""
         self.series(self._kube, verb=verb, resource=resource, code=str(status)).observe(seconds)
 
-    def page(self) -> bytes:
+    def render(self) -> bytes:
         """Returns all metrics in Prometheus' text format."""
         return generate_latest(self.registry)
 
     def series(self, metric: Metric, /, **labels: str) -> Metric:
-        """Returns the series with these label values, which are `bounded` and in the order of the metric's labels."""
+        """Returns the series with these label values, which are `limit_labels` and in the order of the metric's labels."""
         found: Metric | None = self._series.get((metric, *labels.values()))
         if found is None:
-            values: list[str] = self.bounded(**labels)
+            values: list[str] = self.limit_labels(**labels)
             key = (metric, *values)
             found = self._series[key] = metric.labels(*values)
         return found
 
-    def bounded(self, **labels: str) -> list[str]:
-        """Returns the label values, with `other` for those that would exceed `BOUND`."""
-        return [value if self._known(name, value) else "other" for name, value in labels.items()]
+    def limit_labels(self, **labels: str) -> list[str]:
+        """Returns the label values, with `other` for those that would exceed `MAX_LABEL_VALUES`."""
+        return [value if self._admit_value(name, value) else "other" for name, value in labels.items()]
 
-    def _known(self, name: str, value: str) -> bool:
+    def _admit_value(self, name: str, value: str) -> bool:
         seen = self._seen.setdefault(name, set())
-        if value not in seen and len(seen) < BOUND:
+        if value not in seen and len(seen) < MAX_LABEL_VALUES:
             seen.add(value)
         return value in seen

@@ -1,4 +1,4 @@
-"""Clients of the HTTP library that also offer a `Pool`. Their users work with other clients too, only more slowly."""
+"""Clients of the HTTP library that also offer a `ConnectionPool`. Their users work with other clients too, only more slowly."""
 
 from __future__ import annotations
 
@@ -18,56 +18,63 @@ from hooks.http import (
     Response,
     create_ssl_context,
 )
-from hooks.transport.pool import BROKEN, Allowance, Bounds, Pool
+from hooks.transport.pool import BROKEN_RESPONSE, ConnectionPool, MemoryAllowance, RequestLimits
 
-_FRAMING = ("host", "content-length")
+_FRAMING_HEADERS = ("host", "content-length")
 """The pool adds these headers."""
-_USED = ("content-type", "date", "etag", "retry-after")
+_USED_HEADERS = ("content-type", "date", "etag", "retry-after")
 """The headers of an API server's response that anybody reads."""
 
 
-class ClusterClient(AsyncClient):
+class ApiServerClient(AsyncClient):
     """A client for one API server. It has no time limits: the caller cancels a request, which closes its connection.
 
     `headers` returns those of every request. `largest` limits the bytes of a response.
     """
 
     def __init__(
-        self, server: str, tls: ssl.SSLContext | None, headers: Callable[[], Mapping[str, str]], largest: float = inf
+        self, server: str, tls: ssl.SSLContext | None, headers: Callable[[], Mapping[str, str]], max_bytes: float = inf
     ) -> None:
-        self.cluster = _Cluster(URL(server), tls, headers, largest)
+        self.cluster = _ClusterTransport(URL(server), tls, headers, max_bytes)
         super().__init__(base_url=server, transport=self.cluster, trust_env=False)
 
 
-class _Cluster(AsyncBaseTransport):
+class _ClusterTransport(AsyncBaseTransport):
     def __init__(
-        self, server: URL, tls: ssl.SSLContext | None, headers: Callable[[], Mapping[str, str]], largest: float
+        self, server: URL, tls: ssl.SSLContext | None, headers: Callable[[], Mapping[str, str]], max_bytes: float
     ) -> None:
-        self._pool = Pool(server, tls, idle=30.0, connections=50)  # the API server keeps a connection for 90 s
+        self._pool = ConnectionPool(
+            server, tls, idle=30.0, connections=50
+        )  # the API server keeps a connection for 90 s
         self._headers = headers
-        self._largest = largest
+        self._max_bytes = max_bytes
 
-    async def ask(
-        self, method: str, target: str, headers: Mapping[str, str], content: bytes | None, allowance: Allowance | None
+    async def send(
+        self,
+        method: str,
+        target: str,
+        headers: Mapping[str, str],
+        content: bytes | None,
+        allowance: MemoryAllowance | None,
     ) -> Response:
         """Sends a request without the library."""
-        bounds = Bounds(largest=self._largest, allowance=allowance)
-        received = await self._pool.exchange(method, target, {**headers, **self._headers()}, content, bounds)
-        if not received.whole:
-            raise ReadError(BROKEN)
-        used = [(name, received.headers[name].encode("latin-1")) for name in _USED if name in received.headers]
-        return _Complete(received.status, used, received.body)
+        limits = RequestLimits(max_bytes=self._max_bytes, allowance=allowance)
+        received = await self._pool.exchange(method, target, {**headers, **self._headers()}, content, limits)
+        if not received.complete:
+            raise ReadError(BROKEN_RESPONSE)
+        used = [(name, received.headers[name].encode("latin-1")) for name in _USED_HEADERS if name in received.headers]
+        return _DecodedResponse(received.status, used, received.body)
 
     async def handle_async_request(self, request: Request) -> Response:
-        headers = {name: value for name, value in request.headers.items() if name not in _FRAMING}
+        headers = {name: value for name, value in request.headers.items() if name not in _FRAMING_HEADERS}
         target, allowance = request.url.raw_path.decode(), request.extensions.get("allowance")
-        return await self.ask(request.method, target, headers, request.content or None, allowance)
+        return await self.send(request.method, target, headers, request.content or None, allowance)
 
     async def aclose(self) -> None:
         self._pool.close()
 
 
-class _Complete(Response):
+class _DecodedResponse(Response):
     """A response whose content needs none of the library's decoders."""
 
     def __init__(self, status: int, headers: Any, body: bytes) -> None:
@@ -85,10 +92,10 @@ class OutboundClient(AsyncClient):
     def __init__(self, transport: AsyncBaseTransport, timeout: float, direct: Callable[[URL], bool]) -> None:
         super().__init__(transport=transport, timeout=timeout, follow_redirects=False)
         self._direct = direct
-        self._pools: dict[str, Pool | None] = {}
+        self._pools: dict[str, ConnectionPool | None] = {}
         self._tls = cache(create_ssl_context)
 
-    def pool_for(self, origin: str) -> Pool | None:
+    def pool_for(self, origin: str) -> ConnectionPool | None:
         """Returns the pool for a server that the settings name, or None if only the library can reach it."""
         if origin not in self._pools:
             url = URL(origin)
@@ -96,7 +103,7 @@ class OutboundClient(AsyncClient):
             if url.scheme in ("http", "https") and url.host and not url.userinfo and self._direct(url):
                 # A write that meets a closing connection has an unknown result, and gateways close them early.
                 tls = self._tls() if url.scheme == "https" else None
-                self._pools[origin] = Pool(url, tls, idle=4.0, connections=100)
+                self._pools[origin] = ConnectionPool(url, tls, idle=4.0, connections=100)
         return self._pools[origin]
 
     async def aclose(self) -> None:

@@ -33,7 +33,7 @@ def chosen(only: str) -> list[tuple[str, int]]:
         sizes = SCENARIOS[name].sizes
         if size and not (sizes and size.isdecimal() and int(size)):
             sys.exit(f"bench: ONLY has the invalid size {word}: write {name}{f':{sizes[0]}' if sizes else ''}")
-        runs += [(name, one) for one in ((int(size),) if size else sizes or (0,))]
+        runs += [(name, item) for item in ((int(size),) if size else sizes or (0,))]
     return runs
 
 
@@ -61,7 +61,7 @@ def main() -> int:
         sys.exit("bench: only one of METACONTROLLER and METACONTROLLER_CRDS is set: set both or none")
     missed = []
     for name, size in chosen(args.only):
-        if unset := " and ".join(one for one in SCENARIOS[name].needs if not os.environ.get(one)):
+        if unset := " and ".join(need for need in SCENARIOS[name].needs if not os.environ.get(need)):
             if args.only:
                 sys.exit(f"bench: {name} cannot run: set {unset}")
             print(f"bench: skipped {name}, which needs {unset}")

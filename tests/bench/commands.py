@@ -20,11 +20,11 @@ from starlette.types import Receive, Scope, Send
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.clock import SystemClock, seeded
+from hooks.clock import SystemClock, seeded_random
 from hooks.component.manifests.kinds import crds as component_crds
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
-from hooks.stack.local import served
+from hooks.stack.local import serve_app
 from tests.bench.figures import Figure, Object
 from tests.bench.process import cpu_seconds, peak_memory
 from tests.bench.rig import Rig, running_rig
@@ -59,10 +59,10 @@ class Cluster:
     """The local Kubernetes API. It counts requests, and stores objects without checks, which would take minutes."""
 
     def __init__(self) -> None:
-        self.api = KubernetesApi(SystemClock(), seeded(1))
+        self.api = KubernetesApi(SystemClock(), seeded_random(1))
         self.requests = 0
         definitions = [*crds(discover()), *component_crds()]
-        self.definitions = {one["spec"]["names"]["kind"]: one for one in definitions}
+        self.definitions = {definition["spec"]["names"]["kind"]: definition for definition in definitions}
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         self.requests += 1
@@ -78,7 +78,7 @@ async def commands(size: int) -> list[Figure]:
         stack = await first_stack(rig)
         (rig.folder / "config/rate-limit").write_text("1000")
         for shape in SHAPES:
-            small, large = [await costs(rig, shape(rig, stack, one)) for one in (size // 10, size)]
+            small, large = [await costs(rig, shape(rig, stack, item)) for item in (size // 10, size)]
             for name, cost in large.items():
                 start = await run(rig.folder, f"{name.partition('_')[0]} --help")
                 growth = [(cost[n] - start[n]) / max(small[name][n] - start[n], NOISE[n]) / 10 for n in (0, 1)]
@@ -89,7 +89,7 @@ async def commands(size: int) -> list[Figure]:
                     Figure("memory_growth", growth[1], "times", 1.5),
                     *cost.more,
                 ]
-                figures += [one._replace(name=f"{shape.__name__}_{name}_{one.name}") for one in found]
+                figures += [item._replace(name=f"{shape.__name__}_{name}_{item.name}") for item in found]
     return figures
 
 
@@ -107,7 +107,7 @@ async def costs(rig: Rig, shape: Shape) -> dict[str, Cost]:
 async def filled(rig: Rig, shape: Shape) -> AsyncIterator[Cluster]:
     async with AsyncExitStack() as opened:
         cluster = Cluster()
-        url = await served(opened, cluster)
+        url = await serve_app(opened, cluster)
         opened.push_async_callback(cluster.api.aclose)
         (rig.folder / "kubeconfig").write_text(kubeconfig(url))
         async with AsyncClient(base_url=url, timeout=None, trust_env=False) as kube:

@@ -16,13 +16,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-from hooks.clock import SystemClock, seeded
+from hooks.clock import SystemClock, seeded_random
 from hooks.component.manifests import crds, names
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from hooks.local.metacontroller import Metacontroller
 from hooks.manifests import composite_controllers
-from hooks.stack.local import served
+from hooks.stack.local import serve_app
 from tests.bench.figures import Figure
 from tests.process.serve.process import Serve
 from tests.support.component.user import User
@@ -65,8 +65,8 @@ class Hooks(NamedTuple):
 
 async def start(opened: AsyncExitStack) -> tuple[User, Hooks]:
     clock, folder = SystemClock(), Path(opened.enter_context(TemporaryDirectory()))
-    api = KubernetesApi(clock, seeded(1))
-    url = await served(opened, api.app)
+    api = KubernetesApi(clock, seeded_random(1))
+    url = await serve_app(opened, api.app)
     opened.push_async_callback(api.aclose)  # ends open watches first, because the server waits for them
     config = folder / "kubeconfig"
     config.write_text(kubeconfig(url))

@@ -56,7 +56,7 @@ async def _fill(user: User, namespace: str, count: int) -> None:
             _blueprint(name, "first"),
             component(name, serviceAccountName="deployer", requeueInterval=f"{RESYNC_PERIOD}s"),
         )
-        await user.apply(*(one | {"metadata": {"name": name, "namespace": namespace}} for one in both))
+        await user.apply(*(item | {"metadata": {"name": name, "namespace": namespace}} for item in both))
     for name in names:
         await _until_ready(user, name, namespace, 1)
 

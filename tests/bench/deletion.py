@@ -36,7 +36,7 @@ async def _delete(rig: Rig, deleted: list[Object], items: list[Object]) -> list[
             await rig.objects.until_gone(items)
             figures.append(Figure("to_gone", time.monotonic() - began, "seconds"))
         assert not rig.resources(), f"{rig.resources()} resources are left in the cloud"
-        return [*figures, *(one._replace(value=one.value - before.get(one.name, 0)) for one in await report())]
+        return [*figures, *(item._replace(value=item.value - before.get(item.name, 0)) for item in await report())]
 
 
 async def _first_wave(hooks: Hooks, objects: int) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import Request, Response
 from hooks.simulator import REALISTIC
 from tests.bench.figures import Figure
@@ -42,7 +42,7 @@ async def _requests(names: list[str]) -> Counter[str]:
 async def _one_life(names: list[str], seed: int) -> Counter[str]:
     """Counts the requests of the webhooks and of Metacontroller, without watches."""
     counts, phase, items = Counter(), "start", stack_of("full")
-    seeded(seed).shuffle(items)
+    seeded_random(seed).shuffle(items)
     async with running_system(timings=REALISTIC, seed=seed, kinds=names) as system:
         pass_on = system.net.handle_async_request
 
@@ -61,7 +61,7 @@ async def _one_life(names: list[str], seed: int) -> Counter[str]:
         phase = "rest"
         await asyncio.sleep(REST)
         phase = "life"
-        for item in (one for one in items if seed % 2 or one["kind"] == "Project"):  # both ways to delete a stack
+        for item in (entry for entry in items if seed % 2 or entry["kind"] == "Project"):  # both ways to delete a stack
             await system.delete(item["kind"], item["metadata"]["name"])
         await system.until(system.all_gone, within=600, every=5)
     return counts

@@ -17,13 +17,13 @@ from urllib.parse import urlsplit
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.clock import SystemClock, seeded
+from hooks.clock import SystemClock, seeded_random
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from hooks.local.metacontroller import Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.simulator import FAST, Simulator
-from hooks.stack.local import served
+from hooks.stack.local import serve_app
 from tests.bench.figures import Figure
 from tests.process.serve.process import Serve
 from tests.support import kinds
@@ -86,11 +86,11 @@ async def _target() -> AsyncIterator[Target]:
     async with AsyncExitStack() as stack:
         folder = Path(stack.enter_context(TemporaryDirectory()))
         system, clock, recorder = System(), SystemClock(), Recorder()
-        system.kubernetes, system.simulator = KubernetesApi(clock, seeded(0)), Simulator(clock, timings=FAST)
+        system.kubernetes, system.simulator = KubernetesApi(clock, seeded_random(0)), Simulator(clock, timings=FAST)
         system.net.hosts |= {KUBE: system.kubernetes.app, BEHIND: system.simulator.app}
         await system.prepare()
-        cloud = await served(stack, system.simulator.app)
-        (folder / "kubeconfig").write_text(kubeconfig(await served(stack, system.kubernetes.app)))
+        cloud = await serve_app(stack, system.simulator.app)
+        (folder / "kubeconfig").write_text(kubeconfig(await serve_app(stack, system.kubernetes.app)))
         stack.push_async_callback(system.kubernetes.aclose)
         serve = Serve(
             folder,

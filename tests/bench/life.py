@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from hooks.aruba.settings import Settings
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.simulator import REALISTIC
 from tests.bench.figures import Figure, collection, limited, purposes
 from tests.support import shortest_time
@@ -21,7 +21,7 @@ LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_call
 
 
 async def whole_life() -> list[Figure]:
-    items, chance = stack_of("full"), seeded(SEED)
+    items, chance = stack_of("full"), seeded_random(SEED)
     async with running_system(timings=REALISTIC, seed=SEED) as system:
         created = await apply_all(system, items, chance)
         before = len(await system.admin("GET", "calls"))

@@ -5,9 +5,9 @@ from __future__ import annotations
 import time
 from contextlib import aclosing
 
-from hooks.component.render.pool import SECONDS, Pool
+from hooks.component.render.pool import RENDER_TIMEOUT, WorkerPool
 from hooks.component.render.process import WorkerProcess
-from hooks.component.render.renderer import LOOKUPS, Renderer
+from hooks.component.render.renderer import MAX_LOOKUPS, Renderer
 from tests.bench.figures import Figure
 from tests.bench.process import cpu_seconds
 from tests.support.rendering import CHAINS, chained, job_of, next_link
@@ -17,23 +17,23 @@ TIMES = 5
 
 async def lookups() -> list[Figure]:
     figures = []
-    async with aclosing(Pool([worker := WorkerProcess()])) as pool:
+    async with aclosing(WorkerPool([worker := WorkerProcess()])) as pool:
         await pool.run(job_of(chained("chart", 1)), next_link)  # the start of the process does not count
         for kind in CHAINS:
-            few, many = [await _cpu(pool, worker, kind, count) for count in (LOOKUPS // 10, LOOKUPS)]
+            few, many = [await _cpu(pool, worker, kind, count) for count in (MAX_LOOKUPS // 10, MAX_LOOKUPS)]
             figures += [
-                Figure(f"lookups_{kind}_{LOOKUPS}_cpu", many, "seconds", SECONDS),
-                Figure(f"lookups_{kind}_{LOOKUPS}_to_{LOOKUPS // 10}", many / few, "times", 15),
+                Figure(f"lookups_{kind}_{MAX_LOOKUPS}_cpu", many, "seconds", RENDER_TIMEOUT),
+                Figure(f"lookups_{kind}_{MAX_LOOKUPS}_to_{MAX_LOOKUPS // 10}", many / few, "times", 15),
             ]
     return figures
 
 
-async def _cpu(pool: Pool, worker: WorkerProcess, kind: str, count: int) -> float:
+async def _cpu(pool: WorkerPool, worker: WorkerProcess, kind: str, count: int) -> float:
     """Returns the CPU seconds of one render, in the worker and in this process."""
     assert worker._process is not None
     pid, job = worker._process.pid, job_of(chained(kind, count))
     began = cpu_seconds(pid) + time.process_time()
     for _ in range(TIMES):
         result = await Renderer(pool).render("uid", job, next_link)
-        assert [one["data"]["text"] for one in result.objects] == [str(count)], result.fault
+        assert [obj["data"]["text"] for obj in result.objects] == [str(count)], result.fault
     return (cpu_seconds(pid) + time.process_time() - began) / TIMES

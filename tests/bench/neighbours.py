@@ -10,7 +10,7 @@ from contextlib import AsyncExitStack
 from pathlib import Path
 from statistics import median
 
-from hooks.component.archive import ENTRIES
+from hooks.component.archive import MAX_ENTRIES
 from tests.bench.component import PATIENCE, Hooks, start
 from tests.bench.figures import Figure
 from tests.bench.process import children
@@ -33,8 +33,8 @@ async def neighbours() -> list[Figure]:
         usual = median([await _change(user, 0.3) for _ in range(CHANGES)])
         source = {"blueprint": {"name": "endless"}}
         noisy = blueprint("endless", ENDLESS), *(component(f"endless-{n}", sourceRef=source) for n in range(NOISY))
-        for one in noisy:
-            one["metadata"]["namespace"] = "noisy"
+        for item in noisy:
+            item["metadata"]["namespace"] = "noisy"
         await user.apply(named("Namespace", "noisy"), *noisy)
         beside = [await _change(user, BETWEEN) for _ in range(CHANGES)]
         statuses = [(await user.live("Component", f"endless-{n}", "noisy")).get("status") for n in range(NOISY)]
@@ -69,7 +69,7 @@ def _past_limits() -> dict[str, tuple[Object, Object, str]]:
 
     return {
         "long_path": ({"a/" * 60_000 + "x.yaml": ""}, {}, "more than 1024 characters"),
-        "many_files": (dict.fromkeys(map(str, range(ENTRIES + 1)), ""), {}, "more than 50000 files"),
+        "many_files": (dict.fromkeys(map(str, range(MAX_ENTRIES + 1)), ""), {}, "more than 50000 files"),
         # The small Kubernetes API stores no deeper ones.
         "deep_values": ({}, {"values": {"a": json.loads("[" * 220 + "]" * 220)}}, "more than 200 levels"),
         "deep_manifest": ({"a.yaml": "a: " + "[" * 9000 + "]" * 9000}, {}, "more than 200 levels"),

@@ -12,14 +12,14 @@ from typing import Self
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
-from hooks.clock import SystemClock, seeded
+from hooks.clock import SystemClock, seeded_random
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from hooks.local.lean_client import LeanClient
 from hooks.local.metacontroller import Metacontroller
 from hooks.manifests import composite_controllers
-from hooks.manifests.controllers import SecretKey, Trust
-from hooks.stack.local import served
+from hooks.manifests.controllers import SecretLocation, WebhookAuth
+from hooks.stack.local import serve_app
 from tests.bench.caller import HOST, TOKEN, Caller
 from tests.bench.figures import Figure
 from tests.bench.process import Process, cpu_seconds, running
@@ -35,7 +35,7 @@ WORKERS = workers("aruba-cloud-operator")
 FLAGS = ("--zap-log-level=4", *metacontroller_flags("aruba-cloud-operator"))
 """At this level, the log tells when Metacontroller has started."""
 FAILED_CALL = re.compile("http error:|unsupported status code:|can't read response body|webhookResponse")
-SECRET = SecretKey(NAMESPACE, "aruba-hook-token", "token")
+SECRET = SecretLocation(NAMESPACE, "aruba-hook-token", "token")
 
 
 class SmallPlane:
@@ -46,8 +46,8 @@ class SmallPlane:
 
     @classmethod
     async def start(cls, opened: AsyncExitStack, folder: Path) -> Self:
-        api, config = KubernetesApi(SystemClock(), seeded(1)), folder / "kubeconfig"
-        config.write_text(kubeconfig(await served(opened, api.app)))
+        api, config = KubernetesApi(SystemClock(), seeded_random(1)), folder / "kubeconfig"
+        config.write_text(kubeconfig(await serve_app(opened, api.app)))
         opened.push_async_callback(api.aclose)
         direct = LeanClient(base_url="http://kubernetes", transport=Loopback({"kubernetes": api.app}), timeout=None)
         kube = await opened.enter_async_context(direct)
@@ -90,7 +90,7 @@ class RealPlane:
     @asynccontextmanager
     async def metacontroller(self, port: int) -> AsyncIterator[Report]:
         names = operator_names(discover(), f"http://{HOST}:{port}")
-        await install_controllers(self.kube, composite_controllers(names, trust=Trust(bearer=SECRET)))
+        await install_controllers(self.kube, composite_controllers(names, auth=WebhookAuth(bearer=SECRET)))
         account, (metrics,) = await self._cluster.account(MC_NAMESPACE, MC_ACCOUNT), free_ports(1)
         ports = (f"--metrics-address={HOST}:{metrics}", "--health-probe-bind-address=0")
         command = [BINARY, f"--kubeconfig={account}", *FLAGS, *ports]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from hooks.aruba.settings import Settings
-from hooks.cli.demo.platform import ARRIVES_WITHIN, MANIFESTS
+from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
 from hooks.simulator import REALISTIC
 from tests.bench.figures import Figure, limited
 from tests.support import shortest_time
@@ -16,7 +16,7 @@ from tests.support.platform import running_platform
 CHANGES = 12
 """Two polls lie on the way of a password, so its time depends on the moment of the change."""
 DELAY = Settings().deletion_delay.total_seconds()
-LIMITS = {"apply_to_ready_ratio": 1.1, "delete_to_gone_ratio": 1.1, "password_slowest": ARRIVES_WITHIN}
+LIMITS = {"apply_to_ready_ratio": 1.1, "delete_to_gone_ratio": 1.1, "password_slowest": PROPAGATION_TIMEOUT}
 
 
 async def platform() -> list[Figure]:
@@ -42,4 +42,6 @@ async def platform() -> list[Figure]:
             Figure("duplicates", len(twins(await system.resources(everything=True))), "pairs"),
             Figure("leftovers", len(await system.resources()), "resources"),
         ]
-    return [one._replace(name=f"platform_{one.name}") for one in limited(figures, duplicates=0, leftovers=0, **LIMITS)]
+    return [
+        item._replace(name=f"platform_{item.name}") for item in limited(figures, duplicates=0, leftovers=0, **LIMITS)
+    ]

@@ -22,7 +22,9 @@ class Metrics(list[Sample]):
     def total(self, name: str, **labels: str) -> float:
         """Adds up the samples with these labels. A label can list several values, separated by spaces."""
         named = (sample for sample in self if sample.name == name)
-        return sum(one.value for one in named if all(one.labels[key] in text.split() for key, text in labels.items()))
+        return sum(
+            item.value for item in named if all(item.labels[key] in text.split() for key, text in labels.items())
+        )
 
 
 def peak_memory(pid: int) -> float:
@@ -38,12 +40,12 @@ def cpu_seconds(pid: int) -> float:
 
 def family_cpu_seconds(pid: int) -> float:
     """Includes all descendants, also those that have ended."""
-    return sum(sum(_times(one)) for one in family(pid))
+    return sum(sum(_times(item)) for item in family(pid))
 
 
 def family(pid: int) -> list[int]:
     """Returns a process and its descendants."""
-    return [pid, *(one for child in children(pid) for one in family(child))]
+    return [pid, *(item for child in children(pid) for item in family(child))]
 
 
 def children(pid: int) -> list[int]:

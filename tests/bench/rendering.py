@@ -8,10 +8,10 @@ from statistics import median
 from typing import Any
 
 from hooks.cli.demo.component import CHART
-from hooks.cli.render import Folder
-from hooks.component.engine.read.validation import MOST
+from hooks.cli.render import SourceFolder
+from hooks.component.engine.read.validation import MAX_OBJECTS
 from hooks.component.planning.offline import Files
-from hooks.component.render.pool import KUSTOMIZED, SECONDS, Pool
+from hooks.component.render.pool import KUSTOMIZE_CAPACITY, RENDER_TIMEOUT, WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
 from tests.bench.figures import Figure
@@ -31,35 +31,42 @@ spec:
 
 
 async def rendering() -> list[Figure]:
-    small = dict(Folder(CHART))
+    small = dict(SourceFolder(CHART))
     web = small["templates/web.yaml"]
     large = {name: small[name] for name in ("Chart.yaml", "values.yaml", "templates/_helpers.tpl")}
     large |= {f"templates/{number}.yaml": web.replace(b"web", b"web-%d" % number) for number in range(100)}
     plain = {"all.yaml": "".join(map(PLAIN.format, range(1000)))}
     worker = WorkerProcess()
-    async with aclosing(Pool([worker])) as pool:
+    async with aclosing(WorkerPool([worker])) as pool:
         return [
             await _timed("render_worker_start", pool, {"one.yaml": PLAIN.format(0)}, 1, cold=True),
-            Figure("render_worker_memory", worker.memory() / 1e6, "megabytes"),
+            Figure("render_worker_memory", worker.resident_bytes() / 1e6, "megabytes"),
             await _timed("render_small_chart", pool, small, 6),
             await _timed("render_100_templates", pool, large, 200),
             await _timed("render_1000_documents", pool, plain, 1000),
-            Figure("render_worker_memory_afterwards", worker.memory() / 1e6, "megabytes"),
+            Figure("render_worker_memory_afterwards", worker.resident_bytes() / 1e6, "megabytes"),
             await _at_rest(pool, small),
         ]
 
 
 async def kustomizing() -> list[Figure]:
     """The stated limits must be within the time for one render."""
-    built = {"all.yaml": _apps(KUSTOMIZED), "kustomization.yaml": "{resources: [all.yaml], namePrefix: a-}"}
+    built = {"all.yaml": _apps(KUSTOMIZE_CAPACITY), "kustomization.yaml": "{resources: [all.yaml], namePrefix: a-}"}
     patch = {"target": {"kind": "Deployment"}, "patch": "{kind: Deployment, metadata: {name: a}, spec: {replicas: 2}}"}
     changes = {"patches": [patch], "images": [{"name": "web", "newTag": "2"}]}
-    async with aclosing(Pool([WorkerProcess()], 10 * SECONDS)) as pool:
+    async with aclosing(WorkerPool([WorkerProcess()], 10 * RENDER_TIMEOUT)) as pool:
         figures = [
-            await _timed(f"kustomize_{KUSTOMIZED}_objects", pool, built, KUSTOMIZED, times=1),
-            await _timed(f"patch_{MOST}_objects", pool, {"all.yaml": _apps(MOST)}, MOST, times=1, postBuild=changes),
+            await _timed(f"kustomize_{KUSTOMIZE_CAPACITY}_objects", pool, built, KUSTOMIZE_CAPACITY, times=1),
+            await _timed(
+                f"patch_{MAX_OBJECTS}_objects",
+                pool,
+                {"all.yaml": _apps(MAX_OBJECTS)},
+                MAX_OBJECTS,
+                times=1,
+                postBuild=changes,
+            ),
         ]
-    return [figure._replace(limit=1000 * SECONDS) for figure in figures]
+    return [figure._replace(limit=1000 * RENDER_TIMEOUT) for figure in figures]
 
 
 def _apps(objects: int) -> str:
@@ -67,7 +74,7 @@ def _apps(objects: int) -> str:
 
 
 async def _timed(
-    name: str, pool: Pool, files: Files, objects: int, cold: bool = False, times: int = TIMES, **spec: Any
+    name: str, pool: WorkerPool, files: Files, objects: int, cold: bool = False, times: int = TIMES, **spec: Any
 ) -> Figure:
     component, seconds = await offline(files, **spec), []
     for _ in range(times):
@@ -80,7 +87,7 @@ async def _timed(
     return Figure(name, 1000 * median(seconds), "milliseconds")
 
 
-async def _at_rest(pool: Pool, files: Files) -> Figure:
+async def _at_rest(pool: WorkerPool, files: Files) -> Figure:
     component, renderer = await offline(files), Renderer(pool)
     for _ in range(1 + TIMES):
         await component.render(renderer)

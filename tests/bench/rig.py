@@ -16,7 +16,7 @@ from starlette.types import Receive, Scope, Send
 from hooks.clock import SystemClock
 from hooks.local.metacontroller.rate import TokenBucket
 from hooks.simulator import FAST, Simulator
-from hooks.stack.local import served
+from hooks.stack.local import serve_app
 from tests.bench.caller import TOKEN, probing_customize
 from tests.bench.figures import Figure
 from tests.bench.objects import Objects
@@ -136,7 +136,7 @@ async def running_rig(real: bool = False) -> AsyncIterator[Rig]:
     """Starts an empty cloud and an empty control plane."""
     async with AsyncExitStack() as opened:
         folder, cloud = Path(opened.enter_context(TemporaryDirectory(prefix="bench-"))), Cloud()
-        _mount(folder, await served(opened, cloud))
+        _mount(folder, await serve_app(opened, cloud))
         plane = await (RealPlane if real else SmallPlane).start(opened, folder)
         yield Rig(folder, cloud, plane, Objects(plane.kube))
 

@@ -98,7 +98,7 @@ def _copy(rig: Rig, stack: list[Object], name: str) -> list[Object]:
     """Adds copies of the objects' resources to the cloud, and returns objects for them in the Namespace `name`."""
     world = rig.cloud.simulator.world
     old = [world.store.find(item["status"]["resourceID"]) for item in stack]
-    ids = {one.id: world.ids.resource() for one in old}
+    ids = {item.id: world.ids.resource() for item in old}
     uids = {item["metadata"]["uid"]: _uid(ids[item["status"]["resourceID"]]) for item in stack}
     words = ids | uids | {mark(a): mark(b) for a, b in uids.items() for mark in (owner_tag, user_label)}
     pattern = re.compile("|".join(words))
@@ -107,19 +107,19 @@ def _copy(rig: Rig, stack: list[Object], name: str) -> list[Object]:
         return json.loads(pattern.sub(lambda found: words[found[0]], json.dumps(value)))
 
     new: dict[str, Resource] = {}
-    for one in old:
-        own = renamed({part: getattr(one, part) for part in ("id", "name", "tags", "properties")})
-        own["hidden"] = deepcopy(one.hidden, {id(world.store.find(key)): copy for key, copy in new.items()})
-        new[one.id] = replace(one, parent=one.parent and new[one.parent.id], links={}, **own)
-        world.store.add(new[one.id])
-        for other in one.links.keys() & new.keys():
-            link(new[one.id], new[other])
+    for entry in old:
+        own = renamed({part: getattr(entry, part) for part in ("id", "name", "tags", "properties")})
+        own["hidden"] = deepcopy(entry.hidden, {id(world.store.find(key)): copy for key, copy in new.items()})
+        new[entry.id] = replace(entry, parent=entry.parent and new[entry.parent.id], links={}, **own)
+        world.store.add(new[entry.id])
+        for other in entry.links.keys() & new.keys():
+            link(new[entry.id], new[other])
     return json.loads(re.sub(r'(?<="namespace": ")default|\bdefault(?=/)', name, json.dumps(renamed(stack))))
 
 
 def _family(rig: Rig, stack: list[Object], name: str, size: int) -> Iterator[Object]:
     """Yields a Project, and then its addresses."""
-    owner, address = _copy(rig, [one for one in stack if one["kind"] in ("Project", "ElasticIP")], name)
+    owner, address = _copy(rig, [item for item in stack if item["kind"] in ("Project", "ElasticIP")], name)
     yield from (owner, address)
     for number in range(2, size):
         yield copied(rig, address, f"ip-{number}", _uid(f"{name}/{number}")) | {"spec": deepcopy(address["spec"])}
@@ -143,10 +143,10 @@ def _component(name: str, needed: list[str], parts: list[Object]) -> Object:
     item = component(name, dependencies=[{"name": other} for other in needed])
     item["metadata"] |= {"namespace": "default", "uid": _uid(name), "generation": 1}
     inventory = [
-        dict(zip(("group", "version"), one["apiVersion"].rpartition("/")[::2], strict=True))
-        | {"kind": one["kind"], "namespace": one["metadata"].get("namespace", "default"), "name": name_of(one)}
+        dict(zip(("group", "version"), part["apiVersion"].rpartition("/")[::2], strict=True))
+        | {"kind": part["kind"], "namespace": part["metadata"].get("namespace", "default"), "name": name_of(part)}
         | {"phase": "Creating", "status": "InProgress", **RECORD}
-        for one in parts
+        for part in parts
     ]
     ready = {"type": "Ready", "status": "False", "reason": "Processing", "message": "Waiting for its objects"}
     ready["lastTransitionTime"] = "2026-01-01T00:00:00Z"

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import yaml
 
-from tools.charts import CHART, rendered
+from tools.charts import CHART, render_chart
 
 ROOT = Path(__file__).parents[2]
 PYTHON = os.environ.get("HOOKS_PYTHON") or sys.executable
@@ -18,7 +18,7 @@ PYTHON = os.environ.get("HOOKS_PYTHON") or sys.executable
 def metacontroller_flags(chart: str) -> list[str]:
     values = {"image": {"repository": "any"}, "hookAuth": {"token": {"existingSecret": "any"}}}
     keys = {"config": {"existingSecret": "any"}} if chart == CHART.name else {}
-    files = rendered(values | keys | {"metacontroller": {"enabled": True}}, chart=ROOT / "helm" / chart)
+    files = render_chart(values | keys | {"metacontroller": {"enabled": True}}, chart=ROOT / "helm" / chart)
     *_, workload = yaml.safe_load_all(files[f"{chart}/templates/shared/metacontroller.yaml"])
     return list(workload["spec"]["template"]["spec"]["containers"][0]["args"])
 

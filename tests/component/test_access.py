@@ -9,11 +9,11 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import Request, Response
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from hooks.local.kubernetes.http.access import action_of
-from hooks.local.kubernetes.http.address import parse
+from hooks.local.kubernetes.http.address import parse_path
 from hooks.local.lean_client import LeanClient
 from tests.support.component import scenarios_access as scenarios
 from tests.support.component.running import BEHIND, running_components
@@ -32,7 +32,7 @@ async def two_clusters() -> AsyncIterator[tuple[Scene, User]]:
 
         async def audited(request: Request) -> Response:
             response = await pass_on(request)
-            if request.url.host == BEHIND and (address := parse(request.url.path)):
+            if request.url.host == BEHIND and (address := parse_path(request.url.path)):
                 verb, _, resource, name, namespace = action_of(request.method, address, watch=False)
                 name = json.loads(request.content)["metadata"]["name"] if verb == "create" else name
                 user = request.headers.get("Impersonate-User", "")
@@ -40,7 +40,7 @@ async def two_clusters() -> AsyncIterator[tuple[Scene, User]]:
             return response
 
         cluster.net.handle_async_request = audited  # type: ignore[method-assign]  # all clients share this transport
-        cluster.net.hosts["far.test"] = KubernetesApi(cluster.clock, seeded(2)).app
+        cluster.net.hosts["far.test"] = KubernetesApi(cluster.clock, seeded_random(2)).app
         yield Scene(cluster.user(), log.copy), User(LeanClient(transport=cluster.net, base_url=FAR), cluster.clock)
 
 
@@ -79,7 +79,7 @@ async def test_a_deleted_namespace_waits_only_for_objects_outside_of_it(place: s
         await user.apply(named("Namespace", "team"), role("deployer", place, rule("configmaps")))
         await user.apply(binding("deployer", place) | {"subjects": [account]})
         objects = blueprint("app", config_map("a", place)), component("app", serviceAccountName="deployer")
-        await user.apply(*(one | {"metadata": {"name": "app", "namespace": "team"}} for one in objects))
+        await user.apply(*(obj | {"metadata": {"name": "app", "namespace": "team"}} for obj in objects))
         await user.until(lambda: user.get("ConfigMap", "a", place))
         await user.delete("RoleBinding", "deployer", place)
         await user.delete("Namespace", "team")

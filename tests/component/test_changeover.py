@@ -8,14 +8,14 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from hooks.cli.finalizers import examine
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.finalizers import process_finalizers
+from hooks.cli.shared.cluster import ApiClient
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import NAME
 from hooks.component.model.resources import BLUEPRINT_VERSION
-from hooks.component.sources.flux import FluxSource, _version
+from hooks.component.sources.flux import FluxSource, _read_version
 from hooks.component.sources.secrets import read_secrets
 from tests.support import sap
 from tests.support.artifacts import Artifacts, pack
@@ -66,7 +66,7 @@ def record(component: Object, name: str) -> Object:
 
 
 async def hand_back(cluster: RunningCluster) -> int:
-    return await examine(Cluster(cluster.client, cluster.clock), remove=False, hand_back=True)
+    return await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=False, hand_back=True)
 
 
 @pytest.mark.quick
@@ -82,7 +82,7 @@ async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
         after = await user.status()
         for field in ("state", "revision", "processingDigest", "lastProcessingDigest", "sourceRef"):
             assert after[field] == status[field]
-        assert {one["digest"] for one in after["inventory"]} == {one["digest"] for one in status["inventory"]}
+        assert {item["digest"] for item in after["inventory"]} == {item["digest"] for item in status["inventory"]}
 
 
 async def test_a_later_change_writes_only_what_it_changes() -> None:
@@ -114,7 +114,7 @@ async def test_a_change_during_the_switch_is_foretold_and_not_lost() -> None:
             "Blueprint", "app", {"spec": {"files": {"templates/texts.yaml": config_map("shown", text="b")}}}
         )
         await asyncio.sleep(330)
-        (text,) = (one for one in await sap.forecasts(user) if "start revision 3" in one)
+        (text,) = (forecast for forecast in await sap.forecasts(user) if "start revision 3" in forecast)
         assert "; run the hooks Job default/pre-upgrade, Job default/post-upgrade; delete ConfigMap default/fix" in text
         assert "; update ConfigMap default/shown" in text
         assert (await sap.dependents(user), await user.status(), await cluster.list(BLUEPRINT_VERSION)) == before
@@ -212,7 +212,7 @@ async def test_a_component_that_was_handed_back_in_vain_stays_ours() -> None:
 
 async def test_to_keep_only_the_dependents_removes_saps_finalizer_too() -> None:
     async with observed() as (cluster, user):
-        assert await examine(Cluster(cluster.client, cluster.clock), remove=True) == 0
+        assert await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=True) == 0
         assert NAME not in (await user.live(*APP))["metadata"].get("finalizers", ())
 
 
@@ -244,5 +244,5 @@ async def test_the_same_file_behind_a_redirect_is_no_change() -> None:
 def test_a_source_of_flux_has_the_digest_that_saps_operator_gives_it() -> None:
     ready = {"type": "Ready", "status": "True", "observedGeneration": 1}
     status = {"conditions": [ready], "artifact": {"url": "a", "digest": "b", "revision": "c"}}
-    found = _version(FluxSource("", "", ""), {"metadata": {"uid": "u", "generation": 1}, "status": status})
+    found = _read_version(FluxSource("", "", ""), {"metadata": {"uid": "u", "generation": 1}, "status": status})
     assert found.digest == checksum(b'["u",1,null,"a","b","c"]')

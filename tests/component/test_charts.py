@@ -184,7 +184,7 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
         await asyncio.sleep(120)
         assert sum(path.endswith("/components/app") for _, path in cluster.requests) >= 10
         assert {method for method, _ in cluster.requests} == {"GET"}
-        assert b"component_renders_total 2.0" in second.telemetry.metrics.page(), "one of them with another seed"
+        assert b"component_renders_total 2.0" in second.telemetry.metrics.render(), "one of them with another seed"
         assert second.health.report(draining=False)[1]["peers"]["render"]["workers"] == 1
 
         await user.deploy_files(files, **spec)

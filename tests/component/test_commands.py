@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.page import meanwhile
+from hooks.cli.dashboard.page import run_in_background
 from hooks.cli.shared.objects import CommandError
 from tests.component.test_environment import both
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
@@ -177,13 +177,13 @@ async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -
         await asyncio.sleep(20)
         assert (await kubectl.root_causes("component why prj-a"))["VPC/net-a"]["reason"] == "TenantMismatch"
         tree = json.loads(await kubectl("aruba tree -o json"))
-        assert [(one["depth"], one["kind"]) for one in tree["objects"]] == [
+        assert [(obj["depth"], obj["kind"]) for obj in tree["objects"]] == [
             (0, "Component"),
             (1, "Project"),
             (2, "VPC"),
         ]
         assert tree["elsewhere"] == {"team": 1}
-        async with meanwhile((board := Board(user.client, user.clock)).follow()):
+        async with run_in_background((board := Board(user.client, user.clock)).run()):
             await asyncio.sleep(1)
             shown = [(row.depth, row.name) for row in board.rows()]
         assert shown == [(0, "prj-a"), (1, "prj-a"), (2, "net-a"), (2, "net-b")]

@@ -8,13 +8,13 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.component.controllers.health import TOO_COSTLY, Health
+from hooks.component.controllers.health import TOO_COSTLY, HealthChecker
 from hooks.component.engine.decide.ignored import with_live_values
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import DRIFT, NAME
 from hooks.component.model.policies import UpdatePolicy
-from hooks.component.render.process import Rendered
+from hooks.component.render.process import RenderResult
 from hooks.meta.deadline import Deadline
 from tests.support.component.app import GROUP, manifest, widget
 from tests.support.component.plans import plan
@@ -60,7 +60,7 @@ async def test_an_ignored_field_is_set_once_and_is_no_drift() -> None:
         await asyncio.sleep(30)
         cluster.requests.clear()
         await asyncio.sleep(30)
-        assert [one for one in cluster.requests if one[0] != "GET"] == []
+        assert [request for request in cluster.requests if request[0] != "GET"] == []
         await user.provide(manifest("ConfigMap", "a"), config_map("c"))
         await user.until_gone("ConfigMap", "b")
         live = await user.live("ConfigMap", "a")
@@ -70,8 +70,8 @@ async def test_an_ignored_field_is_set_once_and_is_no_drift() -> None:
 @pytest.mark.parametrize(
     ("path", "says"),
     [
-        *((one, "write a JSON pointer") for one in ("spec.replicas", "", "/", "/a//b", "/a~2")),
-        *((one, "which the operator needs") for one in ("/metadata", "/metadata/name", "/metadata/*", "/*", "/kind")),
+        *((item, "write a JSON pointer") for item in ("spec.replicas", "", "/", "/a//b", "/a~2")),
+        *((item, "which the operator needs") for item in ("/metadata", "/metadata/name", "/metadata/*", "/*", "/kind")),
     ],
 )
 async def test_a_wrong_pointer_is_refused(path: str, says: str) -> None:
@@ -190,7 +190,7 @@ async def test_a_secret_keeps_an_ignored_value_without_correction_of_drift(path:
 
 async def test_items_with_one_name_keep_their_own_values() -> None:
     def version(number: int) -> str:
-        mounts = [{"name": "files", "mountPath": f"/{one}", "subPath": f"{one}{number}"} for one in "ab"]
+        mounts = [{"name": "files", "mountPath": f"/{item}", "subPath": f"{item}{number}"} for item in "ab"]
         return texts(workload("web", main={"volumeMounts": mounts}, pod={"volumes": [{"name": "files"}]}))[0]
 
     async with running_user() as user:
@@ -201,7 +201,7 @@ async def test_items_with_one_name_keep_their_own_values() -> None:
         await user.provide(version(2))
         await user.until_ready(2)
         [main] = (await user.live("Deployment", "web"))["spec"]["template"]["spec"]["containers"]
-        assert [one["subPath"] for one in main["volumeMounts"]] == ["a1", "b1"]
+        assert [mount["subPath"] for mount in main["volumeMounts"]] == ["a1", "b1"]
 
 
 async def test_an_expression_sees_the_content_of_a_config_map_in_each_pass() -> None:
@@ -280,11 +280,11 @@ def test_an_ignored_item_that_both_have_applied_keeps_its_key() -> None:
 async def test_an_expression_that_has_stopped_a_worker_does_not_run_again_at_once() -> None:
     jobs = []
 
-    async def stopping(job: object) -> Rendered:
+    async def stopping(job: object) -> RenderResult:
         jobs.append(job)
-        return Rendered([], "too slow", expires=1.0)
+        return RenderResult([], "too slow", expires=1.0)
 
-    health = Health(SimpleNamespace(run=stopping), LoopClock())
+    health = HealthChecker(SimpleNamespace(run=stopping), LoopClock())
     one = read_component({"metadata": {"namespace": "a", "uid": "b"}, "spec": {"sourceRef": {}} | checked("true")})
-    texts = [(await health.readiness(one, Deadline(1e9), {})).text for _ in range(2)]
+    texts = [(await health.build_check(one, Deadline(1e9), {})).text for _ in range(2)]
     assert (texts, len(jobs)) == ([TOO_COSTLY] * 2, 1)

@@ -59,7 +59,7 @@ async def test_those_of_the_last_upgrade_run() -> None:
         for revision in (1, 2, 3):
             await user.deploy_files(files, values={"n": revision})
             await user.until_ready(revision)
-        assert [len(one["data"]) for one in await secrets(user)] == [2]
+        assert [len(secret["data"]) for secret in await secrets(user)] == [2]
         await user.patch("Component", "app", {"spec": {"namespace": "other", "suspend": True}})
         await user.remove()
         assert runs.taken() == ["hook-3"]
@@ -87,8 +87,8 @@ async def test_only_the_stored_manifests_run(damage: str) -> None:
     async with counted() as (user, runs):
         await user.deploy_files(FILES)
         await user.until_ready()
-        ((name, (key,)),) = ((one["metadata"]["name"], one["data"]) for one in await secrets(user))
-        forged = b64encode(hook_store.pack([])).decode()
+        ((name, (key,)),) = ((secret["metadata"]["name"], secret["data"]) for secret in await secrets(user))
+        forged = b64encode(hook_store.pack_hooks([])).decode()
         await (
             user.delete("Secret", name) if damage == "deleted" else user.patch("Secret", name, {"data": {key: forged}})
         )

@@ -49,7 +49,9 @@ async def test_cs_69_delete_waves() -> None:
             assert "example.com/somebody" in message
             await user.clock.sleep(5)
             marked = [
-                one for one in names[number:] if "deletionTimestamp" in (await user.live("ConfigMap", one))["metadata"]
+                item
+                for item in names[number:]
+                if "deletionTimestamp" in (await user.live("ConfigMap", item))["metadata"]
             ]
             assert marked == [name]
             await user.patch("ConfigMap", name, RELEASED)

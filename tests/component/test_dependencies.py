@@ -120,7 +120,7 @@ async def test_co_86_a_dependency_in_another_namespace(allowed: bool) -> None:
         cluster.operator = cluster.start_hooks(cross_namespace_dependencies=allowed)
         user, place = cluster.user(), {"name": "app", "namespace": "infra"}
         await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "infra"}})
-        await user.apply(*(one | {"metadata": place} for one in depending("app")))
+        await user.apply(*(item | {"metadata": place} for item in depending("app")))
         await user.deploy(config_map("other"), dependencies=[place])
         await user.until_shown(*(("Ready",) if allowed else ("Error", "cross-namespace-dependencies is false")))
         await user.delete("Component", "app", "infra")

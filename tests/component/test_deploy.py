@@ -8,11 +8,11 @@ from datetime import timedelta
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.cli.deploy.bundle import Source, bundle
-from hooks.cli.deploy.sending import Refused, send
-from hooks.cli.deploy.verdict import has_failed, longest_wait
-from hooks.cli.deploy.waves import follow
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.deploy.bundle import PackedFiles, build_bundle
+from hooks.cli.deploy.sending import DeployError, apply_bundle
+from hooks.cli.deploy.verdict import default_timeout, has_failed
+from hooks.cli.deploy.waves import wait_for_component
+from hooks.cli.shared.cluster import ApiClient
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.cluster import KUBE
 from tests.support.component.running import BEHIND, running_components, running_user
@@ -23,10 +23,10 @@ INGRESS = "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: we
 
 async def deploy(user, *manifests, values=None, literal=False, chosen=False, timeout=timedelta(seconds=30), **more):
     files = {f"file-{number}.yaml": text.encode() for number, text in enumerate(manifests)}
-    made = bundle("app", Source("files", files, literal=literal), values or {}, more)
-    cluster = Cluster(user.client, user.clock)
-    sent = await send(made, "default", cluster, chosen, print)
-    return await follow(sent, cluster, timeout or longest_wait(sent))
+    made = build_bundle("app", PackedFiles("files", files, literal=literal), values or {}, more)
+    cluster = ApiClient(user.client, user.clock)
+    sent = await apply_bundle(made, "default", cluster, chosen, print)
+    return await wait_for_component(sent, cluster, timeout or default_timeout(sent))
 
 
 async def text(user, name):
@@ -91,7 +91,7 @@ async def test_if_the_files_are_refused_the_component_is_as_before():
             return JSONResponse({"message": "request is too large"}, 500) if plural == "blueprints" else None
 
         before_each_write(cluster, refuse)
-        with pytest.raises(Refused, match=r"cannot write the Blueprint: .*too large"):
+        with pytest.raises(DeployError, match=r"cannot write the Blueprint: .*too large"):
             await deploy(user, config_map("b"), values={"a": 1})
         assert (await user.live("Component", "app"))["spec"] == before
 
@@ -113,10 +113,10 @@ async def test_the_exit_code_is_about_this_run(capsys):
 async def test_what_belongs_to_something_else_is_not_replaced():
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("theirs")))
-        with pytest.raises(Refused, match="was not made by this command"):
+        with pytest.raises(DeployError, match="was not made by this command"):
             await deploy(user, config_map("a"))
         await user.apply(component("app", sourceRef={"blueprint": {"name": "other"}}))
-        with pytest.raises(Refused, match="has another source"):
+        with pytest.raises(DeployError, match="has another source"):
             await deploy(user, config_map("a"))
         assert list((await user.live("Blueprint", "app"))["spec"]["files"]) == ["0.yaml"]
 
@@ -125,7 +125,7 @@ async def test_it_comes_back_after_the_component_was_deleted():
     async with running_user() as user:
         await deploy(user, config_map("a"))
         await user.delete("Component", "app")
-        with pytest.raises(Refused, match="is being deleted"):
+        with pytest.raises(DeployError, match="is being deleted"):
             await deploy(user, config_map("a"))
         await user.until_gone("Component", "app")
         assert (await deploy(user, config_map("a")))[0] == 0
@@ -135,7 +135,7 @@ async def test_templates_become_plain_text_only_on_request():
     async with running_user() as user:
         password = config_map("a", text="{{ randAlpha 8 }}")
         await deploy(user, password)
-        with pytest.raises(Refused, match="--no-templates"):
+        with pytest.raises(DeployError, match="--no-templates"):
             await deploy(user, password, literal=True)
         await deploy(user, password, literal=True, chosen=True)
         assert await text(user, "a") == "{{ randAlpha 8 }}"
@@ -209,7 +209,7 @@ async def test_an_earlier_rollback_is_not_the_result_of_new_files():
         await deploy(user, web("0s"), rollback={"history": 1})
         await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
         await deploy(user, web("never"))
-        made = bundle("app", Source("files", {"a.yaml": web("1s").encode()}), {})
+        made = build_bundle("app", PackedFiles("files", {"a.yaml": web("1s").encode()}), {})
         await user.patch("Component", "app", {"spec": {"digest": made.component["digest"]}})
         await user.until_shown("Error/RolledBack", "The present version cannot be applied")
         assert not has_failed(await user.live("Component", "app"), timedelta(0))

@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from hooks.cli.demo.both import MANIFESTS, RESOURCES
+from hooks.cli.demo.both import MANIFESTS, RESOURCE_COUNT
 from tests.support.checks import no_leftovers, no_refusals
 from tests.support.component.running import running_components
 from tests.support.component.user import User
@@ -42,7 +42,7 @@ async def test_it_is_ready_only_when_the_cloud_is() -> None:
 
         assert await system.until(active, within=600, every=1) > 10
         await user.until_state("Ready", "shop")
-        assert len(await system.resources()) == RESOURCES
+        assert len(await system.resources()) == RESOURCE_COUNT
         (container,) = (await user.live("Deployment", "shop"))["spec"]["template"]["spec"]["containers"]
         assert container["env"][0]["value"] == (await system.status("ElasticIP", "shop"))["address"]
 
@@ -62,5 +62,5 @@ async def test_its_deletion_empties_the_cloud_in_order_after_the_application_is_
         await no_refusals(system)
         kinds = {row["id"]: row["kind"] for row in await system.resources(everything=True)}
         order = [kinds[call["path"].rpartition("/")[2]] for call in await system.calls(method="DELETE")]
-        assert len(order) == len(kinds) == RESOURCES
+        assert len(order) == len(kinds) == RESOURCE_COUNT
         assert all(order.index(kind) < order.index(used) for kind in USES for used in USES[kind]), order

@@ -95,9 +95,9 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
         await user.until_gone("Component", "app")
 
         told = await events(user, "ConfigMap")
-        assert " ".join(one["reason"] for one in told) == "Created Updated UpdateError Updated DeleteError Deleted"
-        assert {one["involvedObject"]["uid"] for one in told} == {uid}
-        assert all((one["type"] == "Warning") == ("not today" in one["message"]) for one in told)
+        assert " ".join(item["reason"] for item in told) == "Created Updated UpdateError Updated DeleteError Deleted"
+        assert {item["involvedObject"]["uid"] for item in told} == {uid}
+        assert all((item["type"] == "Warning") == ("not today" in item["message"]) for item in told)
         assert await reasons(user, "ClusterRole") == ["Created", "Deleted"]
         assert values(await scrape(cluster), "events_total", to="dependent") == [8]
 
@@ -172,10 +172,10 @@ async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays
         await user.until_state("Ready", "z", within=2)
         await user.deploy(config_map("near"))
         await user.until_ready(within=2)
-        assert [one["involvedObject"]["name"] for one in await events(user, "ConfigMap")] == ["near"]
+        assert [event["involvedObject"]["name"] for event in await events(user, "ConfigMap")] == ["near"]
         assert (await reasons(user, "Component")).count("Ready") == 6
         await asyncio.sleep(60)
-        assert [one["involvedObject"]["kind"] for one in far.bodies] == ["ConfigMap"] * 5
+        assert [body["involvedObject"]["kind"] for body in far.bodies] == ["ConfigMap"] * 5
         assert values(await scrape(cluster), "clients_total") == [1, 1]
 
 

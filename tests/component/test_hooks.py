@@ -8,7 +8,7 @@ import json
 import pytest
 import yaml
 
-from hooks.component.model.names import APPLY_ORDER, RESULT
+from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER
 from tests.support.component.app import GROUP, deployment, job, manifest, widget
 from tests.support.component.running import BEHIND, HOOKS
 from tests.support.component.runs import annotate, counted, expiring, helm, hook_job
@@ -103,7 +103,7 @@ async def test_a_pod_is_done_only_when_it_has_succeeded(phase: str) -> None:
         await user.client.patch(path, json={"status": {"phase": phase}}, headers=merge)
         await user.until_shown("Ready" if phase == "Succeeded" else "Error")
         found = await user.get("ConfigMap", "a"), await user.get("Pod", "work")
-        assert [bool(one) for one in found] == [phase == "Succeeded", phase == "Failed"]
+        assert [bool(item) for item in found] == [phase == "Succeeded", phase == "Failed"]
         assert runs.killed == []
 
 
@@ -338,7 +338,7 @@ async def test_a_deletion_leaves_no_running_job_and_no_finalizer() -> None:
             chart(a=expiring(job("a", ready_after="never"), 0)),
         ):
             await user.deploy_files(files)
-            await user.until_live("Job", "a", lambda live: live["metadata"]["finalizers"] == [RESULT])
+            await user.until_live("Job", "a", lambda live: live["metadata"]["finalizers"] == [RESULT_FINALIZER])
             await user.remove()
         assert runs.killed == ["a", "a"]
 

@@ -23,7 +23,7 @@ OF_HOOKS = (("Secret", "key"), ("PersistentVolumeClaim", "data"))
 
 def recorded(state: str) -> list[tuple[str, Object]]:
     lines = map(json.loads, RECORDING.read_text().splitlines())
-    return [(one["table"], one["object"]) for one in lines if state in one["states"]]
+    return [(line["table"], line["object"]) for line in lines if state in line["states"]]
 
 
 def lay_out(runs: Runs, objects: list[tuple[str, Object]]) -> None:
@@ -42,7 +42,7 @@ def lay_out(runs: Runs, objects: list[tuple[str, Object]]) -> None:
 async def lasting(user: AppUser, *names: tuple[str, str]) -> list[object]:
     """Returns what shows that an object was created again, has restarted its Pods, or has another password."""
     found = [await user.live(*name) for name in names]
-    return [(one["metadata"]["uid"], one.get("spec"), one.get("data")) for one in found]
+    return [(item["metadata"]["uid"], item.get("spec"), item.get("data")) for item in found]
 
 
 async def go_on(user: AppUser, state: str) -> None:

@@ -24,11 +24,11 @@ NAMED = chart(
 async def in_team(user: AppUser, files: Object, **spec: object) -> None:
     """Creates the Component in the Namespace `team`."""
     objects = blueprint("app") | {"spec": {"files": files}}, component("app", **spec)
-    await user.apply(*(one | {"metadata": {"name": "app", "namespace": "team"}} for one in objects))
+    await user.apply(*(obj | {"metadata": {"name": "app", "namespace": "team"}} for obj in objects))
 
 
 async def stores(user: AppUser) -> list[Object]:
-    return [one for one in await secrets(user) if one["metadata"]["name"].startswith("component-hooks")]
+    return [item for item in await secrets(user) if item["metadata"]["name"].startswith("component-hooks")]
 
 
 @pytest.mark.parametrize("renamed", [False, True])

@@ -13,14 +13,14 @@ from cryptography.hazmat.primitives import serialization as keys
 from starlette.responses import JSONResponse
 
 from hooks.clock import SystemClock
-from hooks.component.clusters.remotes import MOST, Remote, Remotes
+from hooks.component.clusters.remotes import MAX_KUBECONFIGS, RemoteCluster, RemoteClusterCache
 from hooks.component.model.resources import NAMESPACES
-from hooks.kube.config import foreign_client
-from hooks.kube.events import News, compose
-from hooks.kube.kubeconfig import Access, Unusable, read_foreign
+from hooks.kube.config import untrusted_client
+from hooks.kube.events import EventContent, build_event
+from hooks.kube.kubeconfig import KubeconfigError, RestConfig, parse_untrusted
 from hooks.local.lean_client import LeanClient
 from hooks.meta.deadline import Deadline
-from hooks.transport.pool import HEADERS
+from hooks.transport.pool import MAX_HEADERS
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.user import blueprint, component, config_map, secret
@@ -44,36 +44,38 @@ REFUSED = {
 @pytest.mark.parametrize("case", REFUSED)
 def test_a_kubeconfig_cannot_block_the_process_or_choose_the_path(case: str) -> None:
     text, message = REFUSED[case]
-    with pytest.raises(Unusable, match=message):
-        read_foreign(text)
+    with pytest.raises(KubeconfigError, match=message):
+        parse_untrusted(text)
 
 
 def test_no_password_is_tried_on_a_key() -> None:
     issued = trustme.CA().issue_cert("tenant.test")
     key = keys.load_pem_private_key(issued.private_key_pem.bytes(), None)
     locked = key.private_bytes(keys.Encoding.PEM, keys.PrivateFormat.PKCS8, keys.BestAvailableEncryption(b"a"))
-    with pytest.raises(Unusable, match="key is encrypted"):
-        foreign_client(Access("https://far.test", certificate=issued.cert_chain_pems[0].bytes(), key=locked), "test")
+    with pytest.raises(KubeconfigError, match="key is encrypted"):
+        untrusted_client(
+            RestConfig("https://far.test", certificate=issued.cert_chain_pems[0].bytes(), key=locked), "test"
+        )
 
 
 @pytest.mark.real_time
 async def test_an_endless_list_cannot_fill_the_memory() -> None:
     page = json.dumps({"items": [{}] * 1000, "metadata": {"continue": "more"}}).encode()
-    head = OK + b"Set-Cookie: a=b\r\nContent-Length: %d\r\n" % len(page) + b"A: b\r\n" * 2 * HEADERS
+    head = OK + b"Set-Cookie: a=b\r\nContent-Length: %d\r\n" % len(page) + b"A: b\r\n" * 2 * MAX_HEADERS
     clock = SystemClock()
     async with (
         answering(*[head + b"\r\n" + page] * 10) as (client, _),
-        aclosing(Remote(client, clock, "red", lambda _: None)) as remote,
+        aclosing(RemoteCluster(client, clock, "red", lambda _: None)) as remote,
     ):
         deadline = Deadline(clock.monotonic() + 60)
         assert "too large" in str(await remote.objects(500_000).list(NAMESPACES, deadline))
-        assert isinstance(await remote.objects(500_000).list(NAMESPACES, deadline, most=1), list)
+        assert isinstance(await remote.objects(500_000).list(NAMESPACES, deadline, limit=1), list)
         assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)
 
 
 async def test_a_queued_event_is_small() -> None:
     answered = {"kind": "ConfigMap", "metadata": {"name": "a", "uid": "u" * 100_000}}
-    assert len(str(compose(answered, News(False, "Created", ""), "test", LoopClock().now()))) < 2000
+    assert len(str(build_event(answered, EventContent(False, "Created", ""), "test", LoopClock().now()))) < 2000
 
 
 def replace_path(cluster: RunningCluster, ending: str, app: Any) -> None:
@@ -110,8 +112,8 @@ async def test_lookups_in_a_cluster_that_hangs_delay_no_other_component() -> Non
 
 
 async def test_a_namespace_with_many_kubeconfigs_closes_only_its_own_connections() -> None:
-    remotes = Remotes(lambda access: LeanClient(transport=Loopback({}), base_url=access.server), LoopClock())
+    remotes = RemoteClusterCache(lambda access: LeanClient(transport=Loopback({}), base_url=access.server), LoopClock())
     modest = await remotes.get(kubeconfig(), "blue")
-    for number in range(MOST):
+    for number in range(MAX_KUBECONFIGS):
         await remotes.get(kubeconfig(token=str(number)), "red")
     assert await remotes.get(kubeconfig(), "blue") is modest

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from hooks.component.render.helm.functions import of_templates
-from hooks.component.render.job import Reads
+from hooks.component.render.helm.functions import template_functions
+from hooks.component.render.job import RenderContext
 from hooks.local.kubernetes import kubeconfig
 from tests.support.component.app import deployment
 from tests.support.component.running import running_components, running_user
@@ -134,7 +134,7 @@ async def test_each_function_has_an_example_with_the_right_result() -> None:
     R#216, R#343, R#350).
     """
     examples = dict(re.findall(r"^\| `([^`]+)` \| `([^`]+)` \|", PAGE.read_text(), re.MULTILINE))
-    assert set(of_templates(Reads({}), {})) - set(re.findall(r"\w+", " ".join(examples))) == set()
+    assert set(template_functions(RenderContext({}), {})) - set(re.findall(r"\w+", " ".join(examples))) == set()
     files = {f"{number}.yaml": showing(example, f"n{number}") for number, example in enumerate(examples)}
     async with running_components() as cluster:
         user, url = cluster.user(), str(cluster.client.base_url)

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.component.engine.observe.readiness import assess
+from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.model.names import NAME
 from tests.support.component.app import GROUP, manifest
 from tests.support.component.running import running_components, running_user
@@ -132,4 +132,4 @@ def test_a_definition_is_ready_when_its_kinds_can_be_used(group: str, kind: str,
     for given in (needed[:-1], needed):
         status = {"conditions": [{"type": name, "status": "True"} for name in given]}
         live = {"apiVersion": f"{group}.k8s.io/v1", "kind": kind, "metadata": {}, "status": status}
-        assert assess(live, EPOCH).ready == (given == needed)
+        assert assess_readiness(live, EPOCH).ready == (given == needed)

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 from starlette.responses import Response
 
-from hooks.component.archive import ENTRIES, LONGEST
+from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH
 from hooks.component.engine.read import limits
-from hooks.component.sources.blueprints import _fault
+from hooks.component.sources.blueprints import _check_paths
 from tests.support.artifacts import Artifacts, pack
 from tests.support.component import scenarios_limits as scenarios
 from tests.support.component.running import BEHIND, HOOKS, running_components, running_user
@@ -31,7 +31,7 @@ SLASHED = {"name": "a/b"}
 @pytest.mark.parametrize(
     ("spec", "told"),
     [
-        ({"path": "a/" * LONGEST}, "spec.path has more than 1024 characters"),
+        ({"path": "a/" * MAX_PATH_LENGTH}, "spec.path has more than 1024 characters"),
         ({"sourceRef": {"blueprint": SLASHED}}, 'spec.sourceRef.blueprint.name is "a/b"'),
         ({"sourceRef": {"fluxBucket": {"name": "a", "namespace": "a/b"}}}, "spec.sourceRef.fluxBucket.namespace is"),
         ({"postBuild": {"substituteFrom": [SLASHED]}}, "spec.postBuild.substituteFrom[0].name is"),
@@ -49,7 +49,7 @@ async def test_a_wrong_name_in_the_spec(spec: Object, told: str) -> None:
 
 @pytest.mark.quick
 async def test_a_blueprint_has_the_limits_of_an_archive() -> None:
-    assert "more than 50000 files" in str(_fault(dict.fromkeys(map(str, range(ENTRIES + 1)), "")))
+    assert "more than 50000 files" in str(_check_paths(dict.fromkeys(map(str, range(MAX_ENTRIES + 1)), "")))
     async with running_user() as user:
         await user.deploy_files({"a/" * 600 + "x.yaml": config_map("a")})
         assert len(await user.until_shown("Error/Error", "has more than 1024 characters")) < 200
@@ -61,7 +61,7 @@ async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_dele
     async with running_user() as user:
         await user.deploy(config_map("a"), requeueInterval="5s")
         await user.until_ready()
-        monkeypatch.setattr(limits, "STORED", limits.RESERVE + 100)
+        monkeypatch.setattr(limits, "STORED", limits.RESERVED_BYTES + 100)
         await asyncio.sleep(20)
         assert (await user.status())["state"] == "Ready"
         await user.provide(config_map("a"), config_map("b"))
@@ -72,7 +72,7 @@ async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_dele
 
 async def test_no_record_is_larger_than_its_estimate(monkeypatch: pytest.MonkeyPatch) -> None:
     async with running_user() as user:
-        estimates, record = list[Object](), limits._record
+        estimates, record = list[Object](), limits._estimate_record
         monkeypatch.setattr(limits, "_record", lambda one: estimates.append(record(one)) or estimates[-1])
         await user.deploy(config_map("a"))
         await user.until_ready()

@@ -7,7 +7,7 @@ import re
 
 import yaml
 
-from hooks.component.monitoring.states import KEPT
+from hooks.component.monitoring.states import LISTING_TTL
 from tests.support.alerts import check_names, queries
 from tests.support.component.app import deployment
 from tests.support.component.monitoring import scrape, values
@@ -33,11 +33,11 @@ async def test_a_replica_without_passes_shows_the_same_components_and_none_that_
             assert values(page, "unready_dependents_total", name="app") == [1]
             assert values(page, "component_suspended") == [0, 1]
         await user.remove()
-        await asyncio.sleep(KEPT)
+        await asyncio.sleep(LISTING_TTL)
         for host in ("idle.test", HOOKS):
             page = await scrape(cluster, host)
             assert values(page, "", name="app") == []
-        assert [values(page, "operations_total", action=one) for one in ("create", "update", "delete")] == [
+        assert [values(page, "operations_total", action=item) for item in ("create", "update", "delete")] == [
             [2],
             [],
             [2],
@@ -54,7 +54,7 @@ async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails() -> Non
             assert values(page, "listing_success") == [1]
             assert sum(values(page, "runtime_requests_total")) == len(cluster.requests) == before + 1
         cluster.net.cut(BEHIND)
-        await asyncio.sleep(KEPT)
+        await asyncio.sleep(LISTING_TTL)
         page = await scrape(cluster)
         assert (values(page, "listing_success"), values(page, "component_state")) == ([0], [])
 
@@ -74,11 +74,13 @@ async def test_page_dashboard_and_alerts_name_only_metrics_and_labels_that_exist
         await user.deploy(config_map("a"))
         await user.until_ready()
         await user.until_state("Error", "bad")
-        page = [one for one in await scrape(cluster) if one.samples and not re.search("^process_|_created$", one.name)]
+        page = [
+            item for item in await scrape(cluster) if item.samples and not re.search("^process_|_created$", item.name)
+        ]
 
     rows = re.findall(r"\n\| `(component_\w+)` \| (\w+) \|(.*?)\|", PAGE.read_text())
     assert {name: (kind, set(re.findall(r"\w+", labels))) for name, kind, labels in rows} == {
-        one.samples[0].name.removesuffix("_bucket"): (one.type, set(one.samples[0].labels) - {"le"}) for one in page
+        item.samples[0].name.removesuffix("_bucket"): (item.type, set(item.samples[0].labels) - {"le"}) for item in page
     }
     served = {sample.name: set(sample.labels) for family in page for sample in family.samples}
     (group,) = yaml.safe_load((MONITORING / "alerts.yaml").read_text())["groups"]

@@ -41,7 +41,7 @@ async def test_cs_89_each_event_is_posted_once_with_revision_and_token() -> None
                 "reportingController": "component-operator.cs.sap.com",
                 "reportingInstance": socket.gethostname(),
             }
-        assert {(str(one.url), one.headers["Content-Type"]) for one in receiver.requests} == {
+        assert {(str(request.url), request.headers["Content-Type"]) for request in receiver.requests} == {
             (ADDRESS, "application/json")
         }
         first, second = (body["metadata"] for body in receiver.bodies if body["reason"] == "Ready")

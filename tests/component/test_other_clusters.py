@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from hooks.clock import seeded
-from hooks.component.clusters.remotes import MOST, UNUSED, Remotes
+from hooks.clock import seeded_random
+from hooks.component.clusters.remotes import IDLE_SECONDS, MAX_KUBECONFIGS, RemoteClusterCache
 from hooks.component.model.names import CLUSTER
 from hooks.local.kubernetes import KubernetesApi
 from hooks.local.lean_client import LeanClient
@@ -30,7 +30,7 @@ def kubeconfig(host: str = "far.test", **user: Any) -> str:
 
 
 def add_cluster(cluster: RunningCluster, host: str = "far.test", seed: int = 2) -> User:
-    cluster.net.hosts[host] = KubernetesApi(cluster.clock, seeded(seed)).app
+    cluster.net.hosts[host] = KubernetesApi(cluster.clock, seeded_random(seed)).app
     return User(LeanClient(transport=cluster.net, base_url=f"http://{host}"), cluster.clock)
 
 
@@ -121,7 +121,7 @@ async def test_a_cluster_that_hangs_delays_no_other_component(answered: str) -> 
         cluster.net.hosts["far.test"] = hanging
         await user.apply(secret("far", value=kubeconfig()), blueprint("none"))
         await user.apply(
-            *(component(one, kubeConfig=REMOTE, sourceRef={"blueprint": {"name": "none"}}) for one in names)
+            *(component(item, kubeConfig=REMOTE, sourceRef={"blueprint": {"name": "none"}}) for item in names)
         )
         await asyncio.sleep(3)
         await user.deploy(config_map("a"))
@@ -161,12 +161,12 @@ async def test_connections_are_limited_in_number_and_time() -> None:
         clients.append(LeanClient(transport=Loopback({}), base_url=access.server))
         return clients[-1]
 
-    remotes = Remotes(connect, LoopClock())
+    remotes = RemoteClusterCache(connect, LoopClock())
     often = await remotes.get(kubeconfig("user:made-up@far.test"), "blue")
-    for number in range(MOST):
+    for number in range(MAX_KUBECONFIGS):
         await remotes.get(kubeconfig(token=str(number)), "blue")
         assert await remotes.get(kubeconfig("user:made-up@far.test"), "blue") is often
-    assert (often.server, [one for one in clients if one.is_closed]) == ("http://far.test", [clients[1]])
-    await asyncio.sleep(UNUSED)
+    assert (often.server, [client for client in clients if client.is_closed]) == ("http://far.test", [clients[1]])
+    await asyncio.sleep(IDLE_SECONDS)
     await remotes.close_unused()
-    assert all(one.is_closed for one in clients)
+    assert all(client.is_closed for client in clients)

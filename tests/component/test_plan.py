@@ -9,7 +9,7 @@ from base64 import b64encode
 import pytest
 import yaml
 
-from hooks.component.planning.ports import Impossible, PlannedKube
+from hooks.component.planning.ports import NoPlanError, PlannedKube
 from hooks.http import Response
 from tests.component.test_changeover import observed
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
@@ -96,7 +96,7 @@ async def test_dependencies() -> None:
 
 
 async def test_a_long_chain_is_searched_for_cycles_in_one_list(monkeypatch) -> None:
-    monkeypatch.setattr("hooks.component.controllers.dependencies.SINGLY", 1)
+    monkeypatch.setattr("hooks.component.controllers.dependencies.MAX_SINGLE_READS", 1)
     lists, real = [], PlannedKube.list_objects
     monkeypatch.setattr(PlannedKube, "list_objects", lambda *given: lists.append(given) or real(*given))
     source = {"blueprint": {"name": "app"}}
@@ -158,9 +158,9 @@ async def test_a_folder_stands_for_a_source_that_is_out_of_reach() -> None:
         shown = await plan(user, app)
         assert (shown.code, shown.says("--files")) == (1, True)
         assert (await plan(user, app, files={"a.yaml": config_map("a")})).verbs == {"a": "create"}
-        with pytest.raises(Impossible, match="one source"):
+        with pytest.raises(NoPlanError, match="one source"):
             await plan(user, app, component("other"), files={})
-        with pytest.raises(Impossible, match="typo"):
+        with pytest.raises(NoPlanError, match="typo"):
             await plan(user, component("app", postBuild={"typo": 1}))
 
 
@@ -179,5 +179,5 @@ async def test_secrets_are_hidden_in_diffs_and_errors() -> None:
         for broken in (["{{ fail .word }}"], [label], inline):
             shown.append(await plan(user, new, blueprint("app", *broken)))
             assert (shown[-1].code, shown[-1].says("(hidden)")) == (1, True)
-        assert not any("sesame" in one.json for one in shown)
-        assert not any(one.says("sesame") or one.says(b64encode(b"new sesame").decode()) for one in shown)
+        assert not any("sesame" in item.json for item in shown)
+        assert not any(item.says("sesame") or item.says(b64encode(b"new sesame").decode()) for item in shown)

@@ -8,7 +8,7 @@ import re
 import pytest
 import yaml
 
-from hooks.cli.demo.platform import ARRIVES_WITHIN, MANIFESTS
+from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
 from hooks.component.model.names import ROLLBACK
 from tests.support.checks import no_leftovers
 from tests.support.databases import drop, password_in_cloud, word
@@ -29,10 +29,10 @@ async def test_a_new_password_arrives_and_stays_and_the_application_goes_before_
         await user.apply(MANIFESTS.read_text())
         await running.until_ready()
         assert await value_of(there, "database", "password") == await password_in_cloud(system)
-        assert await running.change_password(there, word()) <= ARRIVES_WITHIN
+        assert await running.change_password(there, word()) <= PROPAGATION_TIMEOUT
         again = {"component-operator.cs.sap.com/reconcile-at": "now"}
         await user.patch("Component", "shop", {"metadata": {"annotations": again}})
-        await asyncio.sleep(ARRIVES_WITHIN)
+        await asyncio.sleep(PROPAGATION_TIMEOUT)
         assert await password_in_cloud(system) == word()
         assert (await there.live("Deployment", "web"))["metadata"]["generation"] == 2, "new Pods, and only once"
 

@@ -8,10 +8,10 @@ from collections import Counter
 import pytest
 from starlette.responses import Response
 
-from hooks.component.controllers.dependencies import WAVE
-from hooks.component.engine.decide.records import unneeded
-from hooks.component.engine.decide.removal import SETTLED
-from hooks.component.engine.observe.live import BY_NAME, observe
+from hooks.component.controllers.dependencies import DELETION_LISTING_TTL
+from hooks.component.engine.decide.records import mark_unneeded
+from hooks.component.engine.decide.removal import SETTLE_TIME
+from hooks.component.engine.observe.live import MAX_LISTS_BY_NAME, read_live_objects
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item
@@ -114,7 +114,9 @@ async def test_a_definition_is_read_whole_only_when_it_has_changed() -> None:
         assert (len(whole), (await user.status())["state"]) == (1, "Ready")
 
 
-@pytest.mark.parametrize(("count", "named"), [(BY_NAME, [True] * BY_NAME), (BY_NAME + 1, [False])])
+@pytest.mark.parametrize(
+    ("count", "named"), [(MAX_LISTS_BY_NAME, [True] * MAX_LISTS_BY_NAME), (MAX_LISTS_BY_NAME + 1, [False])]
+)
 async def test_a_few_objects_are_read_without_a_search_of_their_namespace(count: int, named: list[bool]) -> None:
     async with running_components() as cluster:
         user, app, seen = cluster.user(), cluster.net.hosts[BEHIND], []
@@ -148,7 +150,7 @@ async def test_a_chain_waits_once_for_its_records_to_settle() -> None:
         await user.until_state("Ready", names[-1])
         for name in names:
             await user.delete("Component", name)
-        assert await cluster.until_gone(names[0]) < 2 * SETTLED.total_seconds()
+        assert await cluster.until_gone(names[0]) < 2 * SETTLE_TIME.total_seconds()
         assert [await user.get("ConfigMap", name) for name in names] == [None] * len(names)
 
 
@@ -204,7 +206,7 @@ async def test_a_blocked_deletion_sees_a_new_depender_at_once() -> None:
         await user.delete("Component", "db")
         await user.until_state("Deleting/DeletionBlocked", "db")
         await user.apply(*depending("web", "db"))
-        await user.until_state("DeletionPending", "db", "default/web", within=WAVE / 3)
+        await user.until_state("DeletionPending", "db", "default/web", within=DELETION_LISTING_TTL / 3)
 
 
 async def finalizers(cluster: RunningCluster) -> list[str]:
@@ -216,8 +218,10 @@ async def test_a_replica_that_has_missed_the_creation_still_finds_the_object() -
         user = cluster.user()
         await user.deploy(config_map("a"))
         await user.until_ready()
-        item = unneeded(Item.model_validate(await user.item("a")), cluster.clock.now())
+        item = mark_unneeded(Item.model_validate(await user.item("a")), cluster.clock.now())
         label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
         served = await cluster.objects.resources(cluster.soon())
-        live = await observe([item], {}, OwnerId("", label), served, cluster.objects, cluster.soon(), absent={item.key})
+        live = await read_live_objects(
+            [item], {}, OwnerId("", label), served, cluster.objects, cluster.soon(), absent={item.key}
+        )
         assert item.key in live

@@ -13,10 +13,10 @@ import pytest
 from starlette.responses import JSONResponse
 
 from hooks.cli import history, rollback
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.objects import CommandError
 from hooks.component.controllers import history_store
-from hooks.component.controllers.history_store import TYPE
+from hooks.component.controllers.history_store import SECRET_TYPE
 from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK
 from tests.component.test_delete_hooks import secrets
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
@@ -49,7 +49,7 @@ async def text_of(user: AppUser, name: str = "a") -> str:
 
 
 async def stored(user: AppUser) -> list[Object]:
-    return [one for one in await secrets(user) if one.get("type") == TYPE]
+    return [item for item in await secrets(user) if item.get("type") == SECRET_TYPE]
 
 
 async def kept(user: AppUser) -> list[int]:
@@ -361,7 +361,7 @@ async def command(user: AppUser, line: str) -> int:
     module, parser = {"history": history, "rollback": rollback}[name], ArgumentParser()
     module.add_arguments(parser)
     return await module.work(
-        SimpleNamespace(cluster=Cluster(user.client, user.clock)), "default", parser.parse_args(words)
+        SimpleNamespace(cluster=ApiClient(user.client, user.clock)), "default", parser.parse_args(words)
     )
 
 
@@ -384,7 +384,11 @@ async def test_the_commands_list_the_revisions_and_go_back_step_by_step(capsys: 
         assert (await command(user, "rollback app --undo"), await text_of(user)) == (0, "3")
         capsys.readouterr()
         await command(user, "history app -o json")
-        assert [one["inUse"] for one in json.loads(capsys.readouterr().out)["revisions"]] == [False, False, True]
+        assert [revision["inUse"] for revision in json.loads(capsys.readouterr().out)["revisions"]] == [
+            False,
+            False,
+            True,
+        ]
 
 
 async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do() -> None:
@@ -506,7 +510,7 @@ async def test_a_deletion_takes_a_secret_that_no_status_names_and_leaves_one_of_
         await user.patch("Component", "app", {"spec": {"suspend": True}})
         name = (await stored(user))[0]["metadata"]["name"]
         await user.delete("Secret", name)
-        await user.apply(secret(name), secret(f"{name[:-1]}2") | {"type": TYPE})
+        await user.apply(secret(name), secret(f"{name[:-1]}2") | {"type": SECRET_TYPE})
         await user.remove()
         assert (await stored(user), bool(await user.get("Secret", name))) == ([], True)
 
@@ -564,7 +568,7 @@ async def test_a_rollback_in_another_cluster_returns_to_the_old_namespace() -> N
         await user.until_ready()
         await user.deploy(config_map("a"), deployment("web"), kubeConfig=REMOTE, namespace="new", **BACK)
         await rolled_back(user)
-        assert [bool(await far.get("ConfigMap", "a", one)) for one in ("old", "new")] == [True, False]
+        assert [bool(await far.get("ConfigMap", "a", item)) for item in ("old", "new")] == [True, False]
         assert len(await stored(user)) == 1
 
 

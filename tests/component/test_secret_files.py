@@ -11,12 +11,12 @@ import pytest
 import yaml
 
 from hooks.cli import deploy as command
-from hooks.cli.deploy.bundle import Source, bundle
+from hooks.cli.deploy.bundle import PackedFiles, build_bundle
 from hooks.cli.deploy.secret_scan import find_secrets
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.shared.cluster import ApiClient
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION, ROLLBACK
-from hooks.component.sources.blueprints import files_of
+from hooks.component.sources.blueprints import decode_files
 from tests.support.component.plans import plan
 from tests.support.component.running import running_user
 from tests.support.component.user import component, config_map, secret
@@ -28,7 +28,7 @@ APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 def source(password, **more):
     manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, "stringData": {"password": password}}
     texts = {"a.yaml": config_map("a"), "db.yaml": yaml.safe_dump(manifest), **more}
-    return Source("files", {name: text.encode() for name, text in texts.items()})
+    return PackedFiles("files", {name: text.encode() for name, text in texts.items()})
 
 
 async def deploy(user, packed, *words):
@@ -37,9 +37,9 @@ async def deploy(user, packed, *words):
     command.add_arguments(parser)
     parser.set_defaults(program="deploy")
     args = parser.parse_args(["app", ".", "-n", "default", *words])
-    found, make = find_secrets(packed.files, True), partial(bundle, "app", packed, {}, command._fields(args))
+    found, make = find_secrets(packed.files, True), partial(build_bundle, "app", packed, {}, command._spec_fields(args))
     return await command._deploy(
-        make(found if args.secret_files else ()), make, found, args, Cluster(user.client, user.clock)
+        make(found if args.secret_files else ()), make, found, args, ApiClient(user.client, user.clock)
     )
 
 
@@ -87,7 +87,9 @@ async def test_without_the_right_secret_nothing_is_pruned():
         await user.until_shown("Error", "does not have the type")
         assert await deploy(user, source("another"), "--secret-files") == 1, "it replaces no foreign Secret"
         # An older CRD drops the field, and an older operator does not read it.
-        assert "no valid path" in files_of(BlueprintSpec(files=(await user.live("Blueprint", "app"))["spec"]["files"]))
+        assert "no valid path" in decode_files(
+            BlueprintSpec(files=(await user.live("Blueprint", "app"))["spec"]["files"])
+        )
         await user.patch("Blueprint", "app", {"spec": {"secretFilesDigest": None}})
         await user.until_shown("Error", "needs an operator that knows spec.secretFilesDigest")
         assert await password(user) == "made-up"
@@ -110,7 +112,7 @@ async def test_another_namespace_cannot_use_the_secret_and_the_blueprint_takes_i
 
 async def test_neither_a_plan_nor_a_message_shows_the_content():
     async with running_user() as user:
-        made = bundle("app", source("made-up"), {}, None, ["db.yaml"])
+        made = build_bundle("app", source("made-up"), {}, None, ["db.yaml"])
         shown = await plan(user, made.secret(None), *made.objects(None))
         assert (shown.verbs, "made-up" in shown.text) == ({"a": "create", "db": "create"}, False)
         failing = {".env": "TOKEN=made-up-token", "b.yaml": '{{ fail (readFile ".env" | toString) }}'}

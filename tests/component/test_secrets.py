@@ -12,8 +12,8 @@ import pytest
 from starlette.responses import JSONResponse
 
 from hooks.component.controllers import component as passes
-from hooks.component.model.hiding import Hider
-from hooks.component.render.pool import Pool
+from hooks.component.model.hiding import Redactor
+from hooks.component.render.pool import WorkerPool
 from tests.component.test_other_clusters import REMOTE, kubeconfig
 from tests.support.component import scenarios_secrets as scenarios
 from tests.support.component.monitoring import events, flux
@@ -86,8 +86,8 @@ async def test_each_origin_of_a_secret(origin: str) -> None:
 
 
 async def test_large_secrets_are_read_once_and_off_the_event_loop(monkeypatch: pytest.MonkeyPatch) -> None:
-    threads, read = [], Hider._read
-    monkeypatch.setattr(Hider, "_read", lambda one: (one.size and threads.append(current_thread()), read(one)))
+    threads, read = [], Redactor._parse_inputs
+    monkeypatch.setattr(Redactor, "_read", lambda one: (one.size and threads.append(current_thread()), read(one)))
     async with running_components() as cluster:
         user = cluster.user()
         await user.apply(secret("values", values=f"a: {PASSWORD}\nb: {'x' * 40_000}"))
@@ -101,7 +101,7 @@ async def test_large_secrets_are_read_once_and_off_the_event_loop(monkeypatch: p
 async def test_a_failed_patch_reports_the_rendered_secrets_to_the_filter() -> None:
     patch = {"patch": "[{op: remove, path: /missing}]", "target": {"kind": "Secret"}}
     job = job_of({"a.yaml": json.dumps(secret("made", A=PASSWORD))}, postBuild={"patches": [patch]})
-    result = await Pool([InProcess()]).run(job)
+    result = await WorkerPool([InProcess()]).run(job)
     assert result.fault
     assert result.secrets == (b64encode(PASSWORD.encode()).decode(),)
 
@@ -151,7 +151,7 @@ async def test_a_pass_at_rest_reads_no_secret_for_the_filter(monkeypatch: pytest
         await user.apply(secret("values", values=f"a: {b64encode(PASSWORD.encode()).decode()}"))
         await user.deploy(config_map("a"), valuesFrom=FROM, requeueInterval="5s")
         await user.until_ready()
-        monkeypatch.setattr(Hider, "_read", lambda hider: read.append(hider))  # noqa: PLW0108 - it must be a method
+        monkeypatch.setattr(Redactor, "_read", lambda hider: read.append(hider))  # noqa: PLW0108 - it must be a method
         cluster.requests.clear()
         await asyncio.sleep(20)
         assert cluster.requests

@@ -79,7 +79,7 @@ async def test_a_429_is_waited_for_and_is_no_error(host: str, method: str, path:
             else user.until_shown("Ready", within=30)
         )
         told = [*await events(user, "Component"), *await events(user, "ConfigMap")]
-        assert [one["message"] for one in told if one["type"] == "Warning"] == []
+        assert [item["message"] for item in told if item["type"] == "Warning"] == []
 
 
 @pytest.mark.parametrize("method", ["HEAD", "GET"])
@@ -90,7 +90,7 @@ async def test_a_429_of_a_source_is_waited_for(method: str) -> None:
         await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
         await asyncio.sleep(70)
         assert min(later - earlier for earlier, later in pairwise(server.times[-3:])) > 21.9
-        assert [one for one in await events(user, "Component") if one["type"] == "Warning"] == []
+        assert [event for event in await events(user, "Component") if event["type"] == "Warning"] == []
 
 
 GREETING = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a", text="v{{ .Values.n }}")}

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.component.model.names import OWNER_ID, SHARED_WITH
+from hooks.component.model.names import OWNER_ID, SHARED_WITH_PREFIX
 from tests.support.component.app import GROUP, AppUser, deployment, widget
 from tests.support.component.running import running_user
 from tests.support.component.scenarios_protection import uid
@@ -39,7 +39,7 @@ async def test_a_definition_stays_while_one_needs_it(order: str, policy: str) ->
         assert (await user.live(*CRD))["metadata"]["annotations"] == before["annotations"]
         for position, name in enumerate(order):
             assert await uid(user, *CRD) == before["uid"]
-            assert [one for one in order if await user.get("Widget", one)] == list(order[position:])
+            assert [item for item in order if await user.get("Widget", item)] == list(order[position:])
             await remove(user, name)
         assert await user.get(*CRD) is None
 
@@ -53,7 +53,7 @@ async def test_the_next_owner_updates_the_definition() -> None:
         await user.until_live(*CRD, lambda live: live["spec"]["names"]["singular"] == "thing")
         marks = (await user.live(*CRD))["metadata"]["annotations"]
         assert marks[OWNER_ID].endswith("/b")
-        assert not [name for name in marks if name.startswith(SHARED_WITH)]
+        assert not [name for name in marks if name.startswith(SHARED_WITH_PREFIX)]
 
 
 async def test_subcharts_can_bring_the_same_definition() -> None:

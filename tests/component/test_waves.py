@@ -25,7 +25,7 @@ async def test_cs_42_a_wave_starts_when_the_one_before_is_ready() -> None:
             await asyncio.sleep(20)
             exist = [other for other in waves if await user.get("Deployment", other)]
             assert exist == list(waves)[:position]
-            held = [f"Held back until wave {waves[name]} is ready: Deployment default/{one}" for one in waves]
+            held = [f"Held back until wave {waves[name]} is ready: Deployment default/{wave}" for wave in waves]
             unready = f"Deployment default/{name} is not ready: 0 of 1 replicas are available"
             assert await user.message() == ". ".join([unready, *held[position : position + 1]])
             await user.run_deployment(name)

@@ -107,7 +107,7 @@ def main() -> None:
     parser.add_argument("--write", action="store_true", required=True, help="write docs/reference/messages.md")
     parser.parse_args()
     PAGE.write_text(page(play_all()), encoding="utf-8")
-    derived.write()
+    derived.write_files()
 
 
 if __name__ == "__main__":

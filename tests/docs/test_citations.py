@@ -102,5 +102,5 @@ def test_the_words_are_explained() -> None:
 def test_the_product_cites_no_list_of_cases() -> None:
     """These lists are beside the tests. A comment in the product states the fact."""
     texts = {path: path.read_text() for path in (ROOT / "hooks").rglob("*.py")}
-    cited = {str(path) for path, text in texts.items() if any(one.search(text) for one in (CASES, SCENARIOS, FAULT))}
+    cited = {str(path) for path, text in texts.items() if any(item.search(text) for item in (CASES, SCENARIOS, FAULT))}
     assert cited == set()

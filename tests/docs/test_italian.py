@@ -7,7 +7,7 @@ import re
 import pytest
 
 from tests.docs.test_links import BLOCK, prose
-from tools.docs.derived import DOCS, files, italian
+from tools.docs.derived import DOCS, generate_files, to_italian
 
 ORIGINALS = {
     "README.md": "../README.md",
@@ -32,9 +32,11 @@ def test_a_translation_follows_its_original(name):
 
 
 def test_pictures_are_up_to_date():
-    assert [name for name, text in files().items() if (DOCS / name).read_text() != text] == [], "run `make generate`"
+    assert [name for name, text in generate_files().items() if (DOCS / name).read_text() != text] == [], (
+        "run `make generate`"
+    )
 
 
 def test_a_new_phrase_needs_a_translation():
     with pytest.raises(LookupError, match=r"italian\.yaml"):
-        italian("Something new")
+        to_italian("Something new")

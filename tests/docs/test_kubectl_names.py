@@ -16,7 +16,7 @@ from hooks.aruba.kinds import discover
 
 ROOT = Path(__file__).parents[2]
 NAMES = [kind.names for kind in discover()]
-AMBIGUOUS = {name.lower() for one in NAMES for name in (one.kind, one.plural, one.short)}
+AMBIGUOUS = {name.lower() for item in NAMES for name in (item.kind, item.plural, item.short)}
 """Names that another API group could have. The full name and the short name with `aru` are unambiguous."""
 WRITES = frozenset("annotate apply autoscale create delete edit label patch replace rollout scale set taint".split())
 READS = frozenset("describe events explain get wait".split())
@@ -39,7 +39,7 @@ def ambiguous(text: str, verbs: frozenset[str]) -> Iterator[str]:
         given = [word for word in words if not (word in TAKES_VALUE and next(words, "")) and word[0] != "-"]
         verb = next((at for at, word in enumerate(given) if word in verbs), None)
         named = given[verb + 1 : verb + 2] if verb is not None else []
-        if any(one.partition("/")[0].lower() in AMBIGUOUS for word in named for one in word.split(",")):
+        if any(item.partition("/")[0].lower() in AMBIGUOUS for word in named for item in word.split(",")):
             yield f"kubectl {' '.join(command.split())}"
 
 

@@ -8,13 +8,13 @@ import pytest
 import yaml
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests import crds, generated, samples
-from hooks.aruba.manifests.samples import shortened
+from hooks.aruba.manifests import crds, generate_files, samples
+from hooks.aruba.manifests.samples import shorten_references
 from hooks.component import manifests as component
 
 CATALOG = discover()
 CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds(CATALOG)}
-PAGES = {path: text for path, text in generated().items() if path.startswith("docs/reference/kinds/")}
+PAGES = {path: text for path, text in generate_files().items() if path.startswith("docs/reference/kinds/")}
 
 
 def page(kind: str) -> str:
@@ -96,11 +96,11 @@ def test_a_page_tells_of_the_family():
 def test_the_example_is_the_full_sample(kind):
     (block,) = re.findall(r"```yaml\n(.*?)```", page(kind), re.DOTALL)
     full = samples(CATALOG[kind])["full"]
-    assert yaml.safe_load(block) == full | {"spec": shortened(CATALOG[kind], full["spec"])}
+    assert yaml.safe_load(block) == full | {"spec": shorten_references(CATALOG[kind], full["spec"])}
 
 
 def test_pages_of_the_component_operator():
-    pages = {path.rpartition("/")[2]: text for path, text in component.generated().items() if "/kinds/" in path}
+    pages = {path.rpartition("/")[2]: text for path, text in component.generate_files().items() if "/kinds/" in path}
     spec = rows(pages["component.md"], "Spec")
     assert spec["sourceRef.blueprint.name"] == ["string", "yes", "Name of the object."]
     assert spec["values"][:2] == ["any", "no"]

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from tools.docs.site.markup import copy_commands, indent_lists, label_cells
-from tools.docs.site.navigation import expand, search_weight
-from tools.docs.site.sources import collect, foreign
+from tools.docs.site.navigation import expand_nav, search_weight
+from tools.docs.site.sources import collect_pages, find_external_urls
 
 
 def test_a_new_page_goes_to_the_longest_pattern():
     nav = [{"A": [{"First": "a/z.md"}, "a/*"]}, {"B": ["a/b-*"]}]
-    assert expand(nav, ["a/1.md", "a/z.md", "a/b-new.md", "a/README.md"]) == [
+    assert expand_nav(nav, ["a/1.md", "a/z.md", "a/b-new.md", "a/README.md"]) == [
         {"A": [{"First": "a/z.md"}, "a/README.md", "a/1.md"]},
         {"B": ["a/b-new.md"]},
     ]
@@ -25,7 +25,7 @@ def test_linked_files_and_folders_become_pages(tmp_path):
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(text)
-    pages = collect(tmp_path)
+    pages = collect_pages(tmp_path)
     assert pages.pop("a.md") == "[`a`](repository/TOP.md#b) [b](../none.md) `[c](../TOP.md)`"
     assert pages.pop("repository/TOP.md") == "[a](../a.md) [b](crds/README.md)"
     assert "(vpc.yaml.md)" in pages.pop("repository/crds/README.md")
@@ -35,7 +35,7 @@ def test_linked_files_and_folders_become_pages(tmp_path):
 
 def test_a_page_may_link_to_other_hosts_but_not_load_from_them():
     html = '<a href="https://a.example"><img alt="" src="https://b.example"><link href="//c.example"><img src="d.svg">'
-    assert foreign(html) == ["https://b.example", "//c.example"]
+    assert find_external_urls(html) == ["https://b.example", "//c.example"]
 
 
 def test_a_list_item_keeps_its_paragraphs():

@@ -10,20 +10,20 @@ from pathlib import Path
 from typing import Any
 
 from hooks import stack
-from hooks.clock import SystemClock, unpredictable
+from hooks.clock import SystemClock, system_random
 from hooks.component.manifests import crds
-from hooks.component.manifests.rights import hooks_rights, metacontroller_rights
+from hooks.component.manifests.rights import operator_rbac, watch_rbac
 from hooks.component.model.names import API_VERSION
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.component.operator import assemble
-from hooks.component.render.pool import Pool
+from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from hooks.http import AsyncClient
 from hooks.kube.wire import MERGE_PATCH
 from hooks.manifests import composite_controllers
 from hooks.meta.deadline import Deadline
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import logger
+from hooks.telemetry.log import create_logger
 from hooks.telemetry.metrics import Metrics
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import install_operator, metacontroller, serving
@@ -46,15 +46,15 @@ class Replica:
         await self._operator.app(scope, receive, send)
 
     async def restart(self, **settings: Any) -> None:
-        self._operator.gate.cut_off()
+        self._operator.limiter.cancel_all()
         self._operator = self._assemble(**settings)
 
     async def stop(self) -> None:
-        await self._operator.gate.drain(2.0)
+        await self._operator.limiter.drain(2.0)
         for close in self._operator.closing:
             await close(Deadline(SystemClock().monotonic() + 2.0))
 
-    def _assemble(self, **settings: Any) -> stack.Operator:
+    def _assemble(self, **settings: Any) -> stack.OperatorApp:
         kube, http = self._clients
         clock = SystemClock()
         return assemble(
@@ -62,9 +62,9 @@ class Replica:
             kube=kube,
             http=http,
             clock=clock,
-            chance=unpredictable(),
-            telemetry=Telemetry(logger(self.log, "info", clock.now), Metrics("component")),
-            workers=None if self._processes else Pool([InProcess()]),
+            chance=system_random(),
+            telemetry=Telemetry(create_logger(self.log, "info", clock.now), Metrics("component")),
+            workers=None if self._processes else WorkerPool([InProcess()]),
         )
 
 
@@ -83,7 +83,7 @@ async def real_components(
     async with cluster.client() as admin:
         await install_components(admin)
         account = await cluster.account(NAMESPACE, ACCOUNT)
-        async with cluster.client(account, lean=True) as kube, stack.pool() as http:
+        async with cluster.client(account, lean=True) as kube, stack.outbound_client() as http:
             replica = Replica(kube, http, processes=processes)
             user = AppUser(admin, SystemClock(), lambda: replica.log.getvalue()[-3000:], replica.restart)
             async with serving(front(replica)) as server:
@@ -120,7 +120,7 @@ async def real_scene(cluster: Cluster, folder: Path) -> AsyncIterator[Scene]:
 async def install_components(kube: AsyncClient) -> None:
     """Installs what `kubectl apply -k component-operator/metacontroller` does."""
     names = operator_names()
-    await install_operator(kube, names, crds(), [*metacontroller_rights(names), *hooks_rights(names)])
+    await install_operator(kube, names, crds(), [*watch_rbac(names), *operator_rbac(names)])
 
 
 async def _clean_up(kube: AsyncClient) -> None:

@@ -76,7 +76,7 @@ def cache_home() -> Path:
 def _path(name: str) -> Path:
     if not (folder := os.environ.get("PREBUILT")):
         return _cached(name)
-    if not any(Path(folder, one).is_file() for one in NAMES):
+    if not any(Path(folder, item).is_file() for item in NAMES):
         raise Unavailable(f"PREBUILT is {folder}, which has none of {', '.join(NAMES)}: correct or unset it")
     given = Path(folder, name).absolute()
     return given if given.is_file() else _cached(name)

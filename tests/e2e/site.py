@@ -19,13 +19,13 @@ import yaml
 from hooks.clock import SystemClock
 from hooks.edge import Server
 from hooks.http import AsyncClient
-from hooks.simulator import ADMIN, FAST, Simulator
+from hooks.simulator import ADMIN_PATH, FAST, Simulator
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.machine.node import Node, running
 from tests.e2e.programs import binary
 from tests.e2e.waiting import PATIENCE, until
 from tests.support.pages import TOP
-from tools.charts import mixed
+from tools.charts import merge_values
 
 Object = dict[str, Any]
 DEFINITIONS = os.environ.get("METACONTROLLER_CRDS") or str(
@@ -115,18 +115,18 @@ class Site(Desk):
     def with_cloud(self, values: str) -> str:
         """Returns the chart's values with the simulated cloud in place of the real one."""
         gateway = {"config": {"gateway": self.cloud, "auth": {"idp": f"{self.cloud}/auth"}}}
-        return yaml.safe_dump(mixed(yaml.safe_load(values), gateway))
+        return yaml.safe_dump(merge_values(yaml.safe_load(values), gateway))
 
     async def until(self, what: Callable[[], Awaitable[Any]]) -> Any:
         return await until(what, self.story)
 
     async def resources(self) -> list[Object]:
         """Returns the resources in the cloud."""
-        return list((await self.books.get(f"{ADMIN}/state")).json()["resources"])
+        return list((await self.books.get(f"{ADMIN_PATH}/state")).json()["resources"])
 
     async def calls(self) -> list[Object]:
         """Returns all calls to the cloud."""
-        return list((await self.books.get(f"{ADMIN}/calls")).json())
+        return list((await self.books.get(f"{ADMIN_PATH}/calls")).json())
 
     async def writes(self) -> list[str]:
         """Returns all calls that could have changed the cloud."""

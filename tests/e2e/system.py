@@ -14,12 +14,12 @@ from hooks.aruba.manifests import crds
 from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
-from hooks.clock import SystemClock, unpredictable
+from hooks.clock import SystemClock, system_random
 from hooks.http import AsyncClient
-from hooks.manifests import composite_controllers, hooks_rbac, metacontroller_rbac
+from hooks.manifests import composite_controllers, metacontroller_rbac, webhooks_rbac
 from hooks.simulator import FAST, Simulator
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import logger
+from hooks.telemetry.log import create_logger
 from hooks.telemetry.metrics import Metrics
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import install_operator, metacontroller, serving
@@ -65,7 +65,7 @@ async def install(kube: AsyncClient) -> None:
     """Installs what `kubectl apply -k metacontroller` does."""
     kinds = list(discover())
     names = operator_names(kinds)
-    await install_operator(kube, names, crds(kinds), [*metacontroller_rbac(names), *hooks_rbac(names)])
+    await install_operator(kube, names, crds(kinds), [*metacontroller_rbac(names), *webhooks_rbac(names)])
 
 
 async def _hooks(opened: AsyncExitStack, system: RealSystem) -> str:
@@ -76,14 +76,14 @@ async def _hooks(opened: AsyncExitStack, system: RealSystem) -> str:
     operator = assemble(
         settings,
         kube=await opened.enter_async_context(system.cluster.client(account)),
-        http=await opened.enter_async_context(stack.pool()),
+        http=await opened.enter_async_context(stack.outbound_client()),
         clock=system.clock,
-        chance=unpredictable(),
+        chance=system_random(),
         catalog=discover(),
-        telemetry=Telemetry(logger(system.log, "info", system.clock.now), Metrics("aruba")),
+        telemetry=Telemetry(create_logger(system.log, "info", system.clock.now), Metrics("aruba")),
     )
     system.operator = operator
-    opened.push_async_callback(operator.gate.drain, 2.0)
+    opened.push_async_callback(operator.limiter.drain, 2.0)
     counted = Passes(operator.app)
     system.passes = counted.seen
     return (await opened.enter_async_context(serving(counted))).url

@@ -15,7 +15,7 @@ from tests.e2e.waiting import until
 from tests.manifests.chart.charted import BASE, MODES, ON, objects
 from tests.support.manifests import make
 from tests.support.system import API
-from tools.charts import mixed
+from tools.charts import merge_values
 
 pytestmark = pytest.mark.real_time
 
@@ -44,7 +44,7 @@ REFUSED = [
 
 
 async def test_everything_is_taken_and_the_policies_act(cluster: Cluster) -> None:
-    items = [item for item in objects(mixed(BASE, ON)) if item["kind"] not in ELSEWHERE]
+    items = [item for item in objects(merge_values(BASE, ON)) if item["kind"] not in ELSEWHERE]
     async with cluster.client() as kube:
         await install(kube)
         for item in items:

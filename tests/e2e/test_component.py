@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.component.manifests import served
+from hooks.component.manifests import served_kinds
 from hooks.component.manifests.samples import BLUEPRINTS, COMPONENTS
 from hooks.component.model.names import API_VERSION
 from tests.e2e.components import install_components, real_components
@@ -84,7 +84,7 @@ async def test_transitions_keep_data_and_content(cluster: Cluster, tmp_path: Pat
 
 async def test_the_definitions_accept_all_valid_objects(cluster: Cluster) -> None:
     """The API server reports unknown fields, because the validation is strict."""
-    samples = [(kind.names["plural"], sample) for kind in served() for sample in kind.samples.values()]
+    samples = [(kind.names["plural"], sample) for kind in served_kinds() for sample in kind.samples.values()]
     odd = [("components", component(f"odd-{number}", **spec)) for number, spec in enumerate(ODD)]
     async with cluster.client() as kube:
         await install_components(kube)

@@ -128,7 +128,7 @@ class Shop(Desk):
         return [(await self.live(kind))["spec"]["template"] for kind in ("Deployment", "StatefulSet")]
 
     async def variables(self) -> set[str]:
-        return {one["name"] for pod in await self.pods() for one in pod["spec"]["containers"][0]["env"]}
+        return {item["name"] for pod in await self.pods() for item in pod["spec"]["containers"][0]["env"]}
 
     async def until_ready(self, revision: int) -> None:
         status: Object = {}

@@ -29,8 +29,8 @@ async def test_an_outage_removes_nothing(name: str, cluster: Cluster, tmp_path: 
         async def until_discovery_says(freshness: str) -> None:
             async def says() -> bool:
                 groups = (await user.client.get("/apis", headers={"Accept": ACCEPT})).json()["items"]
-                found = (one["versions"][0] for one in groups if one["metadata"]["name"] == GROUP)
-                return any(one.get("freshness") == freshness for one in found)
+                found = (group["versions"][0] for group in groups if group["metadata"]["name"] == GROUP)
+                return any(item.get("freshness") == freshness for item in found)
 
             await user.until(says)
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from hooks.aruba.model.marks import CONNECTION
-from hooks.simulator import ADMIN
+from hooks.simulator import ADMIN_PATH
 from tests.e2e.pages import nothing, walk
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import BUNDLED, FIRST_PART
@@ -30,7 +30,7 @@ async def password(here: Site, secret: str) -> str:
 
 async def arrived(here: Site) -> bool:
     (user,) = (row for row in await here.resources() if row["kind"] == "DBaaSUser")
-    in_cloud = (await here.books.get(f"{ADMIN}/resources/{user['id']}/password")).json()["password"]
+    in_cloud = (await here.books.get(f"{ADMIN_PATH}/resources/{user['id']}/password")).json()["password"]
     return in_cloud == await password(here, "shop-password") == await password(here, "shop-database")
 
 

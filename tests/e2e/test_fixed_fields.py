@@ -14,7 +14,7 @@ from hooks.aruba.engine.read.secrets import retype_command
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds, samples
 from hooks.aruba.model.marks import PASSWORD
-from hooks.component.render.sandbox import kubectl
+from hooks.component.render.sandbox import kubectl_path
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.test_whole_status import Stored, define
 from tests.e2e.waiting import until
@@ -49,7 +49,10 @@ async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster:
 
 async def test_the_advised_command_changes_the_type_of_a_secret_and_keeps_its_value(cluster: Cluster) -> None:
     data, path = {"password": b64encode(b"Example-only-1").decode()}, "/api/v1/namespaces/default/secrets"
-    environ = {"KUBECONFIG": str(cluster.admin), "PATH": f"{Path(kubectl()).parent}{os.pathsep}{os.environ['PATH']}"}
+    environ = {
+        "KUBECONFIG": str(cluster.admin),
+        "PATH": f"{Path(kubectl_path()).parent}{os.pathsep}{os.environ['PATH']}",
+    }
     async with cluster.client() as kube:
         assert (await kube.post(path, json={"metadata": {"name": "opaque-password"}, "data": data})).is_success
         shell = await asyncio.create_subprocess_shell(

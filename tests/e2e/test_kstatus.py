@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from hooks.component.engine.observe.kstatus import compute
+from hooks.component.engine.observe.kstatus import compute_readiness
 from hooks.component.model.status import Readiness
 from tests.e2e.programs import Unavailable, binary
 from tests.support.live import READY, live
@@ -52,7 +52,7 @@ def test_random_objects_have_the_readiness_that_the_library_computes() -> None:
     now = datetime.now(UTC)
     seen = set()
     for obj, answer in zip(objects, answers, strict=True):
-        found = compute(obj, now).readiness
+        found = compute_readiness(obj, now).readiness
         if answer == "panic":  # the library has no result for some malformed Pods
             assert found is not Readiness.CURRENT, json.dumps(obj)
             continue

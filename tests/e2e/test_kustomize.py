@@ -77,7 +77,7 @@ async def _add_groups(here: Site) -> None:
     file = here.folder / "operator" / "kustomization.yaml"
     made = yaml.safe_load(file.read_text())
     made["resources"].append("../metacontroller/secrets")
-    file.write_text(yaml.safe_dump(made | {"components": [f"../metacontroller/overlays/{one}" for one in GROUPS]}))
+    file.write_text(yaml.safe_dump(made | {"components": [f"../metacontroller/overlays/{group}" for group in GROUPS]}))
     await here.sh(" && ".join(f"kubectl apply -k crds/{group}" for group in GROUPS))
 
 

@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests.admission import impossible_values, warnings
-from hooks.aruba.manifests.samples import stack
+from hooks.aruba.manifests.admission import admission_warnings, warning_rules
+from hooks.aruba.manifests.samples import stack_samples
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.marks import USER_DATA
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient, Response
 from tests.behaviour.operations.test_jobs import ACCEPTED, REFUSED
 from tests.e2e.controlplane.cluster import Cluster, apply
@@ -26,7 +26,7 @@ from tests.support.impossible import CASES, changed
 from tests.support.manifests import make, name_of
 from tests.support.system import API
 from tests.support.tenants import MERGE
-from tools.charts import mixed
+from tools.charts import merge_values
 
 pytestmark = pytest.mark.real_time
 
@@ -43,7 +43,7 @@ def warned(answer: Response, old: Any = None) -> int:
     """Checks that the write succeeded with the warnings of local mode, and counts them."""
     assert answer.is_success, answer.text
     texts = [text.partition(f"binding '{POLICY}': ")[2].rstrip('"') for text in answer.headers.get_list("warning")]
-    assert texts == list(warnings(impossible_values(discover()), answer.json(), old))
+    assert texts == list(admission_warnings(warning_rules(discover()), answer.json(), old))
     return len(texts)
 
 
@@ -59,7 +59,7 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
 
         await until(in_force, lambda: "the policy is not in force")
         for annotation, count in ((RESOURCE_ID, 0), (RESOURCE_NAME, 1)):
-            item = mixed(wrong, {"metadata": {"annotations": {annotation: "abcd"}}})
+            item = merge_values(wrong, {"metadata": {"annotations": {annotation: "abcd"}}})
             assert warned(await kube.post(PROJECTS, json=item, params=DRY)) == count
         answer = await kube.post(PROJECTS, json=wrong)
         assert warned(answer) == 2
@@ -112,7 +112,7 @@ async def test_the_schedule_of_a_job_is_checked(cluster: Cluster) -> None:
     async with cluster.client() as kube:
         await install(kube)
         assert (await kube.post(url, json=kinds.subject("ScheduledJob"))).is_success
-        for spec, refusal in (*REFUSED, *((one, "") for one in ACCEPTED)):
+        for spec, refusal in (*REFUSED, *((item, "") for item in ACCEPTED)):
             answer = await kube.patch(f"{url}/shop", json={"spec": spec}, headers=MERGE, params=DRY)
             assert (answer.is_success, refusal in answer.text) == (not refusal, True), answer.text
         assert (await kube.delete(f"{url}/shop")).is_success
@@ -120,13 +120,13 @@ async def test_the_schedule_of_a_job_is_checked(cluster: Cluster) -> None:
 
 async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluster: Cluster, tmp_path: Path) -> None:
     """The kinds of groups need another right, which test_databases.py grants."""
-    items = [item for kind in discover() if not kind.group for item in stack(discover(), kind).values()]
+    items = [item for kind in discover() if not kind.group for item in stack_samples(discover(), kind).values()]
     server = next(item for item in items if item["kind"] == "CloudServer")
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, "type": USER_DATA}
     text = server["spec"].pop("userData")
     source = server["spec"]["userDataFrom"] = {"secretKeyRef": {"name": "init", "key": "text"}}
     allowed = {"rbac": {"userDataSecrets": {"default": ["init"], "none": []}}, "serviceAccount": {"name": ACCOUNT}}
-    chart = [item for item in objects(mixed(BASE, allowed), NAMESPACE) if name_of(item).endswith("-user-data")]
+    chart = [item for item in objects(merge_values(BASE, allowed), NAMESPACE) if name_of(item).endswith("-user-data")]
     assert [(rule["verbs"], rule["resourceNames"]) for rule in only("Role", chart)["rules"]] == [(["get"], ["init"])]
     async with real_system(cluster, tmp_path) as system:
         for item in (
@@ -146,6 +146,6 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluste
         for item in chart:
             await apply(system.kube, f"{rights}/{item['kind'].lower()}s", item)
         await system.until(lambda: all_settled(system))
-        await delete_all(system, seeded(1))
+        await delete_all(system, seeded_random(1))
         for item in chart:
             await system.kube.delete(f"{rights}/{item['kind'].lower()}s/{name_of(item)}")

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.cli.deploy.bundle import LARGEST
+from hooks.cli.deploy.bundle import MAX_BLUEPRINT_BYTES
 from tests.e2e.programs import binary
 from tests.e2e.site import site
 from tests.e2e.waiting import PATIENCE
@@ -102,7 +102,7 @@ async def test_both_operators_are_installed_from_the_wheel(tmp_path: Path) -> No
         assert len(await here.resources()) == 1
 
         await here.sh(CHART)
-        here.write("app/large", "x" * (LARGEST - 40_000))
+        here.write("app/large", "x" * (MAX_BLUEPRINT_BYTES - 40_000))
         assert "Deployment default/app-sub" in await here.sh(f"aruba-hooks deploy app app {VALUES}")
         text = await here.sh("kubectl get configmap values -o jsonpath={.data.text}")
         assert f'"{text}"' in await here.sh(f"helm template app app {VALUES}")

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 from hooks.cli.demo import platform
-from hooks.cli.demo.view import PATIENCE
-from hooks.cli.demo.world import Kubectl, figures, local_stack, stop
+from hooks.cli.demo.view import WAIT_TIMEOUT
+from hooks.cli.demo.world import Kubectl, fetch_statistics, run_local_stack, stop_process
 from hooks.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.kubelet import kubelet
@@ -53,7 +53,7 @@ async def real_metacontroller(cluster: Cluster, folder: Path) -> AsyncIterator[N
         try:
             yield
         finally:
-            await stop(process)
+            await stop_process(process)
 
 
 @pytest.mark.sample(0)
@@ -63,9 +63,13 @@ async def test_the_demo(home: Cluster, kaas: Cluster, tmp_path: Path, capsys: py
     if BINARY:
         await Kubectl(str(home.admin))("apply", "--server-side", "-f", DEFINITIONS)
         options.append("--metacontroller=external")
-    async with local_stack(tmp_path, clock, *options) as endpoints, real_metacontroller(home, tmp_path), kubelet(kaas):
+    async with (
+        run_local_stack(tmp_path, clock, *options) as endpoints,
+        real_metacontroller(home, tmp_path),
+        kubelet(kaas),
+    ):
         # tests/component/test_platform.py checks the minute, in virtual time.
-        await platform.walk(endpoints, tmp_path, platform.new_view(clock), clock, within=PATIENCE)
+        await platform.run_scenario(endpoints, tmp_path, platform.new_view(clock), clock, timeout=WAIT_TIMEOUT)
     said = " ".join(capsys.readouterr().out.split())
     assert "duplicates 0 leftovers 0" in said
     assert "aA1!" not in said + (tmp_path / "local.log").read_text()
@@ -78,11 +82,11 @@ async def test_the_samples_of_all_kinds(home: Cluster, tmp_path: Path) -> None:
         await kubectl("apply", "--server-side", "-f", DEFINITIONS)
         options.append("--metacontroller=external")
     (secrets := tmp_path / "secrets.json").write_text("\n".join(map(json.dumps, samples.their_secrets())))
-    async with local_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
+    async with run_local_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
         await kubectl("apply", "-f", str(samples.FOLDER), "-f", str(secrets))
-        await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={PATIENCE}s")
-        await kubectl("delete", "projects.arubacloud.com", "--all", f"--timeout={PATIENCE}s")
-        assert await kubectl.objects() == []
-        seen = await figures(endpoints)
+        await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={WAIT_TIMEOUT}s")
+        await kubectl("delete", "projects.arubacloud.com", "--all", f"--timeout={WAIT_TIMEOUT}s")
+        assert await kubectl.list_objects() == []
+        seen = await fetch_statistics(endpoints)
     assert (seen.refused, seen.duplicates, seen.leftovers) == (0, 0, 0)
-    assert seen.made >= len(samples.all_samples())
+    assert seen.created >= len(samples.all_samples())

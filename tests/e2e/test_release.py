@@ -27,7 +27,7 @@ from tests.e2e.programs import binary
 from tests.e2e.waiting import PATIENCE
 from tests.supply.test_image_runs import build_wheel, mounted, read_url
 from tests.support.pages import TOP
-from tools.release.release import OPERATORS, SUMS
+from tools.release.release import CHECKSUM_FILE, OPERATORS
 
 pytestmark = pytest.mark.real_time
 
@@ -51,14 +51,16 @@ def buildah(tmp_path, monkeypatch):
 async def test_a_release_has_images_that_serve_and_charts_that_helm_pulls(tmp_path):
     run(sys.executable, "-m", "tools.release", "release", "--engine=buildah", f"--base={BASE}", f"--output={tmp_path}")
     folder = tmp_path / f"release-{__version__}"
-    assert run("sha256sum", "--check", SUMS, cwd=folder).count(": OK") == len(list(folder.iterdir())) - 1 == 10
+    assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=folder).count(": OK") == len(list(folder.iterdir())) - 1 == 10
     assert f"## {__version__} " in (folder / "NOTES.md").read_text()
     for operator, name, _ in OPERATORS:
         stem = folder / f"{name}-{__version__}"
         container = run("buildah", "from", "--quiet", f"oci-archive:{stem}.image.oci.tar")
         (tmp_path / operator).mkdir()
         await serves(container, operator, tmp_path / operator)
-        listed = {one["name"] for one in json.loads((folder / f"{stem.name}.cdx.json").read_text())["components"]}
+        listed = {
+            component["name"] for component in json.loads((folder / f"{stem.name}.cdx.json").read_text())["components"]
+        }
         code = "from importlib.metadata import distributions; print(*(one.name for one in distributions()))"
         held = set(run("buildah", "run", container, "python", "-c", code).lower().replace("_", "-").split())
         assert held - listed <= {"aruba-cloud-operator"}

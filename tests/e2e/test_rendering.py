@@ -20,9 +20,9 @@ from hooks.component.archive import unpack
 from hooks.component.render import parser as of_worker
 from hooks.component.render.documents import read_objects
 from hooks.component.render.helm.charts import chart_files, render_chart
-from hooks.component.render.helm.engine import Engine
-from hooks.component.render.job import Reads
-from hooks.component.render.sandbox import kubectl
+from hooks.component.render.helm.engine import HelmEngine
+from hooks.component.render.job import RenderContext
+from hooks.component.render.sandbox import kubectl_path
 from hooks.reading import parser as of_commands
 from hooks.reading.documents import read_values
 from tests.e2e.programs import binary
@@ -67,7 +67,7 @@ def test_the_comparison_notices_differences(template, verdict, operator, helm, t
     assert compare(operator, helm, write(tmp_path, chart(a=template)), {})[0] == verdict
 
 
-class Twice(Engine):
+class Twice(HelmEngine):
     """Renders the rewritten files, and with the same arguments the original ones."""
 
     def __init__(self, original: dict[str, bytes]) -> None:
@@ -87,7 +87,7 @@ def test_rewritten_templates_render_the_same_bytes(name, trace, tmp_path, monkey
     case = CHARTS[name]
     job = job_of(case.files)._replace(trace=trace, revision=case.revision)
     twice = Twice(chart_files(job))
-    render_chart(job, chart_files(job), dict(case.values), Reads(job.answers), twice)
+    render_chart(job, chart_files(job), dict(case.values), RenderContext(job.answers), twice)
     assert twice.plain
     for texts in (twice.plain, twice.rewritten):
         texts.pop("templates/NOTES.txt", None)  # they get one more line, and nobody reads them
@@ -133,7 +133,7 @@ def test_a_packaged_chart_has_the_objects_of_helm_template(operator, helm, tmp_p
 @pytest.mark.parametrize("name", TREES)
 def test_a_tree_has_the_objects_of_kubectl_kustomize(name, operator, tmp_path):
     folder = write(tmp_path, TREES[name]) / "app"
-    theirs = subprocess.run([kubectl(), "kustomize", folder], capture_output=True, check=True).stdout.decode()
+    theirs = subprocess.run([kubectl_path(), "kustomize", folder], capture_output=True, check=True).stdout.decode()
     ours = operator.render(TREES[name], path="app")
     assert len(ours.objects) >= 2, ours.fault
     assert ours.objects == read_objects({"kubectl": theirs})

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from hooks.cli.demo.view import PATIENCE
-from hooks.cli.demo.world import Kubectl, figures, local_stack
+from hooks.cli.demo.view import WAIT_TIMEOUT
+from hooks.cli.demo.world import Kubectl, fetch_statistics, run_local_stack
 from hooks.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import BINARY, DEFINITIONS
@@ -47,14 +47,14 @@ async def test_a_project_with_a_database_a_cluster_and_a_key(home: Cluster, tmp_
         await kubectl("apply", "--server-side", "-f", DEFINITIONS)
         options.append("--metacontroller=external")
     (secrets := tmp_path / "secrets.json").write_text("\n".join(map(json.dumps, samples.their_secrets())))
-    async with local_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
+    async with run_local_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
         await kubectl("apply", "-f", str(samples.FOLDER), "-f", str(secrets))
-        await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={PATIENCE}s")
-        before, made = await state(), (await figures(endpoints)).made
+        await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={WAIT_TIMEOUT}s")
+        before, made = await state(), (await fetch_statistics(endpoints)).created
         assert {"DBaaSDatabase", "KaaS", "KMSKey"} <= {kind for kind, _ in before[0]}
         for block in (save, LOSE, restore, seen_by_operator):
             await run(block)
         assert await state() == before
-        await kubectl("delete", "projects.arubacloud.com", "--all", f"--timeout={PATIENCE}s")
-        seen = await figures(endpoints)
-    assert (seen.made, seen.duplicates, seen.leftovers) == (made, 0, 0)
+        await kubectl("delete", "projects.arubacloud.com", "--all", f"--timeout={WAIT_TIMEOUT}s")
+        seen = await fetch_statistics(endpoints)
+    assert (seen.created, seen.duplicates, seen.leftovers) == (made, 0, 0)

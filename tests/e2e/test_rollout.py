@@ -124,7 +124,7 @@ async def _replaced(here: Site) -> bool:
 
 async def _nothing_lost(here: Site, names: list[str]) -> None:
     """Checks that each Project was created once, no call of Metacontroller failed, and no Pod crashed."""
-    assert sorted(one["name"] for one in await here.resources()) == names
+    assert sorted(resource["name"] for resource in await here.resources()) == names
     posts = [call for call in await here.writes() if call.startswith("POST")]
     assert len(posts) == PROJECTS
     events = (await here.kube.get("/api/v1/events")).json()["items"]

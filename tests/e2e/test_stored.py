@@ -14,7 +14,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
 from tests.e2e.controlplane.cluster import Cluster, apply
 from tests.e2e.installed import PATHS
@@ -110,7 +110,7 @@ async def test_case_113_stored_before_the_operator_came(cluster: Cluster, tmp_pa
         await _labelled(system)
         await at_rest(system)
         assert await _as_expected(system)
-        await delete_all(system, seeded(113))
+        await delete_all(system, seeded_random(113))
         made = {f"{row['kind']} {row['name']}" for row in await system.resources(everything=True)}
         assert made == {f"{item['kind']} {name_of(item)}" for item in good}
         posts = [call for call in await system.calls(method="POST") if not call["path"].endswith("Volumes")]
@@ -140,7 +140,7 @@ async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_pa
         await system.until(lambda: all_settled(system))
         (write,) = (await system.writes())[writes:]
         assert (write["method"], write["requestBody"]["metadata"]["tags"][0]) == ("PUT", "after-upgrade")
-        await delete_all(system, seeded(114))
+        await delete_all(system, seeded_random(114))
 
 
 async def test_case_113_live_objects_spoilt_under_looser_schemas(cluster: Cluster, tmp_path: Path) -> None:
@@ -159,7 +159,7 @@ async def test_case_113_live_objects_spoilt_under_looser_schemas(cluster: Cluste
         await at_rest(system)
         assert {key(item): item["status"]["resourceID"] for item in await system.objects()} == ids
         assert len(await system.writes()) == writes
-        await delete_all(system, seeded(115))
+        await delete_all(system, seeded_random(115))
 
 
 async def loosen(kube: AsyncClient) -> None:

@@ -50,7 +50,7 @@ class Stored:
         answer = await self.kube.put(f"{self.path}/status", params=params, json=item)
         assert answer.status_code == 200, answer.text
         entries = answer.json()["metadata"]["managedFields"]
-        return dict(next(one["fieldsV1"] for one in entries if one["manager"] == "metacontroller"))
+        return dict(next(entry["fieldsV1"] for entry in entries if entry["manager"] == "metacontroller"))
 
 
 async def define(kube: AsyncClient, text: str) -> Object:

@@ -77,7 +77,7 @@ async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> Non
     async with running_system() as system:
         ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
         made, items = await imported(system, ids["Project", "shop"])
-        assert made.left == ()
+        assert made.skipped == ()
         assert holes([item["spec"] for item in items]) == []
         await check_adoption(system, items)
 

@@ -82,14 +82,14 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         await system.apply(items[-1])
         await system.until(lambda: kinds.posted(system, kind), every=0.01)
         system.net.cut(HOOKS)
-        system.operator.gate.cut_off()
+        system.operator.limiter.cancel_all()
         await asyncio.sleep(3)
         replica = system.start_hooks()
         await system.until(lambda: all_settled(system), within=120)
         assert len(await kinds.posts(system, kind)) == 1
         assert len(await system.resources()) == sum(1 + data(item["kind"]).parts for item in items)
         await no_duplicates(system)
-        replica.gate.cut_off()
+        replica.limiter.cancel_all()
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)

@@ -78,7 +78,7 @@ async def right_call(system: System, kind: str, field: str, before: Any, call: O
     action = ACTIONS[field]
     assert (call["method"], call["path"].rsplit("/", 2)[1:], call["status"]) == ("POST", [made, action.name], 202)
     was, now = set(await uris(system, field, before)), set(await uris(system, field, item["spec"].get(field)))
-    body = {name: sorted(one["uri"] for one in members) for name, members in call["requestBody"].items()}
+    body = {name: sorted(member["uri"] for member in members) for name, members in call["requestBody"].items()}
     assert body == {action.add: sorted(now - was), action.remove: sorted(was - now)}
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hooks.aruba.names import operator_names
-from hooks.manifests import HOOK_TIMEOUT, composite_controllers, hooks_rbac, metacontroller_rbac
+from hooks.manifests import WEBHOOK_TIMEOUT, composite_controllers, metacontroller_rbac, webhooks_rbac
 from tests.support.kinds import KINDS
 
 PLURALS = sorted(kind.names.plural for kind in KINDS.values())
@@ -44,11 +44,11 @@ def test_address_and_timeouts_can_be_changed_for_local_mode(catalog):
 
 
 def test_the_hook_timeout_matches_the_one_for_deadlines():
-    assert HOOK_TIMEOUT == 30
+    assert WEBHOOK_TIMEOUT == 30
 
 
 def test_the_rights_of_the_hooks(catalog):
-    account, role, binding = hooks_rbac(operator_names(catalog))
+    account, role, binding = webhooks_rbac(operator_names(catalog))
     assert account["metadata"] == {"name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
     assert role["rules"] == [
         {"apiGroups": ["arubacloud.com"], "resources": PLURALS, "verbs": ["get", "list", "patch", "delete"]},
@@ -78,6 +78,6 @@ def test_the_rights_of_metacontroller(catalog):
 
 def test_no_role_has_wildcards_or_access_to_secrets(catalog):
     names = operator_names(catalog)
-    rules = [rule for thing in metacontroller_rbac(names) + hooks_rbac(names) for rule in thing.get("rules", ())]
+    rules = [rule for thing in metacontroller_rbac(names) + webhooks_rbac(names) for rule in thing.get("rules", ())]
     words = {word for rule in rules for words in rule.values() for word in words}
     assert not words & {"*", "secrets", "configmaps"}

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests.samples import stack
+from hooks.aruba.manifests.samples import stack_samples
 from hooks.cli import generate
 from hooks.manifests.text import is_generated
 from tests.manifests.commands import checkout, run
@@ -17,7 +17,7 @@ from tests.support import kinds
 TOP = Path(__file__).parents[2]
 
 
-generated_once = cache(generate.generated)
+generated_once = cache(generate.generate_files)
 
 
 @pytest.fixture(autouse=True)
@@ -34,22 +34,22 @@ def fresh(tmp_path):
 
 
 def test_the_committed_files_are_current():
-    assert list(generate.drift(TOP, generate.generated())) == []
+    assert list(generate.find_outdated(TOP, generate.generate_files())) == []
 
 
 def test_generate_creates_all_files(fresh, capsys):
     assert run(generate, "--check", "--root", str(fresh)) == 0
     assert capsys.readouterr().out == ""
     always, many = len(kinds.ALWAYS), len(kinds.KINDS)
-    samples = sum(len(stack(discover(), kind)) for kind in discover())
+    samples = sum(len(stack_samples(discover(), kind)) for kind in discover())
     counts = [(always + 1, 4, many + 2, samples, 6, 14), (4, 4, 4, 4, 3, 14)]
-    for operator, expected in zip(generate.MANIFESTS, counts, strict=True):
+    for operator, expected in zip(generate.MANIFEST_PACKAGES, counts, strict=True):
         folders = [(fresh / folder).iterdir() for folder in operator.FOLDERS]
         assert tuple(sum(path.is_file() for path in folder) for folder in folders) == expected
 
 
 def test_the_first_line_of_every_file_says_that_it_is_generated():
-    for path, text in generate.generated().items():
+    for path, text in generate.generate_files().items():
         assert is_generated(text), path
         assert text.endswith("\n")
         assert not text.endswith("\n\n")

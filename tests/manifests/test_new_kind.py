@@ -75,11 +75,11 @@ def test_the_new_file_passes_ruff(root):
     ],
 )
 def test_default_names_are_like_those_of_kubernetes(name, names):
-    assert new_kind.propose(name)[1:] == names
+    assert new_kind.derive_names(name)[1:] == names
 
 
 def test_names_can_be_given():
-    assert new_kind.propose("KaaS", "kaas", "kc") == ("KaaS", "kaas", "kc", "arukc")
+    assert new_kind.derive_names("KaaS", "kaas", "kc") == ("KaaS", "kaas", "kc", "arukc")
 
 
 @pytest.mark.parametrize(

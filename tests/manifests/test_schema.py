@@ -7,7 +7,7 @@ from typing import Annotated, Any, Literal
 import pytest
 from pydantic import BaseModel, Field
 
-from hooks.manifests.schema import structural, without
+from hooks.manifests.schema import strip_keyword, structural_schema
 
 
 class Inner(BaseModel):
@@ -18,7 +18,7 @@ class Inner(BaseModel):
 
 def of(annotation: Any, **more: Any) -> dict[str, Any]:
     model = type("Model", (BaseModel,), {"__annotations__": {"x": annotation}, "__module__": __name__, **more})
-    return structural(model)
+    return structural_schema(model)
 
 
 def field(annotation: Any, **more: Any) -> dict[str, Any]:
@@ -73,7 +73,7 @@ def test_a_field_for_any_json_needs_a_keyword():
 def test_a_keyword_is_removed_at_all_levels():
     inner = {"type": "string", "default": "a"}
     outer = {"type": "array", "items": {"type": "object", "properties": {"default": inner}}, "default": []}
-    assert without(outer, "default") == {
+    assert strip_keyword(outer, "default") == {
         "type": "array",
         "items": {"type": "object", "properties": {"default": {"type": "string"}}},
     }

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import samples
-from hooks.aruba.manifests.rules import Freedom, freedom
+from hooks.aruba.manifests.rules import Mutability, mutability_of
 from tests.kinds.data import data
 from tests.manifests import objects
 from tests.manifests.objects import part, schema_of
@@ -93,13 +93,13 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
         with subtests.test(field.name):
             if field.name in data(kind).paired:
                 continue  # the kind's own rules apply, which have their own tests
-            if freedom(CATALOG[kind], field) in (Freedom.FREE, Freedom.REPLACES):
+            if mutability_of(CATALOG[kind], field) in (Mutability.FREE, Mutability.REPLACES):
                 can_always_change(crd_of[kind], kind, field.name)
             elif field.to is not None:
                 can_get_another_name(crd_of[kind], kind, field.name)
                 if field.optional and field.inherited is None:
                     cannot_be_added_or_removed(crd_of[kind], kind, field.name)
-            elif freedom(CATALOG[kind], field) is Freedom.BOUND:
+            elif mutability_of(CATALOG[kind], field) is Mutability.BOUND:
                 can_change_only_before_the_resource_exists(crd_of[kind], kind, field.name)
                 if field.optional:
                     cannot_be_added_or_removed(crd_of[kind], kind, field.name)

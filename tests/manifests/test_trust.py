@@ -9,7 +9,7 @@ import trustme
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.doctor.controllers import url_of
+from hooks.cli.doctor.controllers import webhook_url
 from tests.support import kinds
 
 BASE = "https://hooks.test:8443"
@@ -43,7 +43,7 @@ def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
         plural = controller["spec"]["parentResource"]["resource"]
         webhook = hook["webhook"]
         assert webhook["url"] == f"{BASE}/v2/{plural}/{name}?edition=2%20a"
-        assert url_of(hook) == f"{BASE}/v2/{plural}/{name}"
+        assert webhook_url(hook) == f"{BASE}/v2/{plural}/{name}"
         assert webhook["caBundle"] == {"inline": ca.read_text()}
         secret = {"namespace": "aruba-system", "name": "hook-token", "key": "token"}
         assert webhook["authorization"] == {"type": "Bearer", "secretRef": secret}

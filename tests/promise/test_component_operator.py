@@ -58,7 +58,7 @@ async def test_co_41_delete_policies() -> None:
         await user.deploy(*(config_map(policy, delete_policy=policy) for policy in policies))
         await user.until_ready()
         await user.remove()
-        assert [one for one in policies if await user.get("ConfigMap", one)] == ["orphan", "orphan-on-delete"]
+        assert [policy for policy in policies if await user.get("ConfigMap", policy)] == ["orphan", "orphan-on-delete"]
 
 
 async def test_co_43_the_delete_order_does_not_follow_the_apply_order() -> None:

@@ -34,13 +34,13 @@ def test_en_18_conditions_are_kubernetes_conditions(life: History, stuck: Histor
     for frame in told(life, stuck):
         conditions = frame.status["conditions"]
         assert len({c["type"] for c in conditions}) == len(conditions)
-        for one in conditions:
-            assert set(one) == {"type", "status", "reason", "message", "lastTransitionTime", "observedGeneration"}
-            assert one["status"] in ("True", "False", "Unknown")
-            assert KUBERNETES_REASON.fullmatch(one["reason"])
-            assert TIME.fullmatch(one["lastTransitionTime"])
-            assert datetime.fromisoformat(one["lastTransitionTime"]) <= frame.at
-            assert one["observedGeneration"] <= frame.meta["generation"]
+        for item in conditions:
+            assert set(item) == {"type", "status", "reason", "message", "lastTransitionTime", "observedGeneration"}
+            assert item["status"] in ("True", "False", "Unknown")
+            assert KUBERNETES_REASON.fullmatch(item["reason"])
+            assert TIME.fullmatch(item["lastTransitionTime"])
+            assert datetime.fromisoformat(item["lastTransitionTime"]) <= frame.at
+            assert item["observedGeneration"] <= frame.meta["generation"]
         assert {"Ready", "Stalled"} <= {c["type"] for c in conditions}
     for frames in [*life.objects().values(), *stuck.objects().values()]:
         _moves_only_with_its_status([frame for frame in frames if frame.status.get("conditions")])
@@ -48,12 +48,12 @@ def test_en_18_conditions_are_kubernetes_conditions(life: History, stuck: Histor
 
 def _moves_only_with_its_status(frames: list[Frame]) -> None:
     for before, after in pairwise(frames):
-        for one in after.status["conditions"]:
-            old = condition(before.object, one["type"])
-            if old and old["status"] == one["status"]:
-                assert old["lastTransitionTime"] == one["lastTransitionTime"]
+        for item in after.status["conditions"]:
+            old = condition(before.object, item["type"])
+            if old and old["status"] == item["status"]:
+                assert old["lastTransitionTime"] == item["lastTransitionTime"]
             elif old:
-                assert old["lastTransitionTime"] <= one["lastTransitionTime"]
+                assert old["lastTransitionTime"] <= item["lastTransitionTime"]
 
 
 def test_en_19_the_condition_is_named_after_the_phase_and_its_reason_refines_it(life: History, stuck: History) -> None:

@@ -88,10 +88,10 @@ def test_en_38_five_kinds_wait_for_their_parents_and_start_in_parallel(life: His
     ]
     under_vpc = [("Subnet", "shop"), ("SecurityGroup", "shop")]
     for parent, group in [("Project", [*under_project, ("VPC", "shop")]), ("VPC", under_vpc)]:
-        starts = [made(life, *one) for one in group]
+        starts = [made(life, *item) for item in group]
         assert active(life, parent) < min(starts)
         assert max(starts) < active(life, parent) + TOGETHER, "none waits for another"
-        assert max(starts) < min(active(life, *one) for one in group)
+        assert max(starts) < min(active(life, *item) for item in group)
 
 
 async def test_en_39_a_rule_waits_for_its_group() -> None:
@@ -126,7 +126,7 @@ async def test_en_40_a_server_waits_for_all_it_refers_to() -> None:
             await asyncio.sleep(10)
             status = await system.status("CloudServer", "shop")
             assert status["phase"] == "Pending"
-            missing = {f"{one} default/shop does not exist" for one in SEVEN[SEVEN.index(kind) :]}
+            missing = {f"{item} default/shop does not exist" for item in SEVEN[SEVEN.index(kind) :]}
             assert set(status["message"].removeprefix("Waiting: ").partition(". ")[0].split("; ")) == missing
             await system.apply(*[item for item in items if item["kind"] == kind])
         await system.until(system.all_active)

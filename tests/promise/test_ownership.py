@@ -141,7 +141,7 @@ def test_en_08_a_server_uses_network_group_key_volume_and_address(life: History)
         name: ids[kind, "shop"] for name, kind in single.items()
     }
     for name, kind in {"subnets": "Subnet", "securityGroups": "SecurityGroup"}.items():
-        assert [one["uri"].rsplit("/", 1)[1] for one in body[name]] == [ids[kind, "shop"]]
+        assert [item["uri"].rsplit("/", 1)[1] for item in body[name]] == [ids[kind, "shop"]]
     (attach,) = life.sent("POST", "attachDetachDataVolumes")
     assert [v["uri"].rsplit("/", 1)[1] for v in attach["requestBody"]["volumesToAttach"]] == [
         ids["BlockStorage", "shop-data"]

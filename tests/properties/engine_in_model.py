@@ -12,13 +12,13 @@ from datetime import datetime, timedelta
 from functools import cache
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.decide.step import Step, classify, decide
+from hooks.aruba.engine.decide.step import Step, classify_situation, decide
 from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.diff import Diff, compare
-from hooks.aruba.engine.observe.replacement import requested, with_replacement
+from hooks.aruba.engine.observe.diff import Diff, compute_diff
+from hooks.aruba.engine.observe.replacement import create_only_digest, with_replacement
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.read.context import build_context
-from hooks.aruba.engine.read.metadata import Claim
+from hooks.aruba.engine.read.metadata import MetadataPatch
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.kinds import discover
@@ -26,7 +26,7 @@ from hooks.aruba.model.annotations import (
     REPLACED,
     REQUESTED,
     CreateMark,
-    Place,
+    ResourceLocation,
     mark_attempt,
     mark_created,
     mark_intent,
@@ -165,7 +165,7 @@ def _parent(obj: Obj) -> Parent:
     if obj.mark is not None:
         path = RULES if obj.spec else KIND.collection.at({"project": "project-1"})
         tried = (
-            mark_attempt(plain, at_tick(obj.mark), Place("", path, "account"))
+            mark_attempt(plain, at_tick(obj.mark), ResourceLocation("", path, "account"))
             if obj.mark != INTENT
             else mark_intent(plain, "")
         )
@@ -174,7 +174,7 @@ def _parent(obj: Obj) -> Parent:
     if obj.created is not None:
         annotations |= mark_created(plain, str(obj.created))
     if obj.old or obj.gone:
-        annotations[REPLACED] = " ".join([*map(str, obj.gone), *(f"{RULES}/{one}" for one in obj.old), UID])
+        annotations[REPLACED] = " ".join([*map(str, obj.gone), *(f"{RULES}/{item}" for item in obj.old), UID])
     if obj.sent is not None:
         annotations[REQUESTED] = f"{_requested(obj.sent)} {UID}"
     meta["annotations"] = annotations
@@ -199,7 +199,7 @@ def _rule_spec(spec: int) -> dict[str, Any]:
 def _requested(spec: int) -> str:
     parent = _parent(Obj(0, None, False, "Pending", None, spec=1)).model_copy(update={"spec": _rule_spec(spec)})
     call = SyncCall(parent=parent, related=RELATED, finalizing=False)
-    return requested(build_context(RULE, CATALOG, call, EngineSettings(), EPOCH))
+    return create_only_digest(build_context(RULE, CATALOG, call, EngineSettings(), EPOCH))
 
 
 def _status(obj: Obj) -> dict[str, Any]:
@@ -216,7 +216,7 @@ def _status(obj: Obj) -> dict[str, Any]:
     if obj.phase != "Pending":
         status |= {"projectID": "project-1", "vpcID": "vpc-1", "securityGroupID": "group-1"}
     if obj.noted:
-        status["replaces"] = [f"{RULES}/{one}" for one in obj.noted]
+        status["replaces"] = [f"{RULES}/{item}" for item in obj.noted]
     if obj.rid is not None:
         status["resourceID"] = str(obj.rid)
     return status
@@ -227,15 +227,15 @@ def ruling(obj: Obj, now: int, found: frozenset[Seen], at: int) -> tuple[Ruling,
     """Returns the engine's decision for one view, and the earliest tick for its listing, if it needed one."""
     call = SyncCall(parent=_parent(obj), related=RELATED, finalizing=obj.deleting)
     known = build_context(RULE if obj.spec else KIND, CATALOG, call, EngineSettings(), at_tick(now))
-    known = replace(known, claim=Claim({}, {}))
+    known = replace(known, metadata_patch=MetadataPatch({}, {}))
     cloud = OneListing(found, at)
     observed = _run(observe(known, cloud, Deadline(1e9)))
-    diff = with_replacement(known, compare(known, observed.ready), observed.ready) if obj.spec else Diff()
-    step = decide(classify(known, observed, diff, (), Dependents()))
+    diff = with_replacement(known, compute_diff(known, observed.ready), observed.ready) if obj.spec else Diff()
+    step = decide(classify_situation(known, observed, diff, (), Dependents()))
     seen = int(observed.live.id) if observed.live is not None else None
     asked = None if cloud.asked is None else -((EPOCH - cloud.asked) // TICK)
-    left = tuple(int(one.id) for one in known.left_over)
-    proven = tuple(int(one.id) for one in known.left_over if one.proven)
+    left = tuple(int(item.id) for item in known.pending_replaced)
+    proven = tuple(int(item.id) for item in known.pending_replaced if item.proven)
     rid = None if obj.rid is None or known.previous.is_replaced(str(obj.rid)) else obj.rid
     return Ruling(step, seen, known.history, known.mark, bool(diff.replaced), rid, left, proven), asked
 

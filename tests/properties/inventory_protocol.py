@@ -18,10 +18,11 @@ from functools import cache
 from typing import NamedTuple
 
 from hooks.component.engine.decide import waves as engine
-from hooks.component.engine.decide.records import unneeded
-from hooks.component.engine.decide.steps import Action, View
+from hooks.component.engine.decide.records import mark_unneeded
+from hooks.component.engine.decide.steps import Snapshot, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.engine.report.outcome import GONE, after_removal
+from hooks.component.engine.report.outcome import DELETED as GONE
+from hooks.component.engine.report.outcome import deletion_outcome
 from hooks.component.model.status import Item
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import config_map, read, stored, written
@@ -75,7 +76,7 @@ class Seen(NamedTuple):
 class Write(NamedTuple):
     """A request on its way. `seen` is the object that it is about; None for a create."""
 
-    action: Action
+    action: WriteAction
     name: str
     seen: Seen | None
 
@@ -132,16 +133,16 @@ def decide(component: Component, seen: tuple[Seen, ...]) -> Decision:
     """Asks the engine. Call `cache_clear` after a change of the engine."""
     deleting = component.generation == DELETED
     dependents = {DEPENDENTS[name].key: DEPENDENTS[name] for name in WANTED[component.generation]}
-    live = {DEPENDENTS[one.name].key: written(DEPENDENTS[one.name], OWNER if one.ours else OTHER) for one in seen}
-    view = View(dependents, live, OWNER, deleting, (), EPOCH)
-    planned = engine.plan([_item(record) for record in component.inventory], view)
-    by_name = {one.name: one for one in seen}
+    live = {DEPENDENTS[item.name].key: written(DEPENDENTS[item.name], OWNER if item.ours else OTHER) for item in seen}
+    view = Snapshot(dependents, live, OWNER, deleting, (), EPOCH)
+    planned = engine.plan_waves([_item(record) for record in component.inventory], view)
+    by_name = {item.name: item for item in seen}
     writes = ((Write(step.action, step.item.name, by_name.get(step.item.name)), step.item) for step in planned.steps)
     return Decision(
         tuple(map(_record, planned.inventory)),
         tuple((write, _record(item)) for write, item in writes),
         planned.done or bool(planned.faults),
-        deleting and after_removal(planned) is GONE,
+        deleting and deletion_outcome(planned) is GONE,
     )
 
 
@@ -196,7 +197,7 @@ def disturbances(world: World, rules: Rules) -> Iterator[World]:
 def held_by_dependers(world: World, rules: Rules) -> Iterator[World]:
     """Yields the world after a pass of a deletion that must wait for other Components, and only marks the records."""
     if (one := world.running) is not None and one.component.generation == DELETED and not one.writes:
-        marked = tuple(_record(unneeded(_item(record), EPOCH)) for record in one.component.inventory)
+        marked = tuple(_record(mark_unneeded(_item(record), EPOCH)) for record in one.component.inventory)
         yield _store(world, _aged(Component(DELETED, marked), one.late), rules)._replace(running=None)
 
 
@@ -235,11 +236,11 @@ def _inform(one: Pass, record: Record, accepted: bool, objects: Objects) -> Pass
 def _handle(world: World, write: Write, rules: Rules) -> tuple[World, bool]:
     """Returns the world after the API server has handled a write, and whether it was accepted."""
     ours = dict(world.objects).get(write.name)
-    if write.action is Action.CREATE:
+    if write.action is WriteAction.CREATE:
         return (world, False) if ours is not None else (_change(world, write.name, True), True)
     if ours is None or (rules.fenced and (write.seen is None or write.seen.changed)):
         return world, False
-    if write.action is Action.DELETE:
+    if write.action is WriteAction.DELETE:
         fault = "" if ours else f"{write.name} is deleted, and belongs to somebody else"
         return _change(world, write.name, None)._replace(fault=fault), True
     return _change(world, write.name, True), True
@@ -297,7 +298,9 @@ def _in_time(left: tuple[Write, int]) -> tuple[Write, int] | None:
 
 def _aged(component: Component, seconds: int) -> Component:
     records = component.inventory
-    aged = tuple(one if one.age is None else one._replace(age=min(OLD, one.age + seconds)) for one in records)
+    aged = tuple(
+        record if record.age is None else record._replace(age=min(OLD, record.age + seconds)) for record in records
+    )
     return component._replace(inventory=aged)
 
 

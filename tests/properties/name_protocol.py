@@ -21,7 +21,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
-from hooks.aruba.planning.objects import Objects
+from hooks.aruba.planning.objects import ShadowObjects
 from hooks.contract.replies import FinalizeReply, RetryLater
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
@@ -65,7 +65,7 @@ class Killed(Exception):
     pass
 
 
-class Kube(Objects):
+class Kube(ShadowObjects):
     life: Life
 
     async def patch_metadata(self, *args: Any, **named: Any) -> Any:
@@ -102,13 +102,13 @@ class Life:
                 self.faults.append("Active with the resource of a person")
         if len(active) > len(set(self.scene.services)):
             self.faults.append("two objects with one resource")
-        oldest = [self.keys[self.scene.services.index(one)] for one in dict.fromkeys(self.scene.services)]
+        oldest = [self.keys[self.scene.services.index(fromkey)] for fromkey in dict.fromkeys(self.scene.services)]
         if not self.script and active != oldest:
             self.faults.append("the oldest object has not got the name")
         self.kube.delete_all(filter(None, map(self.kube.get, self.keys)), ())
         self.kube.stamp_deletions(format_time(self.at))
         await self._settle()
-        by_person = any(one.startswith(PERSON) for one in self.script.values())
+        by_person = any(item.startswith(PERSON) for item in self.script.values())
         if not by_person and any(map(self.kube.get, self.keys)):
             self.faults.append("the deletion does not end")
         if not by_person and self.rows and not (self.lost and not self.kind.recreate):
@@ -129,7 +129,9 @@ class Life:
         if (item := self.kube.get(key)) is None:
             return
         parent, self.actor = Parent.model_validate(item), key[2]
-        call = SyncCall(parent=parent, related=self.kube.related(key, parent), finalizing=key in self.kube.deleted)
+        call = SyncCall(
+            parent=parent, related=self.kube.watch_related(key, parent), finalizing=key in self.kube.deleted
+        )
         reply = await reconcile(self.kind, CATALOG, call, Ports(self, self.kube, self), SETTINGS, Deadline(1e12))
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self.kube.remove(key)
@@ -171,10 +173,10 @@ class Life:
     def monotonic(self) -> float:
         return (self.at - START).total_seconds()
 
-    def begin_pass(self, asker: object) -> None:
+    def begin_pass(self, requester: object) -> None:
         pass
 
-    async def take_turn(self, *_: object) -> None:
+    async def admit_write(self, *_: object) -> None:
         return None
 
     async def reserve(self, *_: object) -> None:
@@ -225,7 +227,7 @@ def _active(kind: str, name: str, spec: dict[str, Any]) -> dict[str, Any]:
 
 def _longer(script: dict[int, str], points: list[str]) -> Iterator[dict[int, str]]:
     for at in range(max(script, default=-1) + 1, len(points)):
-        yield from (script | {at: one} for one in DISTURBANCES[points[at]])
+        yield from (script | {at: disturbance} for disturbance in DISTURBANCES[points[at]])
 
 
 async def search(scene: Scene) -> tuple[int, str | None]:

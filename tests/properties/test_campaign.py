@@ -59,7 +59,9 @@ def test_a_seed_finds_a_planted_fault(name: str) -> None:
     fault = PLANTED[name]
     with planted(fault):
         results = (run("aruba", seed) for seed in seeds_for(fault))
-        found = next((one for one in results if any(re.match(fault.finding, text) for text in one.problems)), None)
+        found = next(
+            (result for result in results if any(re.match(fault.finding, text) for text in result.problems)), None
+        )
     assert found is not None, f"no seed notices that {name}"
     assert not run("aruba", found.seed).problems, f"seed {found.seed} fails with the guard too"
 

@@ -8,10 +8,10 @@ from datetime import timedelta
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from hooks.component.engine.decide.removal import SETTLED
-from hooks.component.engine.decide.steps import Action, Plan, Step, View
-from hooks.component.engine.decide.waves import plan
-from hooks.component.engine.observe.ownership import has_owner, is_ours, owner_id
+from hooks.component.engine.decide.removal import SETTLE_TIME
+from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
+from hooks.component.engine.decide.waves import plan_waves
+from hooks.component.engine.observe.ownership import has_owner, is_owned_by, owner_id
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import NAME
 from hooks.component.model.policies import AdoptionPolicy
@@ -50,10 +50,10 @@ def sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
 
 
 @st.composite
-def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], View]:
+def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
     """Returns an inventory from earlier manifests, and a view in which anybody may have changed the objects."""
-    before = {one.key: one for one in draw(sets())}
-    wanted = {one.key: one for one in draw(st.one_of(sets(), st.just(())))}
+    before = {item.key: item for item in draw(sets())}
+    wanted = {item.key: item for item in draw(st.one_of(sets(), st.just(())))}
     inventory, live = [], {}
     for key, dependent in (wanted | before).items():
         if key in before and draw(st.integers(0, 5)):
@@ -68,18 +68,18 @@ def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], View]:
         if whose is not None:
             found = written(dependent, OWNER if whose == "nobody" else whose)
             live[key] = _ready(dependent.body if whose == "nobody" else found)
-    return tuple(inventory), View(wanted, live, OWNER, not wanted and draw(st.booleans()), (), EPOCH)
+    return tuple(inventory), Snapshot(wanted, live, OWNER, not wanted and draw(st.booleans()), (), EPOCH)
 
 
 @settings(max_examples=400)
 @given(situations())
-def test_no_step_breaks_the_promise_and_all_comes_to_an_end(situation: tuple[tuple[Item, ...], View]) -> None:
+def test_no_step_breaks_the_promise_and_all_comes_to_an_end(situation: tuple[tuple[Item, ...], Snapshot]) -> None:
     inventory, view = situation
     for _ in range(PASSES):
         planned = _pass(inventory, view)
         if planned.faults or (planned.done and planned.inventory == inventory):
             break
-        inventory, view = planned.inventory, view._replace(now=view.now + SETTLED)
+        inventory, view = planned.inventory, view._replace(now=view.now + SETTLE_TIME)
     else:
         raise AssertionError(f"no end: {planned}")
     if planned.done:
@@ -88,39 +88,39 @@ def test_no_step_breaks_the_promise_and_all_comes_to_an_end(situation: tuple[tup
         assert view.dependents.keys() - purged <= view.live.keys()
 
 
-def _pass(inventory: tuple[Item, ...], view: View) -> Plan:
+def _pass(inventory: tuple[Item, ...], view: Snapshot) -> Plan:
     """Plans and makes the steps in turn, as `advance` does, and changes `view.live`."""
     recorded = {item.key for item in inventory if item.since is None}
-    while (planned := plan(inventory, view)).steps:
+    while (planned := plan_waves(inventory, view)).steps:
         _check(planned.steps, recorded, {item.key for item in inventory if item.lastAppliedAt}, view)
         written_items = {step.item.key: _made(step, view.live) for step in planned.steps}
         inventory = tuple(written_items.get(item.key, item) for item in planned.inventory)
     return planned
 
 
-def _check(steps: Sequence[Step], recorded: set[Key], applied: set[Key], view: View) -> None:
+def _check(steps: Sequence[Step], recorded: set[Key], applied: set[Key], view: Snapshot) -> None:
     for step in steps:
         live = view.live.get(step.item.key)
-        if step.action is Action.RELEASE:
+        if step.action is WriteAction.RELEASE:
             assert live is not None
             assert NAME in live["metadata"]["finalizers"]
-        elif step.action is Action.DELETE:
+        elif step.action is WriteAction.DELETE:
             assert live is not None
-            assert is_ours(live, view.owner)
+            assert is_owned_by(live, view.owner)
         else:
             assert step.item.key in recorded
-            ours = live is None or is_ours(live, view.owner) or (step.item.key in applied and not has_owner(live))
+            ours = live is None or is_owned_by(live, view.owner) or (step.item.key in applied and not has_owner(live))
             assert ours or step.item.adoptionPolicy is not AdoptionPolicy.NEVER
 
 
 def _made(step: Step, live: dict[Key, Raw]) -> Item:
     """Changes the live object as the API server does. A definition with our finalizer stays until its release."""
     key = step.item.key
-    if step.dependent is not None and step.action in (Action.CREATE, Action.UPDATE):
+    if step.dependent is not None and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
         live[key] = _ready(written(step.dependent, OWNER))
-    elif step.action is Action.DELETE and NAME in (live[key]["metadata"].get("finalizers") or ()):
+    elif step.action is WriteAction.DELETE and NAME in (live[key]["metadata"].get("finalizers") or ()):
         live[key] = {**live[key], "metadata": {**live[key]["metadata"], "deletionTimestamp": "2026-07-01T08:00:00Z"}}
-    elif step.action is Action.RELEASE and not live[key]["metadata"].get("deletionTimestamp"):
+    elif step.action is WriteAction.RELEASE and not live[key]["metadata"].get("deletionTimestamp"):
         live[key] = {**live[key], "metadata": {**live[key]["metadata"], "finalizers": []}}
     else:
         del live[key]

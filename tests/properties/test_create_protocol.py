@@ -10,7 +10,7 @@ import pytest
 from hooks.aruba.engine.decide.step import Replacement, Situation, Step, decide
 from hooks.aruba.engine.observe import resource
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.resource_owner import Whose
+from hooks.aruba.engine.observe.resource_owner import Ownership
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.model.annotations import CreateMark
@@ -83,11 +83,13 @@ def test_without_a_protection_of_the_lookup_the_search_finds_a_fault(
         since = resource.fresh_since_by_tag(ctx)
         return since - 2 * TICK if since is not None and ctx.mark is CreateMark.REFUSED else since
 
-    def believes_tags(ctx: Context, live: Live) -> Whose:
-        return Whose.OURS if ctx.owner_tag in live.tags else Whose.OTHERS
+    def believes_tags(ctx: Context, live: Live) -> Ownership:
+        return Ownership.OURS if ctx.owner_tag in live.tags else Ownership.OTHERS
 
     if protection == "a refusal proves nothing":
-        weakened = FunctionType(resource._by_tag.__code__, {**vars(resource), "fresh_since_by_tag": believes_refusals})
+        weakened = FunctionType(
+            resource._look_up_by_tag.__code__, {**vars(resource), "fresh_since_by_tag": believes_refusals}
+        )
         monkeypatch.setattr(resource, "_by_tag", weakened)
     else:
         monkeypatch.setattr(resource, "whose", believes_tags)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.aruba.engine.decide.destruction import RULES
+from hooks.aruba.engine.decide.destruction import GUARDS
 from tests.properties.campaign.run import run
 from tests.properties.data_campaign.plan import EPISODES, IN_CI, plan_of
 from tests.properties.data_campaign.planted import WITNESSES, without
@@ -46,7 +46,7 @@ def test_the_seeds_of_the_ci_contain_the_usual_episodes():
 
 @pytest.mark.quick
 def test_every_rule_has_a_seed():
-    assert WITNESSES.keys() == {rule.__name__ for rule in RULES}
+    assert WITNESSES.keys() == {rule.__name__ for rule in GUARDS}
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.component.engine.decide import removal
 from hooks.component.engine.decide import waves as engine
-from hooks.component.engine.decide.steps import Plan, View
+from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.model.status import Item
 from tests.properties.inventory_protocol import LATEST, Rules, decide, search
 
@@ -39,11 +39,11 @@ def test_without_a_rule_outside_the_plan_the_search_finds_a_fault(rule: str) -> 
 
 
 def test_objects_must_be_recorded_before_they_are_created(monkeypatch: pytest.MonkeyPatch) -> None:
-    plan = engine.plan
+    plan = engine.plan_waves
 
-    def impatient(inventory: Sequence[Item], view: View) -> Plan:
+    def impatient(inventory: Sequence[Item], view: Snapshot) -> Plan:
         planned = plan(inventory, view)
-        return plan(planned.inventory, view) if planned.store else planned
+        return plan(planned.inventory, view) if planned.must_store else planned
 
     monkeypatch.setattr(engine, "plan", impatient)
     assert search(Rules()).fault is not None
@@ -53,6 +53,6 @@ def test_objects_must_be_recorded_before_they_are_created(monkeypatch: pytest.Mo
 def test_records_must_outlive_the_last_write_of_an_abandoned_pass(
     seconds: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert (LATEST + 1) * SECOND == removal.SETTLED
+    assert (LATEST + 1) * SECOND == removal.SETTLE_TIME
     monkeypatch.setattr(removal, "SETTLED", seconds * SECOND)
     assert search(Rules()).fault is not None

@@ -16,17 +16,17 @@ from typing import Any
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests.samples import stack
+from hooks.aruba.manifests.samples import stack_samples
 from hooks.aruba.model.published import unpublished
-from hooks.aruba.operator import policy
-from hooks.aruba.planning import Outcome, Planned, Resources, play
+from hooks.aruba.operator import engine_settings
+from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowCloud, simulate
 from hooks.aruba.planning.play import ShadowClock
 from hooks.aruba.settings import Settings
-from hooks.cli.plan import shadow
-from hooks.cli.plan.aruba import report
+from hooks.cli.plan import copy_objects
+from hooks.cli.plan.aruba import build_report
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import Cluster
-from hooks.clock import Random, seeded
+from hooks.cli.shared.cluster import ApiClient
+from hooks.clock import Random, seeded_random
 from hooks.http import AsyncClient
 from hooks.meta.times import format_time
 from tests.kinds.data.kaas import JOBS, MAIN
@@ -55,7 +55,7 @@ EDITS: dict[str, list[Object]] = {
 class Plan:
     """A plan for the current state of a system."""
 
-    def __init__(self, planned: list[Planned], ends: list[Outcome], ids: dict[tuple[str, str], str]) -> None:
+    def __init__(self, planned: list[PlannedAction], ends: list[FinalStatus], ids: dict[tuple[str, str], str]) -> None:
         self.planned = planned
         self.ends = ends
         self.ids = ids
@@ -66,14 +66,14 @@ async def plan(system: System, manifests: list[Object]) -> Plan:
     catalog = discover()
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
-    objects = await shadow(catalog, Cluster(system.kube, system.clock), manifests)
+    objects = await copy_objects(catalog, ApiClient(system.kube, system.clock), manifests)
     time = ShadowClock(system.clock.now())
     keys = [objects.apply(item, format_time(time.now())) for item in manifests]
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
-        resources = Resources(catalog, cloud.of, time)
-        concerned = objects.concerned(keys)
-        planned, ends = await play(catalog, objects, resources, time, policy(settings), concerned)
-    found = [(objects.get(one) or {}) for one in concerned]
+        resources = ShadowCloud(catalog, cloud.for_tenant, time)
+        concerned = objects.with_referrers(keys)
+        planned, ends = await simulate(catalog, objects, resources, time, engine_settings(settings), concerned)
+    found = [(objects.get(item) or {}) for item in concerned]
     ids = {(item["kind"], path(item)): (item.get("status") or {}).get("resourceID", "") for item in found}
     return Plan(planned, ends, ids)
 
@@ -85,7 +85,7 @@ def path(item: Object) -> str:
 def said(made: Plan, real: dict[tuple[str, str], str]) -> dict[str, list[str]]:
     """Returns the planned calls by collection and resource, with the IDs that the resources then got."""
     names = {one: real[where] for where, one in made.ids.items() if one.startswith("new-") and real.get(where)}
-    calls = [(one.call.method, one.call.path, one.call.body) for one in made.planned if one.call is not None]
+    calls = [(item.call.method, item.call.path, item.call.body) for item in made.planned if item.call is not None]
     return _grouped(calls, names)
 
 
@@ -144,7 +144,7 @@ def edited(chance: Random, items: list[Object]) -> list[Object]:
 
 @pytest.mark.parametrize("seed", SEEDS)
 async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> None:
-    chance = seeded(seed)
+    chance = seeded_random(seed)
     items = stack_of(chance.choice(["full", "server", "network", "no-server"]))
     async with running_system(seed=seed) as system:
         if chance.random() < 0.3:
@@ -160,7 +160,7 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
         real = {(i["kind"], path(i)): i["status"].get("resourceID", "") for i in await system.objects()}
         taken = [row for row in await system.writes(since) if row["status"] < 300]
         happened = [(row["method"], row["path"], row["requestBody"]) for row in taken]
-        assert _grouped(happened, {}) == said(made, real), report(made.planned, made.ends).data
+        assert _grouped(happened, {}) == said(made, real), build_report(made.planned, made.ends).data
         print(f"seed {seed}: {len(made.planned)} steps planned for {len(manifests)} manifests")  # noqa: T201 - shown with -s
         for end in made.ends:
             status = await system.status(end.kind, end.path.split("/")[1], end.path.split("/")[0])
@@ -168,7 +168,7 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
 
 
 async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
-    items = [item for kind in discover() for item in stack(discover(), kind).values()]
+    items = [item for kind in discover() for item in stack_samples(discover(), kind).values()]
     for item in items:
         item["metadata"]["namespace"] = "default"
         if item["kind"] == "SecurityRule":
@@ -177,7 +177,7 @@ async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
         made = await plan(system, items)
     assert [end.phase for end in made.ends] == ["Active"] * len(items), made.ends
     assert "nginx" in str(items)
-    assert "nginx" not in str(report(made.planned, made.ends).data)
+    assert "nginx" not in str(build_report(made.planned, made.ends).data)
 
 
 @pytest.mark.kinds("DBaaS", "KaaS")
@@ -186,7 +186,7 @@ async def test_a_plan_of_clusters_and_database_servers() -> None:
     async with running_system() as system:
         first = await plan(system, deepcopy(items))
         assert {end.phase for end in first.ends} == {"Active"}
-        assert "nodePools[jobs].flavorName" in str(report(first.planned, first.ends).data)
+        assert "nodePools[jobs].flavorName" in str(build_report(first.planned, first.ends).data)
         assert [doubt for item in items for doubt in unpublished(item["spec"])] == []
         await system.apply(*items)
         await system.until(system.all_active)
@@ -199,7 +199,7 @@ async def test_a_plan_of_clusters_and_database_servers() -> None:
         await asyncio.sleep(60)
         happened = [(row["method"], row["path"], row["requestBody"]) for row in await system.writes(since)]
     assert (_grouped(happened, {}), len(happened)) == (said(made, {}), 2)
-    shown = str(report(made.planned, made.ends).data)
+    shown = str(build_report(made.planned, made.ends).data)
     assert [name in shown for name in ("nodePools[main].nodes", "nodePools[jobs]", "nodePools[theirs]")] == [
         True,
         True,

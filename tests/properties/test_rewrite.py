@@ -6,11 +6,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from hooks.component.render.helm.dialect import Dialect
-from hooks.component.render.helm.rewrite import DELIMITERS, Form, rewrite
-from hooks.component.render.job import Reads
+from hooks.component.render.helm.rewrite import DELIMITERS, Replacement, rewrite
+from hooks.component.render.job import RenderContext
 from tests.support.rendering import chart, engine, job_of
 
-FORMS = {"ours": Form("list", ' | join " "'), "word": Form("list", " | len | toString")}
+FORMS = {"ours": Replacement("list", ' | join " "'), "word": Replacement("list", " | len | toString")}
 """Functions that the engine does not know. They do the same as `cat` and `(toString 0)`."""
 LEFT, RIGHT, OURS, WORD = "\1\2\3\4"
 
@@ -63,7 +63,9 @@ def spelled(template, *words):
 
 def rendered(template):
     files = {path: text.encode() for path, text in chart(a=template).items()}
-    return engine().render(files, {"ours": "value"}, {}, Dialect(job_of({}), Reads({})), str)["templates/a.yaml"]
+    return engine().render(files, {"ours": "value"}, {}, Dialect(job_of({}), RenderContext({})), str)[
+        "templates/a.yaml"
+    ]
 
 
 @given(st.lists(PART, max_size=4), st.sampled_from([DELIMITERS, ("{%", "%}"), ("[[", "]]")]), st.booleans())

@@ -13,8 +13,8 @@ from hypothesis import strategies as st
 
 from hooks.aruba.engine.read import tenancy
 from hooks.aruba.model import annotations
-from hooks.clock import Random, seeded
-from hooks.meta.times import LONGEST, format_time, parse_duration, parse_time
+from hooks.clock import Random, seeded_random
+from hooks.meta.times import MAX_DURATION, format_time, parse_duration, parse_time
 from tests.support import kinds
 from tests.support.running_system import running_system
 from tests.support.system import System
@@ -33,7 +33,7 @@ LOCKS = {"ARUBA_REFERENCE_POLICY": "granted", "ARUBA_ADOPTION_SCOPE": "namespace
 @example(TIMES[1])
 @example("9" * 250_000)
 def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
-    year = timedelta(seconds=LONGEST)
+    year = timedelta(seconds=MAX_DURATION)
     with suppress(ValueError):
         assert timedelta() <= parse_duration(text) <= year
     if at := parse_time(text):
@@ -73,8 +73,8 @@ async def scribble(system: System, chance: Random, keys: list[str]) -> None:
 @pytest.mark.parametrize("seed", range(12))
 async def test_no_text_raises_an_exception(seed: int) -> None:
     """Six seeds cover all annotations. Those that pause an object come last, because they hide the others."""
-    chance = seeded(seed)
-    keys = seeded(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]
+    chance = seeded_random(seed)
+    keys = seeded_random(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]
     pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
     async with running_system(environ=LOCKS if seed >= 6 else {}) as system:
         await kinds.active(system, "VPC")

@@ -12,9 +12,9 @@ from pathlib import Path
 import pytest
 
 from tools.release import known, offline
-from tools.release.audit import ASKED, audit
-from tools.release.installed import Installed, licence, look
-from tools.release.pins import IMAGE
+from tools.release.audit import SCANNED_LISTS, audit
+from tools.release.installed import InstalledPackage, find_installed, to_spdx
+from tools.release.pins import IMAGE_ENVIRONMENT
 
 ROOT = Path(__file__).parents[2]
 DEAF = ("", "Traceback\nConnectionError: could not resolve osv.example\n")
@@ -22,7 +22,7 @@ DEAF = ("", "Traceback\nConnectionError: could not resolve osv.example\n")
 
 @cache
 def versions():
-    return {pinned.file: {pin.name: pin.version for pin in pinned.pins} for pinned in offline.lists(ROOT)}
+    return {pinned.file: {pin.name: pin.version for pin in pinned.pins} for pinned in offline.read_pin_lists(ROOT)}
 
 
 @cache
@@ -31,14 +31,19 @@ def here(name):
     listed = versions()
     optional = listed["audit.txt"] | listed["docs.txt"]
     if name in optional and (name not in listed["test.txt"] or name == "colorama"):  # tests need it only on Windows
-        return Installed(optional[name], "MIT", "", ())
-    return look(name)
+        return InstalledPackage(optional[name], "MIT", "", ())
+    return find_installed(name)
 
 
 def asked():
     """Returns the name and version of all packages that are checked for vulnerabilities."""
-    listed = [pinned for pinned in offline.lists(ROOT) if pinned.file.removesuffix(".txt") in ASKED]
-    return {pin.name: pin.version for pinned in listed for pin in pinned.pins if pin.wanted({}) or pin.wanted(IMAGE)}
+    listed = [pinned for pinned in offline.read_pin_lists(ROOT) if pinned.file.removesuffix(".txt") in SCANNED_LISTS]
+    return {
+        pin.name: pin.version
+        for pinned in listed
+        for pin in pinned.pins
+        if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)
+    }
 
 
 def answer(vulnerable=(), skipped=()):
@@ -67,7 +72,7 @@ def run_audit(capsys, answers, look=here, **environ):
 
 
 def test_the_lists_of_this_repository_have_no_errors():
-    assert offline.faults(ROOT, offline.lists(ROOT), here) == []
+    assert offline.find_problems(ROOT, offline.read_pin_lists(ROOT), here) == []
 
 
 def test_the_licence_list_names_the_lgpl_part_of_pysequoia(capsys):
@@ -159,7 +164,7 @@ def test_problems_of_an_installed_package_are_reported(capsys, change, words):
     def odd(name):
         found = here(name)
         kept = {"version": found.version, "licence": found.licence, "python": found.python, "needs": ()}
-        return found if name != "h11" else change if change is None else Installed(**{**kept, **change})
+        return found if name != "h11" else change if change is None else InstalledPackage(**{**kept, **change})
 
     code, lines, _ = run_audit(capsys, [answer()], look=odd)
     assert code == 1
@@ -182,7 +187,7 @@ def test_lists_with_different_versions_are_reported(tmp_path):
     def change(name, text):
         return re.sub(r"^anyio==\S+", "anyio==99.0", text, flags=re.MULTILINE) if name == "runtime.txt" else text
 
-    found = offline.faults(root := copy(tmp_path, change), offline.lists(root), here)
+    found = offline.find_problems(root := copy(tmp_path, change), offline.read_pin_lists(root), here)
     assert any(line.startswith("local.txt: anyio is ") and line.endswith("and 99.0 in runtime.txt") for line in found)
 
 
@@ -192,7 +197,7 @@ def test_missing_and_outdated_dependencies_are_reported(tmp_path):
         text = re.sub(r"^hvac==(.*\n)( +--hash.*\n)+", "", text, flags=re.MULTILINE)
         return re.sub(r"^anyio==\S+", "anyio==1.0", text, flags=re.MULTILINE)
 
-    found = offline.faults(root := copy(tmp_path, change), offline.lists(root), here)
+    found = offline.find_problems(root := copy(tmp_path, change), offline.read_pin_lists(root), here)
     assert "runtime.txt: hvac is wanted by pyproject.toml and not listed: run `make requirements`" in found
     assert "runtime.txt: anyio 1.0 is not >=4.16, as pyproject.toml has it" in found
 
@@ -215,7 +220,7 @@ def test_an_unreadable_list_is_not_sent_to_a_service(tmp_path, capsys):
     ],
 )
 def test_licence_texts_become_spdx_names(offered, name):
-    assert licence(offered) == name
+    assert to_spdx(offered) == name
 
 
 @pytest.mark.parametrize(
@@ -231,7 +236,7 @@ def test_licence_texts_become_spdx_names(offered, name):
     ],
 )
 def test_allowed_licences(expression, fine):
-    assert offline.allowed(expression) is fine
+    assert offline.is_allowed(expression) is fine
 
 
 class Osv(BaseHTTPRequestHandler):
@@ -256,11 +261,11 @@ def test_the_real_pip_audit_uses_the_configured_service():
     threading.Thread(target=server.serve_forever, daemon=True).start()
     try:
         environ = {"AUDIT_OSV_URL": f"http://127.0.0.1:{server.server_address[1]}/v1/query"}
-        found = known.ask(["h11"], [ROOT / "requirements" / "runtime.txt"], environ, known.execute)
+        found = known.scan(["h11"], [ROOT / "requirements" / "runtime.txt"], environ, known.run_command)
     finally:
         server.shutdown()
         server.server_close()
     assert {"h11", "pydantic"} <= found.checked
-    assert [line for line in found.found if "GHSA-x" in line]
-    assert len(found.found) == 1
-    assert not found.silent
+    assert [line for line in found.vulnerabilities if "GHSA-x" in line]
+    assert len(found.vulnerabilities) == 1
+    assert not found.service_errors

@@ -12,15 +12,15 @@ from cyclonedx.schema import SchemaVersion
 from cyclonedx.validation.json import JsonStrictValidator
 
 from tools.release import bom
-from tools.release.installed import BUNDLED, Installed, look
-from tools.release.pins import IMAGE, read
+from tools.release.installed import BUNDLED, InstalledPackage, find_installed
+from tools.release.pins import IMAGE_ENVIRONMENT, read_pins
 
 ROOT = Path(__file__).parents[2]
 
 
 @pytest.fixture(scope="module")
 def text():
-    return bom.bill(ROOT)
+    return bom.build_sbom(ROOT)
 
 
 @pytest.fixture(scope="module")
@@ -41,7 +41,11 @@ def test_the_operator_is_the_root(document):
 
 
 def test_it_has_exactly_the_packages_of_the_image(document):
-    pins = {pin.name: pin for pin in read(ROOT / "requirements" / "runtime.txt").pins if pin.wanted(IMAGE)}
+    pins = {
+        pin.name: pin
+        for pin in read_pins(ROOT / "requirements" / "runtime.txt").pins
+        if pin.applies_to(IMAGE_ENVIRONMENT)
+    }
     parts = {part["name"]: part for part in document["components"]}
     assert parts.keys() == pins.keys()
     assert {"pydantic", "uvloop"} <= parts.keys()
@@ -67,24 +71,24 @@ def test_every_package_is_a_dependency(document):
 
 
 def test_it_is_reproducible(text, document):
-    assert bom.bill(ROOT) == text
+    assert bom.build_sbom(ROOT) == text
     assert "timestamp" not in document["metadata"]
 
     def relicensed(name):
-        found = look(name)
-        return Installed(found.version, "ISC", found.python, found.needs)
+        found = find_installed(name)
+        return InstalledPackage(found.version, "ISC", found.python, found.requirements)
 
-    assert json.loads(bom.bill(ROOT, look=relicensed))["serialNumber"] != document["serialNumber"]
+    assert json.loads(bom.build_sbom(ROOT, lookup=relicensed))["serialNumber"] != document["serialNumber"]
 
 
 def test_it_has_the_date_of_the_build():
-    dated = json.loads(bom.bill(ROOT, bom.epoch("1767225600")))
+    dated = json.loads(bom.build_sbom(ROOT, bom.parse_build_date("1767225600")))
     assert dated["metadata"]["timestamp"] == "2026-01-01T00:00:00+00:00"
 
 
 def test_the_command_writes_the_file(tmp_path, capsys):
     output = tmp_path / "deep" / "sbom.json"
-    assert bom.write(ROOT, output, {}) == 0
+    assert bom.write_sboms(ROOT, output, {}) == 0
     assert json.loads(output.read_text("utf-8"))["bomFormat"] == "CycloneDX"
     assert "components in" in capsys.readouterr().out
     assert "GPL" not in output.read_text("utf-8")
@@ -92,7 +96,7 @@ def test_the_command_writes_the_file(tmp_path, capsys):
 
 
 def test_the_component_image_names_the_lgpl_part_of_pysequoia():
-    parts = {part["name"]: part for part in json.loads(bom.bill(ROOT, extra="component"))["components"]}
+    parts = {part["name"]: part for part in json.loads(bom.build_sbom(ROOT, extra="component"))["components"]}
     assert [entry["expression"] for entry in parts["pysequoia"]["licenses"]] == ["Apache-2.0 AND LGPL-2.0-or-later"]
     inside = {part["name"]: part["licenses"][0]["license"]["id"] for part in parts["pysequoia"]["components"]}
     assert inside["sequoia-openpgp"] == "LGPL-2.0-or-later"
@@ -101,18 +105,20 @@ def test_the_component_image_names_the_lgpl_part_of_pysequoia():
 def test_the_known_copyleft_parts_are_those_that_the_wheels_list():
     """Many compiled wheels have a bill of materials of their own."""
     found = set()
-    for pin in read(ROOT / "requirements" / "runtime-component.txt").pins:
-        bills = [file for file in files(pin.name) if file.parent.name == "sboms"] if pin.wanted({}) else []
+    for pin in read_pins(ROOT / "requirements" / "runtime-component.txt").pins:
+        bills = [file for file in files(pin.name) if file.parent.name == "sboms"] if pin.applies_to({}) else []
         for part in (part for file in bills for part in json.loads(file.read_text("utf-8")).get("components", ())):
             for entry in part.get("licenses", ()):
                 terms = entry.get("expression") or entry["license"].get("id", "")
                 if all("GPL" in choice for choice in terms.split(" OR ")):
                     found.add((pin.name, part["name"], terms))
-    assert found == {(name, one, inside.licence) for name, inside in BUNDLED.items() for one in inside.libraries}
+    assert found == {
+        (name, library, inside.licence) for name, inside in BUNDLED.items() for library in inside.libraries
+    }
 
 
 def test_an_invalid_date_is_rejected(tmp_path, capsys):
-    assert bom.write(ROOT, tmp_path / "sbom.json", {"SOURCE_DATE_EPOCH": "yesterday"}) == 2
+    assert bom.write_sboms(ROOT, tmp_path / "sbom.json", {"SOURCE_DATE_EPOCH": "yesterday"}) == 2
     assert capsys.readouterr().err == (
         "sbom: SOURCE_DATE_EPOCH is 'yesterday': give whole seconds since 1970, or leave it unset\n"
     )
@@ -121,8 +127,8 @@ def test_an_invalid_date_is_rejected(tmp_path, capsys):
 
 @pytest.mark.parametrize(
     ("found", "words"),
-    [(None, "is not installed here"), (Installed("0", "MIT", "", ()), "but 0 is installed")],
+    [(None, "is not installed here"), (InstalledPackage("0", "MIT", "", ()), "but 0 is installed")],
 )
 def test_other_installed_versions_are_rejected(found, words):
-    with pytest.raises(bom.CannotTell, match=words):
-        bom.bill(ROOT, look=lambda name: found)
+    with pytest.raises(bom.SbomError, match=words):
+        bom.build_sbom(ROOT, lookup=lambda name: found)

@@ -7,7 +7,7 @@ import tomllib
 from pathlib import Path
 
 from tests.supply.containerfile import stages
-from tools.release.pins import IMAGE, read
+from tools.release.pins import IMAGE_ENVIRONMENT, read_pins
 
 ROOT = Path(__file__).parents[2]
 FILE = ROOT / "Containerfile"
@@ -18,7 +18,7 @@ BUILD, RUNTIME = STAGES
 def test_the_python_version_matches_the_bill_of_materials_and_the_project():
     python = re.search(r"python:(3\.\d+)", ARGUMENTS["BASE"])[1]
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
-    assert IMAGE["python_version"] == python
+    assert IMAGE_ENVIRONMENT["python_version"] == python
     assert f"Programming Language :: Python :: {python}" in project["classifiers"]
 
 
@@ -32,15 +32,15 @@ def test_only_wheels_with_hashes_are_installed():
     assert "--no-index" in own
     assert not [run for run in RUNTIME.all("RUN") if " install " in run]
     for name in lists:
-        listed = read(ROOT / name)
-        assert not listed.faults
+        listed = read_pins(ROOT / name)
+        assert not listed.problems
         assert all(pin.hashes for pin in listed.pins)
 
 
 def test_the_build_list_has_the_requirements_of_the_build_system():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
     assert project["dependency-groups"]["build"] == project["build-system"]["requires"]
-    assert {"hatchling"} <= {pin.name for pin in read(ROOT / "requirements" / "build.txt").pins}
+    assert {"hatchling"} <= {pin.name for pin in read_pins(ROOT / "requirements" / "build.txt").pins}
 
 
 def test_it_runs_as_a_numeric_user_without_root_rights():

@@ -20,7 +20,7 @@ from packaging.utils import canonicalize_name
 
 from hooks.http import AsyncClient
 from tests.supply.containerfile import stages
-from tools.release.pins import read
+from tools.release.pins import read_pins
 
 pytestmark = pytest.mark.sweep
 
@@ -190,7 +190,7 @@ for room in rooms.split():
 
 def test_serve_needs_only_the_packages_of_the_image():
     """The test above has all packages of the test environment. The image has only the runtime list."""
-    held = {pin.name for pin in read(ROOT / "requirements" / "runtime.txt").pins}
+    held = {pin.name for pin in read_pins(ROOT / "requirements" / "runtime.txt").pins}
     owners = {name: {canonicalize_name(o) for o in some} for name, some in packages_distributions().items()}
     lacking = [name for name, some in owners.items() if name.isidentifier() and not some & held]
     assert {"rich", "cel", "pytest"} <= set(lacking)

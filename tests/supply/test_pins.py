@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from tools.release.pins import IMAGE, read
+from tools.release.pins import IMAGE_ENVIRONMENT, read_pins
 
 GOOD = f"alpha==1.0 \\\n    --hash=sha256:{'a' * 64} \\\n    --hash=sha256:{'b' * 64}\n"
 
@@ -10,7 +10,7 @@ GOOD = f"alpha==1.0 \\\n    --hash=sha256:{'a' * 64} \\\n    --hash=sha256:{'b' 
 def listed(tmp_path, text):
     path = tmp_path / "some.txt"
     path.write_text(text, "utf-8")
-    return read(path)
+    return read_pins(path)
 
 
 def test_a_pin_has_its_name_version_marker_and_hashes(tmp_path):
@@ -19,8 +19,8 @@ def test_a_pin_has_its_name_version_marker_and_hashes(tmp_path):
     assert found.faults == ()
     first, second = found.pins
     assert (first.name, first.version, first.hashes) == ("big-name", "2!1.0.post1", ("sha256:" + "c" * 64,))
-    assert not first.wanted(IMAGE)
-    assert second.wanted(IMAGE)
+    assert not first.wanted(IMAGE_ENVIRONMENT)
+    assert second.wanted(IMAGE_ENVIRONMENT)
     assert len(second.hashes) == 2
 
 

@@ -8,13 +8,13 @@ import pytest
 
 from hooks import __version__
 from tests.support.pages import TOP
-from tools.release.release import notes, release
+from tools.release.release import build_release, release_notes
 
 
 def test_a_chart_of_another_version_is_refused(tmp_path, capsys):
     (tmp_path / "pyproject.toml").write_text('[project]\nversion = "9.0.0"')
     (tmp_path / "helm").symlink_to(TOP / "helm")
-    assert release(tmp_path, tmp_path / "dist", find=lambda _name: None) == 1
+    assert build_release(tmp_path, tmp_path / "dist", find=lambda _name: None) == 1
     assert "but pyproject.toml has 9.0.0" in capsys.readouterr().err
 
 
@@ -22,17 +22,17 @@ def test_a_failed_build_leaves_nothing(tmp_path):
     engine = tmp_path / "docker"
     engine.write_text('#!/bin/sh\ntest "$1" = version\n')
     engine.chmod(0o755)
-    assert release(TOP, tmp_path / "dist", find=lambda name: shutil.which(name, path=tmp_path)) == 1
+    assert build_release(TOP, tmp_path / "dist", find=lambda name: shutil.which(name, path=tmp_path)) == 1
     assert list((tmp_path / "dist").iterdir()) == []
 
 
 def test_notes_come_from_the_changelog(tmp_path):
     (tmp_path / "CHANGELOG.md").write_text("# Changelog\n## 1.1.0 (May)\n### Added\nnew\n\n## 1.0.0 (April)\nold\n")
-    assert notes(tmp_path, "1.1.0") == "## 1.1.0 (May)\n### Added\nnew\n"
+    assert release_notes(tmp_path, "1.1.0") == "## 1.1.0 (May)\n### Added\nnew\n"
 
 
 def test_the_changelog_has_the_present_version():
-    assert notes(TOP, __version__).startswith(f"## {__version__}")
+    assert release_notes(TOP, __version__).startswith(f"## {__version__}")
 
 
 @pytest.mark.parametrize("changelog", [None, "## 9.0.0-rc1\nnew\n", "### 9.0.0\nnew\n", "## 9.0.0\n\n## 8.0.0\nold\n"])
@@ -43,6 +43,6 @@ def test_a_version_without_notes_is_refused(tmp_path, capsys, changelog):
     engine = tmp_path / "docker"
     engine.write_text('#!/bin/sh\ntest "$1" = version\n')
     engine.chmod(0o755)
-    assert release(tmp_path, tmp_path / "dist", find=lambda name: shutil.which(name, path=tmp_path)) == 1
+    assert build_release(tmp_path, tmp_path / "dist", find=lambda name: shutil.which(name, path=tmp_path)) == 1
     assert "CHANGELOG.md has no notes for 9.0.0: write them below a heading `## 9.0.0`" in capsys.readouterr().err
     assert list((tmp_path / "dist").iterdir()) == []

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.clock import Random, seeded
+from hooks.clock import Random, seeded_random
 from tests.support.checks import no_duplicates, no_leftovers, settled
 from tests.support.manifests import name_of
 from tests.support.system import System
@@ -18,7 +18,7 @@ Object = dict[str, Any]
 def order(seed: int) -> Random:
     """Returns the random source for an order, and prints the seed for a failing test."""
     print(f"order seed {seed}")  # noqa: T201 - pytest shows it with the failure
-    return seeded(seed)
+    return seeded_random(seed)
 
 
 async def apply_all(system: System, items: list[Object], chance: Random, within: float = 300.0) -> float:

@@ -20,7 +20,7 @@ class Health(NamedTuple):
 
 def script() -> str:
     """Returns the Lua script in the page's ConfigMap."""
-    (block,) = (one for one in re.findall(r"```yaml\n(.*?)```", PAGE.read_text(), re.DOTALL) if "health.lua" in one)
+    (block,) = (item for item in re.findall(r"```yaml\n(.*?)```", PAGE.read_text(), re.DOTALL) if "health.lua" in item)
     customizations = yaml.safe_load(yaml.safe_load(block)["data"]["resource.customizations"])
     assert [*customizations] == ["arubacloud.com/*"]
     return str(customizations["arubacloud.com/*"]["health.lua"])

@@ -189,7 +189,7 @@ class Flux:
         else:
             stalls = kind == "HelmChart"  # only then has a failed attempt observed the generation
             earlier = [
-                one for one in live.get("status", {}).get("conditions", ()) if one["type"] == "ArtifactInStorage"
+                item for item in live.get("status", {}).get("conditions", ()) if item["type"] == "ArtifactInStorage"
             ]
             conditions = [
                 condition(type_, "True", "failed") for type_ in ("Stalled" if stalls else "Reconciling", "FetchFailed")

@@ -71,7 +71,9 @@ def current(item: Object) -> bool:
     itself.
     """
     status = item.get("status", {})
-    observed = {one.get("observedGeneration") for one in (status, condition(item, "Ready"), condition(item, "Stalled"))}
+    observed = {
+        entry.get("observedGeneration") for entry in (status, condition(item, "Ready"), condition(item, "Stalled"))
+    }
     return observed == {item.get("metadata", {}).get("generation", status.get("observedGeneration"))}
 
 

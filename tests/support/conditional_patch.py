@@ -6,7 +6,7 @@ from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
 from hooks.clock import Clock
 from hooks.contract.requests import Parent
 from hooks.http import AsyncClient
-from hooks.kube import Kube
+from hooks.kube import KubeClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import Patched, Stale
 from hooks.runtime.live import patch_if_fresh
@@ -28,7 +28,7 @@ FORGED_METADATA = (
 async def check_conditional_patch(client: AsyncClient, clock: Clock) -> None:
     """Only the true object is patched, and that takes one request."""
     verbs: list[str] = []
-    kube = Kube(client, clock, GROUP, VERSION, "test", lambda verb, *_: verbs.append(verb))
+    kube = KubeClient(client, clock, GROUP, VERSION, "test", lambda verb, *_: verbs.append(verb))
     item, path = vpc(), f"/apis/{API_VERSION}/namespaces/default/vpcs"
     item["metadata"] = {"name": "compared", "annotations": {"example.com/stays": "yes", "example.com/goes": "yes"}}
     raw = (await client.post(path, json=item)).raise_for_status().json()

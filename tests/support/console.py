@@ -27,7 +27,7 @@ async def call(system: System, method: str, path: str, body: Object) -> None:
 async def row(system: System, kind: str, name: str) -> Object:
     """Returns the object's resource as the simulated cloud stores it."""
     resource = (await system.status(kind, name))["resourceID"]
-    [found] = [one for one in await system.resources(kind) if one["id"] == resource]
+    [found] = [item for item in await system.resources(kind) if item["id"] == resource]
     return found
 
 

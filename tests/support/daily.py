@@ -8,8 +8,8 @@ from importlib import import_module
 from typing import Any
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.cluster import Cluster
-from hooks.cli.shared.objects import Objects
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.objects import ObjectClient
 from hooks.http import Response
 from hooks.meta.outcomes import KubeFailure
 from tests.support.system import System
@@ -20,17 +20,17 @@ Before = Callable[[str, dict[str, Any]], Awaitable[Response | None]]
 async def command(system: System, line: str, before: Before | None = None) -> int:
     """Returns the exit code. `before` sees method and arguments of each write, and may answer in the server's place."""
 
-    class Disturbed(Cluster):
-        async def ask(self, method: str, path: str, **request: Any) -> Response | KubeFailure:
-            answer = await before(method, request) if before and method != "GET" else None
-            return answer or await super().ask(method, path, **request)
+    class Disturbed(ApiClient):
+        async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
+            answer = await before(method, options) if before and method != "GET" else None
+            return answer or await super().request(method, path, **options)
 
     name, *words = line.split()
     module, parser = import_module(f"hooks.cli.{name}"), ArgumentParser()
     module.add_arguments(parser)
     args = parser.parse_args(words)
     await system.clock.sleep(0.01)
-    objects = Objects(Disturbed(system.kube, system.clock), discover(), getattr(args, "timeout", 0.0))
+    objects = ObjectClient(Disturbed(system.kube, system.clock), discover(), getattr(args, "timeout", 0.0))
     return await module.work(objects, "" if args.all_namespaces else args.namespace or "default", args)
 
 

@@ -77,7 +77,7 @@ async def until_reason(system: System, kind: str, reason: str, name: str = "shop
 
     async def shown() -> bool:
         conditions = (await system.status(kind, name, namespace)).get("conditions", ())
-        return any((one["type"], one["reason"]) == ("Ready", reason) for one in conditions)
+        return any((condition["type"], condition["reason"]) == ("Ready", reason) for condition in conditions)
 
     await system.until(shown, within=900, every=1)
     return (await system.status(kind, name, namespace)).get("message", "")

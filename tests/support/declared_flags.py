@@ -17,7 +17,11 @@ def declared_flags(method: str, path: str) -> tuple[set[str], set[str]]:
         document = load(name)
         call = document["paths"].get(pattern, {}).get(method.lower())
         if call is not None:
-            query = {one["name"] for one in call.get("parameters", ()) if one.get("schema") == {"type": "boolean"}}
+            query = {
+                parameter["name"]
+                for parameter in call.get("parameters", ())
+                if parameter.get("schema") == {"type": "boolean"}
+            }
             return set(_booleans(document, call)), query
     raise AssertionError(f"{operation.name} is in no file")
 

@@ -112,7 +112,7 @@ async def up_to_date(system: System, kind: str) -> bool:
 async def uris(system: System, field: str, value: Any) -> list[str]:
     """Returns the cloud paths of the referenced objects' resources, sorted."""
     target = TARGETS[field]
-    ids = [(await system.status(target, one["name"]))["resourceID"] for one in as_list(value)]
+    ids = [(await system.status(target, item["name"]))["resourceID"] for item in as_list(value)]
     return sorted(row["uri"] for row in await system.resources(target) if row["id"] in ids)
 
 
@@ -132,7 +132,7 @@ def cloud_has(system: System, kind: str, resource_id: str, field: str) -> Any:
     if field == "powerState":
         return {"Active": "On", "Stopped": "Off"}[one.state]
     if field in TARGETS:
-        held = one.bound(TARGETS[field])
+        held = one.linked(TARGETS[field])
         return sorted(other.uri for other in held if other is not one.hidden["boot"])
     if field == "nodePools":
         names = ("name", "flavorName", "zone", "nodes")

@@ -20,7 +20,11 @@ IGNORED = "tenant"
 
 def supplied(kind: str) -> list[str]:
     """Returns the fields that the subject cannot have, because its references give their values."""
-    return [one.supplies.field for one in kinds.KINDS[kind].references if one.supplies and one.name in data(kind).spec]
+    return [
+        reference.supplies.field
+        for reference in kinds.KINDS[kind].references
+        if reference.supplies and reference.name in data(kind).spec
+    ]
 
 
 FIXED = [
@@ -70,7 +74,7 @@ def _named(kind: str, name: str) -> list[Object]:
         item["spec"]["tenant"] = "ARU-000002"
         for reference, found in references(item):
             found["name"] = name
-            before += [one for one in _named(TARGETS[reference], name) if one not in before]
+            before += [entry for entry in _named(TARGETS[reference], name) if entry not in before]
     if name == "plain":
         item["spec"] = {key: value for key, value in item["spec"].items() if key not in ("bootable", "image")}
     if kind == "DBaaSDatabase":

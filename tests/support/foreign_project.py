@@ -10,7 +10,7 @@ import asyncio
 from typing import Any
 
 from hooks.http import AsyncClient
-from hooks.simulator import ADMIN, token_path
+from hooks.simulator import ADMIN_PATH, token_path
 
 Object = dict[str, Any]
 DISK = {"sizeGb": 30, "billingPeriod": "Hour", "dataCenter": "ITBG-2", "type": "Performance"}
@@ -27,7 +27,7 @@ class ForeignProject:
         self.project = ""
 
     async def admin(self, method: str, path: str, body: Any = None) -> Any:
-        answer = await self.http.request(method, f"{ADMIN}/{path}", json=body)
+        answer = await self.http.request(method, f"{ADMIN_PATH}/{path}", json=body)
         assert answer.status_code == 200, answer.text
         return answer.json()
 

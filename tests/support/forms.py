@@ -17,9 +17,9 @@ y Y n N yes Yes YES yEs no No NO on On ON off Off OFF true True TRUE tRUE false 
 KEYS = "1 010 0x10 1.0 1.50 1e3 1e7 123456.789 0.00001 y no true 12:30 2026-01-02 =".split()
 
 BODIES = {
-    "plain": "a:\n" + "".join(f"- k: {one}\n" for one in SCALARS if one != "-"),
-    "quoted": "a:\n" + "".join(f"- '{one}'\n" for one in SCALARS),
-    "keys": "a:\n" + "".join(f"- {one}: x\n" for one in KEYS),
+    "plain": "a:\n" + "".join(f"- k: {scalar}\n" for scalar in SCALARS if scalar != "-"),
+    "quoted": "a:\n" + "".join(f"- '{scalar}'\n" for scalar in SCALARS),
+    "keys": "a:\n" + "".join(f"- {key}: x\n" for key in KEYS),
     "empty": "a:\nb: ''\nc: {}\nd: []\ne: 2026-01-02 03:04:05\n",
     "flow": "a: [12:30, http://x/y, a b, {k: v, l}, [1,2,],]\nb: {'k':1}\n",
     "tags": "a: [!!str 1, !!int '2', !!float 3, !!bool 'yes', !!null '', !!binary aGk=, !own 4]\nb: !!set {x}\n",

@@ -21,8 +21,8 @@ REFUSAL = {
 
 async def standing(system: System, kind: str) -> str:
     """Returns `<phase>/<reason>` of every phase condition that is True."""
-    true = [one for one in phases(await shown(system, kind)).values() if one["status"] == "True"]
-    return ", ".join(f"{one['type']}/{one['reason']}" for one in true if one["type"] != "ChangeRefused")
+    true = [phase for phase in phases(await shown(system, kind)).values() if phase["status"] == "True"]
+    return ", ".join(f"{item['type']}/{item['reason']}" for item in true if item["type"] != "ChangeRefused")
 
 
 async def until_standing(system: System, kind: str, wanted: str, within: float = 30) -> None:

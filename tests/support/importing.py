@@ -7,11 +7,11 @@ from typing import Any
 
 import yaml
 
-from hooks.aruba.importing import Found, Import, Place, select, survey
-from hooks.aruba.importing.survey import Survey
+from hooks.aruba.importing import FoundResource, ImportResult, ImportTarget, build_import, read_project
+from hooks.aruba.importing.survey import ProjectContents
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.settings import Settings
-from hooks.cli.import_.text import stream
+from hooks.cli.import_.text import format_stream
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.http import AsyncClient
 from tests.support.adoption import allow_adoption
@@ -21,7 +21,7 @@ from tests.support.system import System
 Object = dict[str, Any]
 
 
-async def imported(system: System, project: str, take_over: bool = False) -> tuple[Import, list[Object]]:
+async def imported(system: System, project: str, take_over: bool = False) -> tuple[ImportResult, list[Object]]:
     """Returns the manifests that the `import` command writes."""
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
@@ -31,11 +31,13 @@ async def imported(system: System, project: str, take_over: bool = False) -> tup
         AsyncClient(transport=system.net) as http,
         RetryingCloud(settings, http, system.clock, "", print) as cloud,
     ):
-        reading = await cloud.item(kind.collection.path, project)
-        seen = await survey(catalog, Found(kind, kind.collection.path, reading.live), cloud.listing, cloud.item)
-    assert isinstance(seen, Survey)
-    made = select(catalog, seen.found, Place("adopted", take_over=take_over))
-    return made, [item for item in yaml.safe_load_all(stream(made, seen, project)) if item]
+        reading = await cloud.get_resource(kind.collection.path, project)
+        seen = await read_project(
+            catalog, FoundResource(kind, kind.collection.path, reading.live), cloud.list_resources, cloud.get_resource
+        )
+    assert isinstance(seen, ProjectContents)
+    made = build_import(catalog, seen.found, ImportTarget("adopted", take_over=take_over))
+    return made, [item for item in yaml.safe_load_all(format_stream(made, seen, project)) if item]
 
 
 def by_id(rows: list[Object]) -> dict[str, Object]:
@@ -50,8 +52,8 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     await system.apply(*reversed(items))
     await system.until(lambda: all_settled(system))
     ids = {item["status"]["resourceID"] for item in await system.objects()}
-    originals = (one for one in system.simulator.world.store if not one.hidden.get("mirror"))
-    parts = {own.id for one in originals for own in one.hidden.get("own", ())}
+    originals = (entry for entry in system.simulator.world.store if not entry.hidden.get("mirror"))
+    parts = {own.id for original in originals for own in original.hidden.get("own", ())}
     rows = {key: row for key, row in before.items() if key not in parts}
     named = {key: row["name"] for key, row in rows.items() if system.catalog[row["kind"]].collection.by_name}
     assert set(map(unstamped, ids)) == {named.get(key, key) for key in rows}

@@ -14,7 +14,7 @@ def changed(kind, change):
 
 def _each(kind, field, wrong, right, change=None):
     change = change or (lambda value: {field: value})
-    return [(kind, change(one), field) for one in wrong] + [(kind, change(one), "") for one in right]
+    return [(kind, change(item), field) for item in wrong] + [(kind, change(item), "") for item in right]
 
 
 def _ref(name):

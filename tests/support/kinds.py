@@ -53,13 +53,13 @@ def _referenced(item: Object) -> Iterator[Object]:
     yield from deepcopy(data(item["kind"]).beside)
     for field in KINDS[item["kind"]].references:
         value = item["spec"].get(field.name)
-        for one in value if isinstance(value, list) else [value]:
-            if one is not None and field.to is not None:
+        for entry in value if isinstance(value, list) else [value]:
+            if entry is not None and field.to is not None:
                 target = subject(field.to.kind)
                 if (changes := deepcopy(data(item["kind"]).own.get(field.name))) is not None:
                     spec = {key: value for key, value in (target["spec"] | changes).items() if value is not None}
                     consent = {"allow_restore": item["metadata"]["name"]} if field.overwrites else {}
-                    target = make(field.to.kind, one["name"], spec, **consent)
+                    target = make(field.to.kind, entry["name"], spec, **consent)
                 yield target
 
 

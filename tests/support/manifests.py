@@ -45,7 +45,7 @@ def references(item: Object) -> list[tuple[str, Object]]:
     found: list[tuple[str, Object]] = []
     for field, value in item["spec"].items():
         if field in TARGETS:
-            found += [(field, one) for one in (value if isinstance(value, list) else [value])]
+            found += [(field, entry) for entry in (value if isinstance(value, list) else [value])]
     return found
 
 

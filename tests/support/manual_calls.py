@@ -104,7 +104,7 @@ async def manual_calls(kind: str, settled: bool = False, **options: Any) -> Asyn
 def kill_operator(system: System) -> None:
     """Kills the only replica with everything in its memory. The cloud still performs requests that were sent."""
     system.net.cut(HOOKS)
-    system.operator.gate.cut_off()
+    system.operator.limiter.cancel_all()
 
 
 def restart_operator(system: System) -> None:

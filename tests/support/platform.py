@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any, NamedTuple
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from hooks.local.lean_client import LeanClient
 from tests.support.component.running import RunningCluster, running_components
@@ -25,7 +25,7 @@ class Platform(NamedTuple):
     async def new_cluster(self, host: str = "kaas.test") -> User:
         """Starts the API server that a KaaS leads to from now on."""
         net, clock = self.cluster.net, self.cluster.clock
-        net.hosts[host] = KubernetesApi(clock, seeded(len(net.hosts) + 1)).app
+        net.hosts[host] = KubernetesApi(clock, seeded_random(len(net.hosts) + 1)).app
         await self.system.admin("POST", "kubeconfig", {"content": kubeconfig(f"http://{host}")})
         return User(LeanClient(transport=net, base_url=f"http://{host}"), clock)
 

@@ -11,28 +11,31 @@ from typing import Any
 from hooks.component.controllers.lookups import api_resources
 from hooks.component.controllers.rendering import build_job
 from hooks.component.render import pipeline
-from hooks.component.render.files import named, selected
-from hooks.component.render.helm.engine import Engine
+from hooks.component.render.files import select_files, select_path
+from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.helm.gateway import Gateway
-from hooks.component.render.job import Answer, Job, Question
-from hooks.component.render.process import Asked, Rendered, read_reply
-from hooks.component.sources.secrets import SECRET, Secrets
-from hooks.meta.resources import Resource
+from hooks.component.render.job import Answer, Query, RenderJob
+from hooks.component.render.process import RenderResult, WorkerQuery, read_reply
+from hooks.component.sources.secrets import SECRET, ReferencedData
+from hooks.meta.resources import ApiResource
 from tests.support.time import EPOCH
 
 Files = Mapping[str, str | bytes]
 ANSWERS = {
     ("version",): ({"gitVersion": "v1.36.3", "major": "1", "minor": "36"}, ""),
-    ("resources",): (api_resources([SECRET, Resource("apps", "v1", "Deployment", "deployments", namespaced=True)]), ""),
+    ("resources",): (
+        api_resources([SECRET, ApiResource("apps", "v1", "Deployment", "deployments", namespaced=True)]),
+        "",
+    ),
     ("seed",): (b"seed", ""),
 }
 
 
 @cache
-def engine() -> Engine:
+def engine() -> HelmEngine:
     gateway = Gateway()
     gateway.start()
-    return Engine(gateway)
+    return HelmEngine(gateway)
 
 
 class InProcess:
@@ -43,8 +46,8 @@ class InProcess:
 
     running = True
 
-    async def ask(self, request: bytes, seconds: float) -> Rendered | Asked:
-        return read_reply(pipeline.answer(request, engine()))
+    async def send(self, request: bytes, seconds: float) -> RenderResult | WorkerQuery:
+        return read_reply(pipeline.run_job(request, engine()))
 
     async def start(self) -> None:
         pass
@@ -53,31 +56,33 @@ class InProcess:
         pass
 
 
-def job_of(files: Files, **spec: Any) -> Job:
+def job_of(files: Files, **spec: Any) -> RenderJob:
     """Returns the job of the Component default/app, with the usual answers."""
     component = {
         "metadata": {"name": "app", "namespace": "default"},
         "spec": {"sourceRef": {}, **spec},
         "status": {"processingDigest": "digest"},
     }
-    job = build_job(component, files, Secrets((), {}, {}, {}), EPOCH)
+    job = build_job(component, files, ReferencedData((), {}, {}, {}), EPOCH)
     return job._replace(answers={**ANSWERS, ("component",): (component, "")})
 
 
-def run(job: Job, files: Files | None = None) -> Rendered:
+def run(job: RenderJob, files: Files | None = None) -> RenderResult:
     """Renders a job. A lookup that it has no answer for finds nothing."""
     while True:
-        result = read_reply(pipeline.answer(marshal.dumps(tuple(job)), engine()))
-        assert isinstance(result, Rendered)
-        missing = [question for question in result.questions if question not in job.answers]
+        result = read_reply(pipeline.run_job(marshal.dumps(tuple(job)), engine()))
+        assert isinstance(result, RenderResult)
+        missing = [question for question in result.queries if question not in job.answers]
         if not missing:
             return result
-        for one in missing:
-            job.answers[one] = (_found(files or {}, *one), "")
+        for item in missing:
+            job.answers[item] = (_found(files or {}, *item), "")
 
 
 def _found(files: Files, subject: str, *paths: str) -> Any:
-    return selected(files, *paths) if subject == "files" else named(files, paths) if subject == "named" else []
+    return (
+        select_path(files, *paths) if subject == "files" else select_files(files, paths) if subject == "named" else []
+    )
 
 
 def objects_of(files: Files, **spec: Any) -> list[dict[str, Any]]:
@@ -116,6 +121,6 @@ def chained(kind: str, count: int) -> dict[str, str]:
     return chart(a=text) if kind == "chart" else {"a.yaml": text}
 
 
-async def next_link(question: Question) -> Answer:
+async def next_link(question: Query) -> Answer:
     """Answers for `chained`."""
     return ANSWERS.get(question) or ({"data": {"next": str(int(question[4]) + 1)}}, "")

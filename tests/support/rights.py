@@ -99,5 +99,5 @@ async def answers_of_rbac(user: User) -> None:
             'currently held:\n{APIGroups:[""], Resources:["secrets"], Verbs:["get" "list"]}'
         ),
     ]
-    assert answers == expected, [one for one in answers if one not in expected]
+    assert answers == expected, [answer for answer in answers if answer not in expected]
     assert "not currently held" in await ask("POST", f"{roles}/rolebindings", binding("me", "rbac", "cluster-admin"))

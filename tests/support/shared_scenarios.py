@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from tests.support.apply_and_delete import apply_all, delete_all, ended
 from tests.support.checks import no_refusals, settled
 from tests.support.go_samples import sample_sets, samples
@@ -56,7 +56,7 @@ def _as_set(value: Any) -> set[str]:
 
 async def whole(system: System, items: list[Object], seed: int) -> None:
     """Applies everything in random order, then deletes everything in random order."""
-    chance = seeded(seed)
+    chance = seeded_random(seed)
     await apply_all(system, items, chance)
     await ids_are_right(system)
     assert len(await system.resources()) == len(items)
@@ -118,7 +118,7 @@ async def three_namespaces(system: System) -> None:
 
 async def project_alone(system: System) -> None:
     """S21: deleting the Project deletes all its children first, in two Namespaces."""
-    await apply_all(system, spread(stack_of("full"), ["net", "apps"]), seeded(21))
+    await apply_all(system, spread(stack_of("full"), ["net", "apps"]), seeded_random(21))
     project = next(item for item in await system.objects() if item["kind"] == "Project")
     await system.delete("Project", name_of(project), project["metadata"]["namespace"])
     await ended(system)
@@ -128,7 +128,7 @@ async def project_alone(system: System) -> None:
 async def namespace_alone(system: System) -> None:
     """Cases 10, 61: deleting the Namespace deletes all its objects. It is gone when the cloud resources are gone."""
     items = spread(stack_of("network"), ["team-a"])
-    await apply_all(system, items, seeded(61))
+    await apply_all(system, items, seeded_random(61))
     answer = await system.kube.delete("/api/v1/namespaces/team-a")
     assert answer.status_code in (200, 202), answer.text
     await ended(system)
@@ -141,7 +141,7 @@ async def namespace_alone(system: System) -> None:
 
 async def changes(system: System) -> None:
     """An edit reaches the cloud and the object is Active again. An edit of an immutable field is rejected."""
-    await apply_all(system, stack_of("network-and-volume"), seeded(16))
+    await apply_all(system, stack_of("network-and-volume"), seeded_random(16))
     before = len(await system.writes())
     await system.patch("VPC", "shop", {"spec": {"tags": ["edited-tag"]}})
 
@@ -157,7 +157,7 @@ async def changes(system: System) -> None:
     answer = await system.kube.patch(url, json={"spec": {"cidr": "10.99.0.0/24"}}, headers=headers)
     assert answer.status_code == 422, answer.text
     assert "spec.cidr" in answer.json()["message"]
-    await delete_all(system, seeded(17))
+    await delete_all(system, seeded_random(17))
 
 
 SCENARIOS: dict[str, Scenario] = {

@@ -16,7 +16,7 @@ Key = tuple[str, str, str]
 
 
 def seconds(timings: Timings, kind: str, operation: str) -> float:
-    pace = timings.pace(kind, operation)
+    pace = timings.duration(kind, operation)
     return pace.seconds if isinstance(pace, AfterSeconds) else 0.0
 
 

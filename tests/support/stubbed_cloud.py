@@ -160,8 +160,8 @@ def boot_volume(number: int) -> Object:
 
 def of_registries(kind: str, count: int) -> list[Object]:
     """Returns the addresses and volumes of so many registries from `one_of_many`."""
-    own = [one for one in kinds.needs(kind) if one["metadata"]["name"] == "registry"]
-    return [one | {"metadata": one["metadata"] | {"name": f"registry-{n:02}"}} for one in own for n in range(count)]
+    own = [need for need in kinds.needs(kind) if need["metadata"]["name"] == "registry"]
+    return [item | {"metadata": item["metadata"] | {"name": f"registry-{n:02}"}} for item in own for n in range(count)]
 
 
 def another_subnet() -> Object:

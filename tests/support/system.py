@@ -24,16 +24,16 @@ from hooks.aruba.names import operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
 from hooks.aruba.sources import VaultPort
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi
 from hooks.local.lean_client import LeanClient
 from hooks.local.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
-from hooks.simulator import ADMIN, FAST, Simulator, Timings, token_path
+from hooks.simulator import ADMIN_PATH, FAST, Simulator, Timings, token_path
 from hooks.simulator.quirks import Quirks
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import logger
+from hooks.telemetry.log import create_logger
 from hooks.telemetry.metrics import Metrics
 from tests.support import tag_in_name
 from tests.support.loopback import Loopback
@@ -76,7 +76,7 @@ class System:
         self.simulator = Simulator(self.clock, seed=seed, timings=timings)
         # A cloud that refuses a second resource with the same name would hide a create that was sent twice.
         self.simulator.world.set_quirks(Quirks(unsafe_defaults=True, unique_names=False))
-        self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded(seed))
+        self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded_random(seed))
         self.net = Loopback({CLOUD: self.simulator.app, BEHIND: self.simulator.app, KUBE: self.kubernetes.app})
         self.kube = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
         self.cloud = LeanClient(transport=self.net, base_url=f"http://{BEHIND}", timeout=30)
@@ -97,17 +97,17 @@ class System:
         """The kinds that run, with their plurals."""
         return {kind.names.kind: kind.names.plural for kind in self.catalog}
 
-    def start_hooks(self, host: str = HOOKS) -> stack.Operator:
+    def start_hooks(self, host: str = HOOKS) -> stack.OperatorApp:
         """Starts a new replica of the webhooks under a host name."""
         settings = Settings.load({}, {}, self.environ).settings
         assert settings is not None
-        telemetry = Telemetry(logger(self.log, settings.log_level, self.clock.now), Metrics("aruba"))
+        telemetry = Telemetry(create_logger(self.log, settings.log_level, self.clock.now), Metrics("aruba"))
         operator = assemble(
             settings,
             kube=LeanClient(transport=self.net, base_url=f"http://{KUBE}"),
             http=AsyncClient(transport=self.net),
             clock=self.clock,
-            chance=seeded(self.seed),
+            chance=seeded_random(self.seed),
             telemetry=telemetry,
             catalog=self.catalog,
             vault=VaultPort(self.vault, _at_once) if self.vault is not None else None,
@@ -227,7 +227,7 @@ class System:
 
     async def calls(self, since: int = 0, method: str = "", path: str = "") -> list[Object]:
         """Returns the calls to the cloud API, without token requests."""
-        rows = (await self.cloud.get(f"{ADMIN}/calls?since={since}")).json()
+        rows = (await self.cloud.get(f"{ADMIN_PATH}/calls?since={since}")).json()
         return [
             row
             for row in rows
@@ -238,7 +238,7 @@ class System:
         return [row for row in await self.calls(since) if row["method"] != "GET"]
 
     async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
-        rows = (await self.cloud.get(f"{ADMIN}/state{'?all=1' if everything else ''}")).json()["resources"]
+        rows = (await self.cloud.get(f"{ADMIN_PATH}/state{'?all=1' if everything else ''}")).json()["resources"]
         rows = [tag_in_name.split(row) if row["kind"] in tag_in_name.KINDS else row for row in rows]
         return [row for row in rows if not kind or row["kind"] == kind]
 
@@ -250,7 +250,7 @@ class System:
                 if path == f"resources/{row['id']}" and row["kind"] in tag_in_name.KINDS:
                     named = {"name": row["name"], "tags": row["tags"]} | body["metadata"]
                     body = body | {"metadata": tag_in_name.joined(named)}
-        answer = await self.cloud.request(method, f"{ADMIN}/{path}", json=body)
+        answer = await self.cloud.request(method, f"{ADMIN_PATH}/{path}", json=body)
         assert answer.status_code < 300, answer.text
         return answer.json() if answer.content else None
 
@@ -303,5 +303,5 @@ async def running_system(**options: Any) -> AsyncIterator[System]:
         running.cancel()
         await asyncio.gather(running, return_exceptions=True)
         await system.kubernetes.aclose()
-        system.operator.gate.cut_off()
+        system.operator.limiter.cancel_all()
         await asyncio.sleep(0)

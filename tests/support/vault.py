@@ -4,7 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.aruba.credentials.access import Access, Denied, Down, Lease, Missing, Refused
+from hooks.aruba.credentials.access import (
+    LoginRefusedError,
+    ReadDeniedError,
+    SecretMissingError,
+    VaultConfig,
+    VaultDownError,
+    VaultLease,
+)
 
 ENVIRON = {
     "ARUBA_VAULT_ENABLED": "true",
@@ -31,37 +38,37 @@ class FakeVault:
         """Tokens that are no longer valid."""
         self.lease = 3600.0
 
-    def login(self, access: Access) -> Lease:
+    def login(self, config: VaultConfig) -> VaultLease:
         self._call("login")
         if self.refuses:
-            raise Refused(self.refuses)
-        return Lease(f"token-{self.asked.count('login')}", self.lease, True)
+            raise LoginRefusedError(self.refuses)
+        return VaultLease(f"token-{self.asked.count('login')}", self.lease, True)
 
-    def renew(self, access: Access, lease: Lease) -> Lease | None:
+    def renew(self, config: VaultConfig, lease: VaultLease) -> VaultLease | None:
         self._call("renew")
         return None if lease.token in self.ended else lease
 
-    def valid(self, access: Access, token: str) -> bool:
+    def is_token_valid(self, config: VaultConfig, token: str) -> bool:
         self._call("valid")
         return token not in self.ended
 
-    def read(self, access: Access, token: str, tenant: str) -> tuple[str, str]:
+    def read_api_key(self, config: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
         self._call(tenant)
         if tenant in self.denied or token in self.ended:
-            raise Denied(f"no permission to read {access.place(tenant)}")
+            raise ReadDeniedError(f"no permission to read {config.describe_secret(tenant)}")
         if tenant not in self.secrets:
-            raise Missing(f"there is no secret {access.place(tenant)}")
+            raise SecretMissingError(f"there is no secret {config.describe_secret(tenant)}")
         return self.secrets[tenant]
 
     @property
     def reads(self) -> list[str]:
         """The tenants whose secrets were read, in order."""
-        return [one for one in self.asked if one not in ("login", "renew", "valid")]
+        return [item for item in self.asked if item not in ("login", "renew", "valid")]
 
     def _call(self, what: str) -> None:
         self.asked.append(what)
         if self.down:
-            raise Down(self.down)
+            raise VaultDownError(self.down)
 
 
 def of_vault(vault: FakeVault, **environ: str) -> dict[str, Any]:

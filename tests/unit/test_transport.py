@@ -15,14 +15,14 @@ import pytest
 import trustme
 import uvloop
 
-from hooks.aruba.cloud.wire import Message, Wire
+from hooks.aruba.cloud.wire import CloudRequest, CloudTransport
 from hooks.aruba.model.failure import Failure
 from hooks.clock import SystemClock
 from hooks.http import URL, AsyncClient, ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, WriteError
 from hooks.meta.deadline import Deadline
-from hooks.stack import pool
-from hooks.transport.clients import ClusterClient
-from hooks.transport.pool import HEADERS, Answer, Bounds, Pool
+from hooks.stack import outbound_client
+from hooks.transport.clients import ApiServerClient
+from hooks.transport.pool import MAX_HEADERS, ConnectionPool, RawResponse, RequestLimits
 
 pytestmark = pytest.mark.real_time
 
@@ -51,7 +51,7 @@ async def answering(
 
     async with await asyncio.start_server(serve, "127.0.0.1", ssl=tls) as server:
         url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
-        async with ClusterClient(url, None, lambda: {"accept-encoding": encoding}, largest) as client:
+        async with ApiServerClient(url, None, lambda: {"accept-encoding": encoding}, largest) as client:
             yield client, ports
 
 
@@ -93,7 +93,7 @@ async def test_the_connection_of_a_cancelled_request_is_not_used_again() -> None
 
 
 async def test_a_header_cannot_add_another_and_a_closed_port_is_an_error() -> None:
-    async with ClusterClient("http://127.0.0.1:1", None, dict) as client:
+    async with ApiServerClient("http://127.0.0.1:1", None, dict) as client:
         with pytest.raises(WriteError):
             await client.get("/", headers={"Impersonate-User": "a\r\nImpersonate-Group: system:masters"})
         with pytest.raises(ConnectError):
@@ -125,10 +125,10 @@ async def test_a_write_avoids_a_connection_whose_end_the_event_loop_has_not_seen
 
     with socket.create_server(("127.0.0.1", 0)) as listener:
         listener.setblocking(False)
-        with closing(Pool(URL(f"http://127.0.0.1:{listener.getsockname()[1]}"), None, 60, 1)) as connections:
+        with closing(ConnectionPool(URL(f"http://127.0.0.1:{listener.getsockname()[1]}"), None, 60, 1)) as connections:
             for method in ("GET", "POST"):
                 responding = asyncio.ensure_future(respond(listener))
-                assert (await connections.exchange(method, "/", {}, None, Bounds())).status == 200
+                assert (await connections.exchange(method, "/", {}, None, RequestLimits())).status == 200
                 (await responding).close()
 
 
@@ -137,11 +137,11 @@ async def test_an_impossible_address_is_a_failure_and_nothing_is_sent(url: str) 
     assert not (await create_at(url)).sent
 
 
-async def create_at(url: object) -> Answer | Failure:
+async def create_at(url: object) -> RawResponse | Failure:
     """Sends a request to the cloud as `serve` does."""
-    async with pool() as http:
-        message, clock = Message("POST", f"{url}/projects", "projects", {}), SystemClock()
-        return await Wire(http, clock, "test").exchange(message, Deadline(clock.monotonic() + 60))
+    async with outbound_client() as http:
+        message, clock = CloudRequest("POST", f"{url}/projects", "projects", {}), SystemClock()
+        return await CloudTransport(http, clock, "test").exchange(message, Deadline(clock.monotonic() + 60))
 
 
 async def test_a_create_counts_as_not_sent_only_without_a_connection() -> None:
@@ -150,7 +150,7 @@ async def test_a_create_counts_as_not_sent_only_without_a_connection() -> None:
         assert (await create_at(client.base_url)).sent
         assert ports.qsize() == 1
         cut = await create_at(client.base_url)
-        assert (cut.status, cut.body, cut.whole) == (200, b"", False)
+        assert (cut.status, cut.body, cut.complete) == (200, b"", False)
 
 
 @pytest.mark.parametrize(("name", "trusted"), [("localhost", True), ("other.test", True), ("localhost", False)])
@@ -165,7 +165,7 @@ def test_the_cloud_needs_a_trusted_certificate_for_its_name(
     if trusted:
         monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca.pem"))
 
-    async def create() -> Answer | Failure:
+    async def create() -> RawResponse | Failure:
         async with answering(PLAIN, tls=tls) as (client, _):
             return await create_at(f"https://localhost:{client.base_url.port}")
 
@@ -185,24 +185,24 @@ async def test_requests_to_the_cloud_still_use_a_proxy(monkeypatch: pytest.Monke
 @pytest.mark.parametrize(
     ("tls", "connections", "bounds", "error"),
     [
-        (True, 1, Bounds(connect=0.01), ConnectTimeout),
-        (False, 1, Bounds(respond=0.01), ReadTimeout),
-        (False, 0, Bounds(connect=60), PoolTimeout),
+        (True, 1, RequestLimits(connect=0.01), ConnectTimeout),
+        (False, 1, RequestLimits(respond=0.01), ReadTimeout),
+        (False, 0, RequestLimits(connect=60), PoolTimeout),
     ],
 )
 async def test_a_request_never_waits_beyond_its_bounds(
-    tls: bool, connections: int, bounds: Bounds, error: type[Exception]
+    tls: bool, connections: int, bounds: RequestLimits, error: type[Exception]
 ) -> None:
     with socket.create_server(("127.0.0.1", 0)) as silent:
         url, context = URL(f"http://127.0.0.1:{silent.getsockname()[1]}"), ssl.create_default_context() if tls else None
         with pytest.raises(error):
-            await Pool(url, context, 1, connections).exchange("POST", "/", {}, None, bounds)
+            await ConnectionPool(url, context, 1, connections).exchange("POST", "/", {}, None, bounds)
 
 
 async def test_a_connection_that_was_idle_too_long_is_replaced_and_headers_are_limited() -> None:
-    many = PLAIN.replace(b"\r\n\r\n", b"".join(b"\r\nh%d: x" % n for n in range(2 * HEADERS)) + b"\r\n\r\n")
+    many = PLAIN.replace(b"\r\n\r\n", b"".join(b"\r\nh%d: x" % n for n in range(2 * MAX_HEADERS)) + b"\r\n\r\n")
     async with answering(many, many) as (client, ports):
-        with closing(Pool(client.base_url, None, idle=0, connections=1)) as connections:
+        with closing(ConnectionPool(client.base_url, None, idle=0, connections=1)) as connections:
             for _ in range(2):
-                assert len((await connections.exchange("GET", "/", {}, None, Bounds())).headers) == HEADERS
+                assert len((await connections.exchange("GET", "/", {}, None, RequestLimits())).headers) == MAX_HEADERS
         assert await ports.get() != await ports.get()

@@ -7,31 +7,31 @@ from pathlib import Path
 
 import yaml
 
-from tools.docs.pictures import pictures
+from tools.docs.pictures import draw_pictures
 
 DOCS = Path(__file__).parents[2] / "docs"
 
 
 @cache
-def _phrases() -> dict[str, str]:
+def _load_translations() -> dict[str, str]:
     return dict(yaml.safe_load(Path(__file__).with_name("italian.yaml").read_text("utf-8")))
 
 
-def italian(phrase: str) -> str:
-    if phrase not in _phrases():
+def to_italian(phrase: str) -> str:
+    if phrase not in _load_translations():
         raise LookupError(f"{phrase!r} has no translation. Add it to tools/docs/italian.yaml and run `make generate`")
-    return _phrases()[phrase]
+    return _load_translations()[phrase]
 
 
-def files() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Returns the contents by their paths below docs/."""
-    return pictures() | {f"it/{name}": text for name, text in pictures(italian).items()}
+    return draw_pictures() | {f"it/{name}": text for name, text in draw_pictures(to_italian).items()}
 
 
-def write() -> None:
-    for name, text in files().items():
+def write_files() -> None:
+    for name, text in generate_files().items():
         (DOCS / name).write_text(text, "utf-8")
 
 
 if __name__ == "__main__":
-    write()
+    write_files()

@@ -14,30 +14,30 @@ GREY, BLUE, GREEN, AMBER, RED = "#eceff1", "#dfe3fa", "#d3f0d9", "#fdeec4", "#fb
 WIDTH = 520
 
 
-class Picture:
+class SvgCanvas:
     def __init__(self, translate: Callable[[str], str]) -> None:
         self._translate = translate
         self._parts: list[str] = []
 
-    def box(self, x: int, y: int, name: str, colour: str, about: str = "", width: int = 170) -> None:
+    def draw_box(self, x: int, y: int, name: str, colour: str, caption: str = "", width: int = 170) -> None:
         """Draws a box whose upper edge has its middle at this point. The name is not translated."""
         self._parts += [
             (
-                f'<rect x="{x - width // 2}" y="{y}" width="{width}" height="{54 if about else 34}" rx="7" '
+                f'<rect x="{x - width // 2}" y="{y}" width="{width}" height="{54 if caption else 34}" rx="7" '
                 f'fill="{colour}" stroke="#78849a"/>'
             ),
             f'<text x="{x}" y="{y + 23}" text-anchor="middle" font-size="16" font-weight="bold">{name}</text>',
         ]
-        if about:
-            self.text(x, y + 43, about, "middle")
+        if caption:
+            self.draw_text(x, y + 43, caption, "middle")
 
-    def text(self, x: int, y: int, words: str, anchor: str = "start") -> None:
-        self._parts.append(f'<text x="{x}" y="{y}" text-anchor="{anchor}">{escape(self._translate(words))}</text>')
+    def draw_text(self, x: int, y: int, text: str, anchor: str = "start") -> None:
+        self._parts.append(f'<text x="{x}" y="{y}" text-anchor="{anchor}">{escape(self._translate(text))}</text>')
 
-    def arrow(self, path: str) -> None:
+    def draw_arrow(self, path: str) -> None:
         self._parts.append(f'<path d="{path}" fill="none" stroke="#46526a" stroke-width="1.5" marker-end="url(#a)"/>')
 
-    def svg(self, height: int) -> str:
+    def to_svg(self, height: int) -> str:
         """The background is opaque, because the page may be dark."""
         head = [
             (
@@ -54,26 +54,26 @@ class Picture:
         return "\n".join([*head, *self._parts, "</svg>\n"])
 
 
-def architecture(picture: Picture) -> str:
+def architecture(canvas: SvgCanvas) -> str:
     parts = [
         ("Kubernetes API", GREY, "your objects and their status", "kubectl, Argo CD or Flux applies YAML"),
         ("Metacontroller", GREY, "watches objects, writes the status", "an object has changed"),
         ("aruba-hooks", BLUE, "this operator: stateless webhooks", "calls sync or finalize"),
         ("Aruba Cloud", GREEN, "projects, networks, volumes, servers", "at most one write per call"),
     ]
-    for row, (name, colour, about, cause) in enumerate(parts):
+    for row, (name, colour, caption, cause) in enumerate(parts):
         y = 52 + 94 * row
-        picture.arrow(f"M170 {y - 40}v40")
-        picture.text(182, y - 16, cause)
-        picture.box(170, y, name, colour, about, 310)
-    picture.arrow("M325 267H385V79H325")
-    for row, words in enumerate(("live reads,", "annotations,", "Events")):
-        picture.text(395, 158 + 19 * row, words)
-    return picture.svg(402)
+        canvas.draw_arrow(f"M170 {y - 40}v40")
+        canvas.draw_text(182, y - 16, cause)
+        canvas.draw_box(170, y, name, colour, caption, 310)
+    canvas.draw_arrow("M325 267H385V79H325")
+    for row, text in enumerate(("live reads,", "annotations,", "Events")):
+        canvas.draw_text(395, 158 + 19 * row, text)
+    return canvas.to_svg(402)
 
 
-def life(picture: Picture) -> str:
-    usual = [
+def life(canvas: SvgCanvas) -> str:
+    main_path = [
         (Phase.PENDING, GREY, "you apply the object"),
         (Phase.CREATING, AMBER, "its references are Active"),
         (Phase.PROVISIONING, AMBER, "the cloud accepts the request"),
@@ -82,45 +82,45 @@ def life(picture: Picture) -> str:
         (Phase.DELETING, AMBER, "you delete the object"),
         (Phase.DELETED, GREY, "the resource is gone"),
     ]
-    for row, (phase, colour, cause) in enumerate(usual):
+    for row, (phase, colour, cause) in enumerate(main_path):
         y = 48 + 72 * row
-        picture.arrow(f"M60 {y - 38}v38")
-        picture.text(72, y - 15, cause)
-        picture.box(100, y, phase, colour)
-    for y, phase, colour, there, back in (
+        canvas.draw_arrow(f"M60 {y - 38}v38")
+        canvas.draw_text(72, y - 15, cause)
+        canvas.draw_box(100, y, phase, colour)
+    for y, phase, colour, forward, back in (
         (120, Phase.FAILED, RED, "error or timeout", "cause is gone"),
         (336, Phase.UPDATING, AMBER, "edit or drift", "done"),
     ):
-        picture.box(450, y, phase, colour, width=110)
-        picture.arrow(f"M185 {y + 11}H395")
-        picture.arrow(f"M395 {y + 23}H185")
-        picture.text(385, y + 4, there, "end")
-        picture.text(385, y + 40, back, "end")
-    picture.text(505, 92, "also from other phases", "end")
-    return picture.svg(528)
+        canvas.draw_box(450, y, phase, colour, width=110)
+        canvas.draw_arrow(f"M185 {y + 11}H395")
+        canvas.draw_arrow(f"M395 {y + 23}H185")
+        canvas.draw_text(385, y + 4, forward, "end")
+        canvas.draw_text(385, y + 40, back, "end")
+    canvas.draw_text(505, 92, "also from other phases", "end")
+    return canvas.to_svg(528)
 
 
-def cascade(picture: Picture) -> str:
+def cascade(canvas: SvgCanvas) -> str:
     catalog = discover()
-    picture.text(15, 26, "Deleting an object first deletes what its arrows lead to.")
+    canvas.draw_text(15, 26, "Deleting an object first deletes what its arrows lead to.")
     latest: dict[int, int] = {}
-    for row, (depth, kind) in enumerate(_tree(catalog, catalog["Project"], 0)):
+    for row, (depth, kind) in enumerate(_walk_kinds(catalog, catalog["Project"], 0)):
         x, y = 90 + 44 * depth, 42 + 42 * row
         latest[depth] = y
         if depth:
-            picture.arrow(f"M{x - 103} {latest[depth - 1] + 34}V{y + 17}h28")
+            canvas.draw_arrow(f"M{x - 103} {latest[depth - 1] + 34}V{y + 17}h28")
         used = depth and catalog["CloudServer"] in catalog.users(kind)
-        picture.box(x, y, kind.names.kind, AMBER if used else BLUE, width=150)
+        canvas.draw_box(x, y, kind.names.kind, AMBER if used else BLUE, width=150)
         if used:
-            picture.text(x + 85, y + 22, "waits while a server uses it")
-    return picture.svg(max(latest.values()) + 48)
+            canvas.draw_text(x + 85, y + 22, "waits while a server uses it")
+    return canvas.to_svg(max(latest.values()) + 48)
 
 
-def _tree(catalog: Catalog, kind: Kind, depth: int) -> Iterator[tuple[int, Kind]]:
+def _walk_kinds(catalog: Catalog, kind: Kind, depth: int) -> Iterator[tuple[int, Kind]]:
     yield depth, kind
-    for child in sorted(catalog.children(kind), key=lambda one: len(catalog.users(one))):
-        yield from _tree(catalog, child, depth + 1)
+    for child in sorted(catalog.children(kind), key=lambda item: len(catalog.users(item))):
+        yield from _walk_kinds(catalog, child, depth + 1)
 
 
-def pictures(translate: Callable[[str], str] = str) -> dict[str, str]:
-    return {f"pictures/{draw.__name__}.svg": draw(Picture(translate)) for draw in (architecture, life, cascade)}
+def draw_pictures(translate: Callable[[str], str] = str) -> dict[str, str]:
+    return {f"pictures/{draw.__name__}.svg": draw(SvgCanvas(translate)) for draw in (architecture, life, cascade)}

@@ -12,9 +12,9 @@ ROOT = Path(__file__).parents[2]
 
 
 def _sbom(args: Namespace) -> int:
-    from tools.release.bom import write
+    from tools.release.bom import write_sboms
 
-    return write(ROOT, args.output, os.environ)
+    return write_sboms(ROOT, args.output, os.environ)
 
 
 def _audit(args: Namespace) -> int:
@@ -24,15 +24,15 @@ def _audit(args: Namespace) -> int:
 
 
 def _image(args: Namespace) -> int:
-    from tools.release.image import build
+    from tools.release.image import build_image
 
-    return build(ROOT, args.tag, args.base, operator=args.operator)
+    return build_image(ROOT, args.tag, args.base, operator=args.operator)
 
 
 def _release(args: Namespace) -> int:
-    from tools.release.release import release
+    from tools.release.release import build_release
 
-    return release(
+    return build_release(
         ROOT, args.output, args.base, lambda name: shutil.which(name) if args.engine in (None, name) else None
     )
 

@@ -12,67 +12,74 @@ from pathlib import Path
 from packaging.utils import canonicalize_name
 
 from tools.release import known, offline
-from tools.release.installed import BUNDLED, Look, look
-from tools.release.pins import IMAGE, Pinned
+from tools.release.installed import BUNDLED, PackageLookup, find_installed
+from tools.release.pins import IMAGE_ENVIRONMENT, PinList
 
-ASKED = ("runtime", "test", "build")
+SCANNED_LISTS = ("runtime", "test", "build")
 """The lists that are checked for vulnerabilities: the image, its build, and the developers' tools."""
 
 
-def audit(root: Path, environ: Mapping[str, str], look: Look = look, run: known.Run = known.execute) -> int:
-    listed = offline.lists(root)
-    wrong = offline.faults(root, listed, look)
-    _print_pins(listed, wrong)
-    if any(pinned.faults for pinned in listed):
+def audit(
+    root: Path,
+    environ: Mapping[str, str],
+    lookup: PackageLookup = find_installed,
+    run: known.CommandRunner = known.run_command,
+) -> int:
+    pin_lists = offline.read_pin_lists(root)
+    problems = offline.find_problems(root, pin_lists, lookup)
+    _print_pins(pin_lists, problems)
+    if any(pinned.problems for pinned in pin_lists):
         print("audit: pins WRONG; vulnerabilities NOT checked: the lists cannot be read as they are")
         return 1
-    asked = [pinned for pinned in listed if pinned.file.removesuffix(".txt") in ASKED]
-    names = {pin.name for pinned in asked for pin in pinned.pins if pin.wanted({}) or pin.wanted(IMAGE)}
-    answer = known.ask(names, [root / "requirements" / pinned.file for pinned in asked], environ, run)
-    unchecked = sorted(names - {canonicalize_name(name) for name in answer.checked})
-    _print_known(answer, len(names), unchecked)
+    scanned = [pinned for pinned in pin_lists if pinned.file.removesuffix(".txt") in SCANNED_LISTS]
+    names = {
+        pin.name for pinned in scanned for pin in pinned.pins if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)
+    }
+    result = known.scan(names, [root / "requirements" / pinned.file for pinned in scanned], environ, run)
+    unchecked = sorted(names - {canonicalize_name(name) for name in result.checked})
+    _print_vulnerabilities(result, len(names), unchecked)
     print("not checked: whether a pinned release has been yanked; pip warns when it installs one")
-    print(_verdict(wrong, answer, len(names), unchecked))
+    print(_format_verdict(problems, result, len(names), unchecked))
     strict = environ.get("AUDIT_STRICT", "") not in {"", "0"}
-    return int(bool(wrong or answer.found or (strict and unchecked)))
+    return int(bool(problems or result.vulnerabilities or (strict and unchecked)))
 
 
-def _print_pins(listed: list[Pinned], wrong: list[str]) -> None:
-    lines = sum(len(pinned.pins) for pinned in listed)
-    print(f"pins: {lines} lines in {len(listed)} lists, {len(wrong) or 'nothing'} wrong; checked:")
+def _print_pins(pin_lists: list[PinList], problems: list[str]) -> None:
+    lines = sum(len(pinned.pins) for pinned in pin_lists)
+    print(f"pins: {lines} lines in {len(pin_lists)} lists, {len(problems) or 'nothing'} wrong; checked:")
     print("      one version each, sha256 hashes, no index, no duplicate;")
     print("      agreement of the lists with each other, with pyproject.toml and with what is installed;")
-    print(f"      licences ({', '.join(sorted(offline.ALLOWED))}); Requires-Python")
-    for name in sorted({pin.name for pinned in listed for pin in pinned.pins} & BUNDLED.keys()):
-        inside = BUNDLED[name]
-        print(f"licence: {name} contains {', '.join(inside.libraries)} under {inside.licence};")
+    print(f"      licences ({', '.join(sorted(offline.ALLOWED_LICENCES))}); Requires-Python")
+    for name in sorted({pin.name for pinned in pin_lists for pin in pinned.pins} & BUNDLED.keys()):
+        bundled = BUNDLED[name]
+        print(f"licence: {name} contains {', '.join(bundled.libraries)} under {bundled.licence};")
         print("         it is a separate, replaceable package. These terms apply if you distribute an image with it")
-    for fault in wrong:
-        print(f"WRONG {fault}")
+    for problem in problems:
+        print(f"WRONG {problem}")
 
 
-def _print_known(answer: known.Known, asked: int, unchecked: list[str]) -> None:
-    for line in answer.found:
+def _print_vulnerabilities(result: known.ScanResult, total: int, unchecked: list[str]) -> None:
+    for line in result.vulnerabilities:
         print(f"FOUND {line}")
     if not unchecked:
-        print(f"vulnerabilities: all {asked} distributions checked, {len(answer.found)} found")
+        print(f"vulnerabilities: all {total} distributions checked, {len(result.vulnerabilities)} found")
         return
-    which = "all" if len(unchecked) == asked else ", ".join(unchecked)
-    print(f"NOT CHECKED for known vulnerabilities: {len(unchecked)} of {asked} distributions ({which})")
-    for line in answer.silent:
+    which = "all" if len(unchecked) == total else ", ".join(unchecked)
+    print(f"NOT CHECKED for known vulnerabilities: {len(unchecked)} of {total} distributions ({which})")
+    for line in result.service_errors:
         print(f"  asked {line}")
     print("  to check: run `make audit` where PyPI's or OSV's vulnerability service can be reached,")
     print("  or with AUDIT_OSV_URL=https://.../v1/query, a copy of OSV; AUDIT_STRICT=1 fails until it was checked;")
     print("  or look the versions of dist/sbom*.cdx.json (`make sbom`) up with any scanner that reads CycloneDX")
 
 
-def _verdict(wrong: list[str], answer: known.Known, asked: int, unchecked: list[str]) -> str:
+def _format_verdict(problems: list[str], result: known.ScanResult, total: int, unchecked: list[str]) -> str:
     """Returns the last line, which has the result."""
-    pins = "pins WRONG" if wrong else "pins ok"
-    if answer.found:
-        rest = f"; {len(unchecked)} of {asked} NOT checked" if unchecked else ""
-        return f"audit: {pins}; {len(answer.found)} known vulnerabilities{rest}"
+    pins = "pins WRONG" if problems else "pins ok"
+    if result.vulnerabilities:
+        rest = f"; {len(unchecked)} of {total} NOT checked" if unchecked else ""
+        return f"audit: {pins}; {len(result.vulnerabilities)} known vulnerabilities{rest}"
     if not unchecked:
-        return f"audit: {pins}; no known vulnerabilities in {asked} distributions"
-    why = answer.silent[0] if answer.silent else "no service answered for them"
-    return f"audit: {pins}; vulnerabilities NOT checked: {len(unchecked)} of {asked} distributions; {why}"
+        return f"audit: {pins}; no known vulnerabilities in {total} distributions"
+    reason = result.service_errors[0] if result.service_errors else "no service answered for them"
+    return f"audit: {pins}; vulnerabilities NOT checked: {len(unchecked)} of {total} distributions; {reason}"

@@ -27,15 +27,15 @@ from packageurl import PackageURL
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tools.release.installed import BUNDLED, Installed, Look, look
-from tools.release.pins import IMAGE, Pin, read
+from tools.release.installed import BUNDLED, InstalledPackage, PackageLookup, find_installed
+from tools.release.pins import IMAGE_ENVIRONMENT, Pin, read_pins
 
 
-class CannotTell(Exception):
+class SbomError(Exception):
     """The bill of materials would be wrong. The message says what to do."""
 
 
-def write(root: Path, output: Path, environ: Mapping[str, str]) -> int:
+def write_sboms(root: Path, output: Path, environ: Mapping[str, str]) -> int:
     """Writes the bill of the Aruba image to `output`, and that of the Component image beside it.
 
     Returns 0, or 2 with one line on stderr if a bill would be wrong.
@@ -43,10 +43,10 @@ def write(root: Path, output: Path, environ: Mapping[str, str]) -> int:
     stem, dot, suffixes = output.name.partition(".")
     extras = {output: "", output.with_name(f"{stem}-component{dot}{suffixes}"): "component"}
     try:
-        when = epoch(environ.get("SOURCE_DATE_EPOCH", ""))
-        texts = {file: bill(root, when, extra=extra) for file, extra in extras.items()}
-    except CannotTell as fault:
-        print(f"sbom: {fault}", file=sys.stderr)
+        build_date = parse_build_date(environ.get("SOURCE_DATE_EPOCH", ""))
+        texts = {file: build_sbom(root, build_date, extra=extra) for file, extra in extras.items()}
+    except SbomError as error:
+        print(f"sbom: {error}", file=sys.stderr)
         return 2
     output.parent.mkdir(parents=True, exist_ok=True)
     for file, text in texts.items():
@@ -55,45 +55,47 @@ def write(root: Path, output: Path, environ: Mapping[str, str]) -> int:
     return 0
 
 
-def epoch(text: str) -> datetime | None:
+def parse_build_date(text: str) -> datetime | None:
     """Parses the build date of reproducible builds, if there is one."""
     if not text:
         return None
     try:
         return datetime.fromtimestamp(int(text), UTC)
     except (ValueError, OverflowError, OSError):
-        raise CannotTell(f"SOURCE_DATE_EPOCH is {text!r}: give whole seconds since 1970, or leave it unset") from None
+        raise SbomError(f"SOURCE_DATE_EPOCH is {text!r}: give whole seconds since 1970, or leave it unset") from None
 
 
-def bill(root: Path, when: datetime | None = None, look: Look = look, extra: str = "") -> str:
-    """Returns the document. Raises `CannotTell` for a faulty list, or if other versions are installed."""
-    listed = read(root / "requirements" / (f"runtime-{extra}.txt" if extra else "runtime.txt"))
-    if listed.faults:
-        raise CannotTell(listed.faults[0])
-    pins = [pin for pin in listed.pins if pin.wanted(IMAGE)]
-    known = {pin.name: _same(pin, look(pin.name)) for pin in pins}
+def build_sbom(
+    root: Path, build_date: datetime | None = None, lookup: PackageLookup = find_installed, extra: str = ""
+) -> str:
+    """Returns the document. Raises `SbomError` for a faulty list, or if other versions are installed."""
+    pin_list = read_pins(root / "requirements" / (f"runtime-{extra}.txt" if extra else "runtime.txt"))
+    if pin_list.problems:
+        raise SbomError(pin_list.problems[0])
+    pins = [pin for pin in pin_list.pins if pin.applies_to(IMAGE_ENVIRONMENT)]
+    installed = {pin.name: _require_pinned_version(pin, lookup(pin.name)) for pin in pins}
     operator = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]
-    parts = {pin.name: _part(pin, known[pin.name]) for pin in pins}
-    bom = Bom(components=parts.values())
-    bom.metadata.component = _root(operator)
-    wishes = [*operator["dependencies"], *operator.get("optional-dependencies", {}).get(extra, ())]
-    bom.register_dependency(bom.metadata.component, _needed(map(Requirement, wishes), parts))
-    for name, part in parts.items():
-        bom.register_dependency(part, _needed(known[name].needs, parts))
-    return _settled(JsonV1Dot6(bom).output_as_string(), when)
+    components = {pin.name: _package_component(pin, installed[pin.name]) for pin in pins}
+    bom = Bom(components=components.values())
+    bom.metadata.component = _root_component(operator)
+    requirements = [*operator["dependencies"], *operator.get("optional-dependencies", {}).get(extra, ())]
+    bom.register_dependency(bom.metadata.component, _required_components(map(Requirement, requirements), components))
+    for name, component in components.items():
+        bom.register_dependency(component, _required_components(installed[name].requirements, components))
+    return _make_reproducible(JsonV1Dot6(bom).output_as_string(), build_date)
 
 
-def _same(pin: Pin, found: Installed | None) -> Installed:
+def _require_pinned_version(pin: Pin, found: InstalledPackage | None) -> InstalledPackage:
     if found is None:
-        raise CannotTell(f"{pin.name} is not installed here, so its licence is not known: run `make sbom`")
+        raise SbomError(f"{pin.name} is not installed here, so its licence is not known: run `make sbom`")
     if found.version != pin.version:
-        raise CannotTell(
+        raise SbomError(
             f"{pin.name} is pinned at {pin.version}, but {found.version} is installed: install the list again"
         )
     return found
 
 
-def _root(project: dict[str, Any]) -> Component:
+def _root_component(project: dict[str, Any]) -> Component:
     return Component(
         type=ComponentType.APPLICATION,
         name=project["name"],
@@ -105,7 +107,7 @@ def _root(project: dict[str, Any]) -> Component:
     )
 
 
-def _part(pin: Pin, found: Installed) -> Component:
+def _package_component(pin: Pin, found: InstalledPackage) -> Component:
     """Returns the component of a pinned package.
 
     The hashes are in an external reference of type distribution, as in CycloneDX's own tool. Each belongs to one
@@ -118,7 +120,7 @@ def _part(pin: Pin, found: Installed) -> Component:
         comment="any one of these files",
         hashes=[HashType(alg=HashAlgorithm.SHA_256, content=entry.removeprefix("sha256:")) for entry in pin.hashes],
     )
-    part = Component(
+    component = Component(
         type=ComponentType.LIBRARY,
         name=pin.name,
         version=pin.version,
@@ -127,36 +129,42 @@ def _part(pin: Pin, found: Installed) -> Component:
         licenses=_licences(found.licence, LicenseAcknowledgement.DECLARED),
         external_references=[files],
     )
-    if inside := BUNDLED.get(pin.name):
+    if bundled := BUNDLED.get(pin.name):
         # Many scanners read only the top level, so the package itself names the licence too.
-        whole = " AND ".join(filter(None, (found.licence, inside.licence)))
-        part.licenses = _licences(whole, LicenseAcknowledgement.CONCLUDED)
-        terms = _licences(inside.licence, LicenseAcknowledgement.DECLARED)
-        part.components = [Component(name=name, bom_ref=f"{purl}#{name}", licenses=terms) for name in inside.libraries]
-    return part
+        combined = " AND ".join(filter(None, (found.licence, bundled.licence)))
+        component.licenses = _licences(combined, LicenseAcknowledgement.CONCLUDED)
+        terms = _licences(bundled.licence, LicenseAcknowledgement.DECLARED)
+        component.components = [
+            Component(name=name, bom_ref=f"{purl}#{name}", licenses=terms) for name in bundled.libraries
+        ]
+    return component
 
 
 def _licences(expression: str, source: LicenseAcknowledgement) -> list[License]:
     return [LicenseFactory().make_from_string(expression, license_acknowledgement=source)] if expression else []
 
 
-def _needed(wishes: Iterable[Requirement], parts: Mapping[str, Component]) -> list[Component]:
+def _required_components(requirements: Iterable[Requirement], components: Mapping[str, Component]) -> list[Component]:
     """Returns the components that these requirements install in the image, without extras."""
-    holds = [wish for wish in wishes if wish.marker is None or wish.marker.evaluate({**IMAGE, "extra": ""})]
-    names = sorted({canonicalize_name(wish.name) for wish in holds})
-    return [parts[name] for name in names if name in parts]
+    applicable = [
+        requirement
+        for requirement in requirements
+        if requirement.marker is None or requirement.marker.evaluate({**IMAGE_ENVIRONMENT, "extra": ""})
+    ]
+    names = sorted({canonicalize_name(requirement.name) for requirement in applicable})
+    return [components[name] for name in names if name in components]
 
 
-def _settled(text: str, when: datetime | None) -> str:
+def _make_reproducible(text: str, build_date: datetime | None) -> str:
     """Sets the given date, and a serial number that depends only on the content."""
     document = json.loads(text)
     del document["serialNumber"], document["metadata"]["timestamp"]
-    if when is not None:
-        document["metadata"]["timestamp"] = when.isoformat()
+    if build_date is not None:
+        document["metadata"]["timestamp"] = build_date.isoformat()
     content = json.dumps(document, sort_keys=True)
     document["serialNumber"] = f"urn:uuid:{uuid5(NAMESPACE_URL, content)}"
-    made = json.dumps(document, indent=2, sort_keys=True) + "\n"
-    refused = JsonStrictValidator(SchemaVersion.V1_6).validate_str(made)
-    if refused is not None:
-        raise CannotTell(f"the document is no CycloneDX 1.6: {refused}")
-    return made
+    output = json.dumps(document, indent=2, sort_keys=True) + "\n"
+    error = JsonStrictValidator(SchemaVersion.V1_6).validate_str(output)
+    if error is not None:
+        raise SbomError(f"the document is no CycloneDX 1.6: {error}")
+    return output

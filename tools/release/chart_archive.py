@@ -11,28 +11,28 @@ from pathlib import Path
 import helm_python
 import yaml
 
-MANIFEST = "application/vnd.oci.image.manifest.v1+json"
+MANIFEST_TYPE = "application/vnd.oci.image.manifest.v1+json"
 
 
-def write(chart: Path, folder: Path) -> None:
+def write_archives(chart: Path, folder: Path) -> None:
     """Writes NAME-VERSION.tgz, and NAME-VERSION.chart.oci.tar with the same content in an OCI layout."""
-    about = yaml.safe_load((chart / "Chart.yaml").read_text("utf-8"))
+    metadata = yaml.safe_load((chart / "Chart.yaml").read_text("utf-8"))
     package = Path(helm_python.package(str(chart), destination=str(folder)))
     files = {"oci-layout": b'{"imageLayoutVersion": "1.0.0"}'}
 
-    def blob(media_type: str, content: bytes) -> dict[str, object]:
+    def add_blob(media_type: str, content: bytes) -> dict[str, object]:
         digest = hashlib.sha256(content).hexdigest()
         files[f"blobs/sha256/{digest}"] = content
         return {"mediaType": media_type, "digest": f"sha256:{digest}", "size": len(content)}
 
     manifest = {
         "schemaVersion": 2,
-        "mediaType": MANIFEST,
-        "config": blob("application/vnd.cncf.helm.config.v1+json", json.dumps(about).encode()),
-        "layers": [blob("application/vnd.cncf.helm.chart.content.v1.tar+gzip", package.read_bytes())],
+        "mediaType": MANIFEST_TYPE,
+        "config": add_blob("application/vnd.cncf.helm.config.v1+json", json.dumps(metadata).encode()),
+        "layers": [add_blob("application/vnd.cncf.helm.chart.content.v1.tar+gzip", package.read_bytes())],
     }
-    entry = blob(MANIFEST, json.dumps(manifest).encode())
-    entry["annotations"] = {"org.opencontainers.image.ref.name": about["version"]}
+    entry = add_blob(MANIFEST_TYPE, json.dumps(manifest).encode())
+    entry["annotations"] = {"org.opencontainers.image.ref.name": metadata["version"]}
     files["index.json"] = json.dumps({"schemaVersion": 2, "manifests": [entry]}).encode()
     with tarfile.open(package.with_suffix(".chart.oci.tar"), "w") as archive:
         for name, content in files.items():

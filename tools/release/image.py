@@ -13,63 +13,65 @@ from types import MappingProxyType
 PROBES = MappingProxyType({"docker": ("version",), "podman": ("info",), "buildah": ("info",)})
 """Engines in the order of preference, each with a command that fails if it cannot build."""
 
-Find = Callable[[str], str | None]
+FindProgram = Callable[[str], str | None]
 
 
-def build(root: Path, tag: str, base: str | None = None, find: Find = shutil.which, operator: str = "aruba") -> int:
+def build_image(
+    root: Path, tag: str, base: str | None = None, find: FindProgram = shutil.which, operator: str = "aruba"
+) -> int:
     """Builds the image. Returns 0, 1 if the build fails, or 2 with one line if there is no engine."""
-    engine, why = choose(find)
+    engine, reason = find_engine(find)
     if engine is None:
-        print(f"image: {why}", file=sys.stderr)
+        print(f"image: {reason}", file=sys.stderr)
         return 2
-    words = command(engine, root, tag, base, operator)
-    print(f"image: {' '.join(words)}", flush=True)
-    return int(subprocess.run(words, check=False).returncode != 0)
+    argv = build_command(engine, root, tag, base, operator)
+    print(f"image: {' '.join(argv)}", flush=True)
+    return int(subprocess.run(argv, check=False).returncode != 0)
 
 
-def choose(find: Find = shutil.which) -> tuple[str | None, str]:
+def find_engine(find: FindProgram = shutil.which) -> tuple[str | None, str]:
     """Returns the path of a working engine, or None and the reason."""
-    silent = []
-    for name, question in PROBES.items():
+    broken = []
+    for name, probe_args in PROBES.items():
         path = find(name)
         if path is None:
             continue
-        complaint = _complaint([path, *question])
-        if complaint is None:
+        problem = _probe_engine([path, *probe_args])
+        if problem is None:
             return path, ""
-        silent.append(f"{name} is installed but does not answer ({complaint})")
-    if silent:
-        return None, f"{'; '.join(silent)}: start it, or install podman or buildah, which need no daemon"
+        broken.append(f"{name} is installed but does not answer ({problem})")
+    if broken:
+        return None, f"{'; '.join(broken)}: start it, or install podman or buildah, which need no daemon"
     return None, f"no container engine is installed: install one of {', '.join(PROBES)}"
 
 
-def _complaint(words: Sequence[str]) -> str | None:
+def _probe_engine(argv: Sequence[str]) -> str | None:
     """Returns None if the engine works, otherwise its error message."""
     try:
-        done = subprocess.run(words, capture_output=True, text=True, timeout=30, check=False)
-    except (OSError, subprocess.TimeoutExpired) as fault:
-        return type(fault).__name__
-    if done.returncode == 0:
+        process = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=False)
+    except (OSError, subprocess.TimeoutExpired) as error:
+        return type(error).__name__
+    if process.returncode == 0:
         return None
-    lines = (done.stderr or done.stdout).strip().splitlines()
-    return lines[-1][:200] if lines else f"exit {done.returncode}"
+    lines = (process.stderr or process.stdout).strip().splitlines()
+    return lines[-1][:200] if lines else f"exit {process.returncode}"
 
 
-def command(engine: str, root: Path, tag: str, base: str | None, operator: str) -> list[str]:
+def build_command(engine: str, root: Path, tag: str, base: str | None, operator: str) -> list[str]:
     """Returns a build command that all three engines accept."""
     version = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]["version"]
-    told = {"VERSION": version, "REVISION": _revision(root), **({"BASE": base} if base else {})}
+    build_args = {"VERSION": version, "REVISION": _revision(root), **({"BASE": base} if base else {})}
     if operator == "component":
-        told["REQUIREMENTS"] = "runtime-component"
-    arguments = [word for name, value in told.items() for word in ("--build-arg", f"{name}={value}")]
+        build_args["REQUIREMENTS"] = "runtime-component"
+    arguments = [word for name, value in build_args.items() for word in ("--build-arg", f"{name}={value}")]
     return [engine, "build", "--file", str(root / "Containerfile"), *arguments, "--tag", tag, str(root)]
 
 
 def _revision(root: Path) -> str:
     """Returns the commit, with a mark if files have changed, or "unknown" outside of a repository."""
     try:
-        words = ["git", "-C", str(root), "describe", "--always", "--dirty", "--abbrev=40", "--exclude=*"]
-        done = subprocess.run(words, capture_output=True, text=True, timeout=30, check=False)
+        argv = ["git", "-C", str(root), "describe", "--always", "--dirty", "--abbrev=40", "--exclude=*"]
+        process = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=False)
     except (OSError, subprocess.TimeoutExpired):
         return "unknown"
-    return done.stdout.strip() or "unknown"
+    return process.stdout.strip() or "unknown"

@@ -11,7 +11,7 @@ from types import MappingProxyType
 from packaging.licenses import InvalidLicenseExpression, canonicalize_license_expression
 from packaging.requirements import Requirement
 
-ALIASES = MappingProxyType(
+LICENCE_ALIASES = MappingProxyType(
     {
         "Apache": "Apache-2.0",
         "Apache 2.0": "Apache-2.0",
@@ -31,12 +31,12 @@ ALIASES = MappingProxyType(
 `BSD License` is ambiguous; the pinned packages have the version with three clauses.
 """
 
-UNDECLARED = MappingProxyType({"pyrage": "MIT"})
+UNDECLARED_LICENCES = MappingProxyType({"pyrage": "MIT"})
 """Packages whose metadata name no licence, with what their licence file says."""
 
 
 @dataclass(frozen=True)
-class Bundled:
+class BundledLibraries:
     """Libraries that are compiled into a package, under a copyleft licence that the package's metadata do not name."""
 
     licence: str
@@ -44,46 +44,52 @@ class Bundled:
 
 
 BUNDLED = MappingProxyType(
-    {"pysequoia": Bundled("LGPL-2.0-or-later", ("buffered-reader", "sequoia-openpgp", "sequoia-policy-config"))}
+    {
+        "pysequoia": BundledLibraries(
+            "LGPL-2.0-or-later", ("buffered-reader", "sequoia-openpgp", "sequoia-policy-config")
+        )
+    }
 )
 """Accepted, because each is a separate package that users can replace. A test compares this with the wheels."""
 
 
 @dataclass(frozen=True)
-class Installed:
+class InstalledPackage:
     """`licence` is an SPDX expression, or empty if the metadata name no known licence. `python` is Requires-Python."""
 
     version: str
     licence: str
     python: str
-    needs: tuple[Requirement, ...]
+    requirements: tuple[Requirement, ...]
 
 
-Look = Callable[[str], Installed | None]
+PackageLookup = Callable[[str], InstalledPackage | None]
 
 
-def look(name: str) -> Installed | None:
+def find_installed(name: str) -> InstalledPackage | None:
     """Returns the installed package, or None."""
     try:
-        told = metadata(name)
+        fields = metadata(name)
     except PackageNotFoundError:
         return None
-    classifiers = told.get_all("Classifier") or ()
-    named = [entry.rpartition(" :: ")[2] for entry in classifiers if entry.startswith("License :: ")]
-    needs = tuple(Requirement(entry) for entry in told.get_all("Requires-Dist") or ())
-    written = (told.get_all(key) or () for key in ("License-Expression", "License"))
-    offered = [*chain.from_iterable(written), " OR ".join(ALIASES.get(name, name) for name in named)]
-    offered.append(UNDECLARED.get(name, ""))
-    return Installed(told["Version"], licence(offered), ", ".join(told.get_all("Requires-Python") or ()), needs)
+    classifiers = fields.get_all("Classifier") or ()
+    classified = [entry.rpartition(" :: ")[2] for entry in classifiers if entry.startswith("License :: ")]
+    requirements = tuple(Requirement(entry) for entry in fields.get_all("Requires-Dist") or ())
+    declared = (fields.get_all(key) or () for key in ("License-Expression", "License"))
+    candidates = [*chain.from_iterable(declared), " OR ".join(LICENCE_ALIASES.get(name, name) for name in classified)]
+    candidates.append(UNDECLARED_LICENCES.get(name, ""))
+    return InstalledPackage(
+        fields["Version"], to_spdx(candidates), ", ".join(fields.get_all("Requires-Python") or ()), requirements
+    )
 
 
-def licence(offered: Iterable[str | None]) -> str:
+def to_spdx(candidates: Iterable[str | None]) -> str:
     """Returns the first known licence in these texts as an SPDX expression, or an empty text."""
-    for text in offered:
+    for text in candidates:
         if not text:
             continue
         try:
-            return str(canonicalize_license_expression(ALIASES.get(text.strip(), text.strip())))
+            return str(canonicalize_license_expression(LICENCE_ALIASES.get(text.strip(), text.strip())))
         except InvalidLicenseExpression:
             continue
     return ""

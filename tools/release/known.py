@@ -14,17 +14,17 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-Run = Callable[[Sequence[str]], tuple[str, str]]
+CommandRunner = Callable[[Sequence[str]], tuple[str, str]]
 """Runs a command line and returns its stdout and stderr."""
 
 
 @dataclass
-class Known:
-    """`checked`: packages that a service knows. `found`: known vulnerabilities. `silent`: services that failed."""
+class ScanResult:
+    """`checked`: packages that a service knows. `vulnerabilities`: known vulnerabilities. `service_errors`: services that failed."""
 
     checked: set[str] = field(default_factory=set)
-    found: list[str] = field(default_factory=list)
-    silent: list[str] = field(default_factory=list)
+    vulnerabilities: list[str] = field(default_factory=list)
+    service_errors: list[str] = field(default_factory=list)
 
 
 def services(environ: Mapping[str, str]) -> list[tuple[str, list[str]]]:
@@ -35,52 +35,52 @@ def services(environ: Mapping[str, str]) -> list[tuple[str, list[str]]]:
     return [("PyPI", ["--vulnerability-service", "pypi"]), ("OSV", ["--vulnerability-service", "osv"])]
 
 
-def ask(names: Iterable[str], files: Sequence[Path], environ: Mapping[str, str], run: Run) -> Known:
-    known, wanted = Known(), set(names)
-    for service, words in services(environ):
-        if wanted <= known.checked:
+def scan(names: Iterable[str], files: Sequence[Path], environ: Mapping[str, str], run: CommandRunner) -> ScanResult:
+    result, required = ScanResult(), set(names)
+    for service, argv in services(environ):
+        if required <= result.checked:
             break
-        out, err = run([*COMMAND, *words, *(word for file in files for word in ("--requirement", str(file)))])
-        _take(known, service, out, err)
-    return known
+        out, err = run([*COMMAND, *argv, *(word for file in files for word in ("--requirement", str(file)))])
+        _add_response(result, service, out, err)
+    return result
 
 
 COMMAND = (sys.executable, "-m", "pip_audit", "--disable-pip", "--format", "json", "--progress-spinner", "off")
 
 
-def execute(words: Sequence[str]) -> tuple[str, str]:
+def run_command(argv: Sequence[str]) -> tuple[str, str]:
     """Runs the command for at most five minutes. A service that takes longer counts as not available."""
     try:
-        done = subprocess.run(words, capture_output=True, text=True, timeout=300, check=False)
+        process = subprocess.run(argv, capture_output=True, text=True, timeout=300, check=False)
     except subprocess.TimeoutExpired:
         return "", "no answer within five minutes"
-    return done.stdout, done.stderr
+    return process.stdout, process.stderr
 
 
-def _take(known: Known, service: str, out: str, err: str) -> None:
+def _add_response(result: ScanResult, service: str, out: str, err: str) -> None:
     try:
-        answers = json.loads(out)["dependencies"]
+        packages = json.loads(out)["dependencies"]
     except (ValueError, KeyError, TypeError):
-        known.silent.append(f"{service}: {_reason(err)}")
+        result.service_errors.append(f"{service}: {_error_reason(err)}")
         return
-    skipped = [answer for answer in answers if "skip_reason" in answer]
+    skipped = [package for package in packages if "skip_reason" in package]
     if skipped:
-        known.silent.append(
-            f"{service}: does not know {len(skipped)} of {len(answers)} (a mirror may not pass this on)"
+        result.service_errors.append(
+            f"{service}: does not know {len(skipped)} of {len(packages)} (a mirror may not pass this on)"
         )
-    for answer in answers:
-        if "skip_reason" not in answer:
-            known.checked.add(answer["name"])
-            known.found += [_line(answer, entry) for entry in answer["vulns"]]
+    for package in packages:
+        if "skip_reason" not in package:
+            result.checked.add(package["name"])
+            result.vulnerabilities += [_format_vulnerability(package, entry) for entry in package["vulns"]]
 
 
-def _line(answer: dict[str, Any], entry: dict[str, Any]) -> str:
+def _format_vulnerability(package: dict[str, Any], entry: dict[str, Any]) -> str:
     fixed = ", ".join(entry["fix_versions"]) or "no release yet"
     aliases = "".join(f", {alias}" for alias in entry.get("aliases", ()))
-    return f"{answer['name']} {answer['version']}: {entry['id']}{aliases}; fixed in {fixed}"
+    return f"{package['name']} {package['version']}: {entry['id']}{aliases}; fixed in {fixed}"
 
 
-def _reason(err: str) -> str:
+def _error_reason(err: str) -> str:
     """Returns the last line of the error, which has the host and the cause."""
     lines = [line.strip() for line in err.splitlines() if line.strip()]
     return lines[-1][:300] if lines else "no answer, and no reason given"

@@ -12,7 +12,7 @@ from packaging.markers import Environment, Marker
 from packaging.requirements import InvalidRequirement, Requirement
 from packaging.utils import canonicalize_name
 
-IMAGE = MappingProxyType(
+IMAGE_ENVIRONMENT = MappingProxyType(
     {
         "implementation_name": "cpython",
         "implementation_version": "3.13.0",
@@ -43,76 +43,76 @@ class Pin:
     marker: Marker | None
     hashes: tuple[str, ...]
 
-    def wanted(self, environment: Mapping[str, str]) -> bool:
+    def applies_to(self, environment: Mapping[str, str]) -> bool:
         """Checks whether this environment installs the package. An empty mapping means the current one."""
         return self.marker is None or self.marker.evaluate(Environment(**environment))  # type: ignore[typeddict-item]
 
 
 @dataclass(frozen=True)
-class Pinned:
+class PinList:
     """The pins of a list, and one sentence for each wrong line."""
 
     file: str
     pins: tuple[Pin, ...]
-    faults: tuple[str, ...]
+    problems: tuple[str, ...]
 
 
-def read(path: Path) -> Pinned:
+def read_pins(path: Path) -> PinList:
     """Reads a list. Wrong lines are reported, and kept if they name a version."""
     pins: list[Pin] = []
-    faults: list[str] = []
-    for number, line in _lines(path.read_text("utf-8")):
-        made, found = _pin(line)
-        if made is not None:
-            pins.append(made)
-        faults += [f"{path.name}:{number}: {fault}" for fault in found]
-    return Pinned(path.name, tuple(pins), (*faults, *_twice(path.name, pins)))
+    problems: list[str] = []
+    for number, line in _logical_lines(path.read_text("utf-8")):
+        pin, found = _parse_pin(line)
+        if pin is not None:
+            pins.append(pin)
+        problems += [f"{path.name}:{number}: {problem}" for problem in found]
+    return PinList(path.name, tuple(pins), (*problems, *_find_duplicates(path.name, pins)))
 
 
-def _lines(text: str) -> Iterator[tuple[int, str]]:
+def _logical_lines(text: str) -> Iterator[tuple[int, str]]:
     """Yields logical lines without comments, each with the number of its first physical line."""
-    begun, start = "", 0
+    pending, start = "", 0
     for number, raw in enumerate(text.splitlines(), 1):
-        start = start if begun else number
-        begun += " " + re.sub(r"(^|\s)#.*", "", raw).strip()
-        if begun.endswith("\\"):
-            begun = begun[:-1]
+        start = start if pending else number
+        pending += " " + re.sub(r"(^|\s)#.*", "", raw).strip()
+        if pending.endswith("\\"):
+            pending = pending[:-1]
             continue
-        if begun.strip():
-            yield start, begun.strip()
-        begun = ""
-    if begun.strip():
-        yield start, begun.strip()
+        if pending.strip():
+            yield start, pending.strip()
+        pending = ""
+    if pending.strip():
+        yield start, pending.strip()
 
 
-def _pin(line: str) -> tuple[Pin | None, list[str]]:
+def _parse_pin(line: str) -> tuple[Pin | None, list[str]]:
     hashes = tuple(HASH.findall(line))
-    words = HASH.sub("", line).strip()
-    if words.startswith("-"):
-        return None, [f"{words.split()[0].split('=')[0]} is an option of pip: a list holds pins and no index's address"]
+    text = HASH.sub("", line).strip()
+    if text.startswith("-"):
+        return None, [f"{text.split()[0].split('=')[0]} is an option of pip: a list holds pins and no index's address"]
     try:
-        wish = Requirement(words)
+        requirement = Requirement(text)
     except InvalidRequirement:
-        return None, [f"{words!r} is not a requirement: write NAME==VERSION"]
-    faults = []
-    if wish.url is not None:
-        return None, [f"{wish.name} comes from an address of its own: pin a released version with its hashes"]
-    if not EXACT.match(str(wish.specifier)):
-        return None, [f"{wish.name}{wish.specifier} is not one version: pin it with =="]
+        return None, [f"{text!r} is not a requirement: write NAME==VERSION"]
+    problems = []
+    if requirement.url is not None:
+        return None, [f"{requirement.name} comes from an address of its own: pin a released version with its hashes"]
+    if not EXACT.match(str(requirement.specifier)):
+        return None, [f"{requirement.name}{requirement.specifier} is not one version: pin it with =="]
     if not hashes:
-        faults.append(f"{wish.name} has no hash: pip could not tell a changed file")
-    faults += [f"{wish.name}: {entry} is no sha256 hash" for entry in hashes if not SHA256.match(entry)]
-    version = str(wish.specifier).removeprefix("==")
-    return Pin(canonicalize_name(wish.name), version, wish.marker, hashes), faults
+        problems.append(f"{requirement.name} has no hash: pip could not tell a changed file")
+    problems += [f"{requirement.name}: {entry} is no sha256 hash" for entry in hashes if not SHA256.match(entry)]
+    version = str(requirement.specifier).removeprefix("==")
+    return Pin(canonicalize_name(requirement.name), version, requirement.marker, hashes), problems
 
 
-def _twice(file: str, pins: list[Pin]) -> Iterator[str]:
+def _find_duplicates(file: str, pins: list[Pin]) -> Iterator[str]:
     """Yields names that one environment would install twice. Different markers make a second line valid."""
     for index, pin in enumerate(pins):
         if any(pin.name == earlier.name and _overlap(pin, earlier) for earlier in pins[:index]):
             yield f"{file}: {pin.name} is listed twice"
 
 
-def _overlap(one: Pin, other: Pin) -> bool:
-    kinds: tuple[Mapping[str, str], ...] = ({}, IMAGE)
-    return any(one.wanted(kind) and other.wanted(kind) for kind in kinds)
+def _overlap(first: Pin, second: Pin) -> bool:
+    environments: tuple[Mapping[str, str], ...] = ({}, IMAGE_ENVIRONMENT)
+    return any(first.applies_to(environment) and second.applies_to(environment) for environment in environments)

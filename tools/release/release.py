@@ -15,71 +15,71 @@ from pathlib import Path
 import yaml
 
 from tools.release import chart_archive
-from tools.release.bom import CannotTell, bill, epoch
-from tools.release.image import Find, choose, command
+from tools.release.bom import SbomError, build_sbom, parse_build_date
+from tools.release.image import FindProgram, build_command, find_engine
 
 OPERATORS = (("aruba", "aruba-cloud-operator", ""), ("component", "component-operator", "component"))
 """Each operator, the name of its chart and image, and its extra in pyproject.toml."""
-SUMS = "SHA256SUMS"
+CHECKSUM_FILE = "SHA256SUMS"
 
 
-class CannotRelease(Exception):
+class ReleaseError(Exception):
     """The message says what to do."""
 
 
-def release(root: Path, parent: Path, base: str | None = None, find: Find = shutil.which) -> int:
+def build_release(root: Path, parent: Path, base: str | None = None, find: FindProgram = shutil.which) -> int:
     """Writes the folder `release-VERSION` below `parent`, completely or not at all. Returns the exit code."""
     try:
-        version = _version(root)
-        engine, why = choose(find)
+        version = _read_version(root)
+        engine, reason = find_engine(find)
         if engine is None:
-            print(f"release: {why}", file=sys.stderr)
+            print(f"release: {reason}", file=sys.stderr)
             return 2
         output = parent / f"release-{version}"
         parent.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(dir=parent) as name:
-            _build(root, draft := Path(name).resolve() / "draft", version, engine, base)
+            _build_artifacts(root, draft := Path(name).resolve() / "draft", version, engine, base)
             shutil.rmtree(output, ignore_errors=True)
             draft.rename(output)
-    except (CannotRelease, CannotTell, subprocess.CalledProcessError) as fault:
-        print(f"release: {fault}", file=sys.stderr)
+    except (ReleaseError, SbomError, subprocess.CalledProcessError) as error:
+        print(f"release: {error}", file=sys.stderr)
         return 1
     for file in sorted(output.iterdir()):
         print(f"{file.stat().st_size // 1024 + 1:>8} KiB  {file}")
     return 0
 
 
-def _version(root: Path) -> str:
+def _read_version(root: Path) -> str:
     version = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]["version"]
     for file in sorted(root.glob("helm/*/Chart.yaml")):
-        about = yaml.safe_load(file.read_text("utf-8"))
+        metadata = yaml.safe_load(file.read_text("utf-8"))
         for field in ("version", "appVersion"):
-            if about[field] != version:
-                raise CannotRelease(
-                    f"{file}: {field} is {about[field]}, but pyproject.toml has {version}: make them equal"
+            if metadata[field] != version:
+                raise ReleaseError(
+                    f"{file}: {field} is {metadata[field]}, but pyproject.toml has {version}: make them equal"
                 )
     return str(version)
 
 
-def _build(root: Path, folder: Path, version: str, engine: str, base: str | None) -> None:
+def _build_artifacts(root: Path, folder: Path, version: str, engine: str, base: str | None) -> None:
     folder.mkdir()
-    (folder / "NOTES.md").write_text(notes(root, version), "utf-8")  # first, because the images take minutes
-    when = epoch(os.environ.get("SOURCE_DATE_EPOCH", ""))
+    (folder / "NOTES.md").write_text(release_notes(root, version), "utf-8")  # first, because the images take minutes
+    build_date = parse_build_date(os.environ.get("SOURCE_DATE_EPOCH", ""))
     for operator, name, extra in OPERATORS:
         stem, tag = folder / f"{name}-{version}", f"localhost/{name}:{version}"
-        subprocess.run(command(engine, root, tag, base, operator), check=True)
+        subprocess.run(build_command(engine, root, tag, base, operator), check=True)
         save = ["save", "--output", f"{stem}.image.oci.tar", tag]
         push = ["push", tag, f"oci-archive:{stem}.image.oci.tar:{version}"]
         subprocess.run([engine, *(save if Path(engine).name == "docker" else push)], check=True)
-        Path(f"{stem}.cdx.json").write_text(bill(root, when, extra=extra), "utf-8")
-        chart_archive.write(root / "helm" / name, folder)
+        Path(f"{stem}.cdx.json").write_text(build_sbom(root, build_date, extra=extra), "utf-8")
+        chart_archive.write_archives(root / "helm" / name, folder)
     wheel = [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", str(folder)]
     subprocess.run(wheel, cwd=root, check=True)
     sums = [f"{hashlib.sha256(file.read_bytes()).hexdigest()}  {file.name}\n" for file in sorted(folder.iterdir())]
-    (folder / SUMS).write_text("".join(sums), "utf-8")
+    (folder / CHECKSUM_FILE).write_text("".join(sums), "utf-8")
 
 
-def notes(root: Path, version: str) -> str:
+def release_notes(root: Path, version: str) -> str:
     """Returns the version's section of the changelog, with its heading."""
     changelog = root / "CHANGELOG.md"
     text = changelog.read_text("utf-8") if changelog.is_file() else ""
@@ -87,4 +87,4 @@ def notes(root: Path, version: str) -> str:
         heading, _, body = section.partition("\n")
         if heading.split()[:2] == ["##", version] and body.strip():
             return section.rstrip() + "\n"
-    raise CannotRelease(f"{changelog} has no notes for {version}: write them below a heading `## {version}`")
+    raise ReleaseError(f"{changelog} has no notes for {version}: write them below a heading `## {version}`")

@@ -1,1 +1,1 @@
-"""The HTTP client for the Aruba Cloud API; `client.Cloud` is the implementation of the engine's `CloudPort`."""
+"""The HTTP client for the Aruba Cloud API; `client.CloudClient` is the implementation of the engine's `CloudPort`."""

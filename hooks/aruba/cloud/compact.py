@@ -8,30 +8,30 @@ from __future__ import annotations
 from itertools import pairwise
 from typing import Any
 
-DEPTH = 8
+MAX_DEPTH = 8
 """Deeper members stay as they are, so that no response can exhaust the stack."""
 
 
-def compact(rows: list[Any]) -> None:
+def compact_rows(rows: list[Any]) -> None:
     """Replaces the members of each row with those of the row before, where they are equal."""
-    for before, row in pairwise(rows):
-        if isinstance(row, dict) and isinstance(before, dict):
-            _share(row, before, DEPTH)
+    for previous, row in pairwise(rows):
+        if isinstance(row, dict) and isinstance(previous, dict):
+            _share_members(row, previous, MAX_DEPTH)
 
 
-def _share(own: dict[str, Any], other: dict[str, Any], depth: int) -> bool:
+def _share_members(row: dict[str, Any], previous: dict[str, Any], depth: int) -> bool:
     """Returns whether all members are shared. It does not compare containers with `==`, for which 1 equals true."""
-    same = own.keys() == other.keys()
-    for name, value in own.items():
-        twin = other.get(name)
-        if value is twin:
+    same = row.keys() == previous.keys()
+    for name, value in row.items():
+        counterpart = previous.get(name)
+        if value is counterpart:
             continue
         if isinstance(value, dict):
-            equal = depth > 0 and isinstance(twin, dict) and _share(value, twin, depth - 1)
+            equal = depth > 0 and isinstance(counterpart, dict) and _share_members(value, counterpart, depth - 1)
         else:
-            equal = (isinstance(value, str) or value == []) and value == twin
+            equal = (isinstance(value, str) or value == []) and value == counterpart
         if equal:
-            own[name] = twin
+            row[name] = counterpart
         else:
             same = False
     return same

@@ -9,14 +9,14 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 from email.utils import parsedate_to_datetime
 
-from hooks.aruba.cloud.problem import FieldError, Problem, read
+from hooks.aruba.cloud.problem import FieldError, Problem, parse_problem
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.http import ConnectError, ConnectTimeout, PoolTimeout
-from hooks.meta.text import LIMIT, hide, one_line
+from hooks.meta.text import MAX_LINE_LENGTH, one_line, redact
 
-LONGEST_PAUSE = 600.0
+MAX_RETRY_AFTER = 600.0
 
-_BY_STATUS = {
+_CAUSE_BY_STATUS = {
     401: Cause.CREDENTIALS,
     403: Cause.FORBIDDEN,
     405: Cause.SEMANTIC,
@@ -28,37 +28,37 @@ _BY_STATUS = {
     425: Cause.TECHNICAL,
     429: Cause.THROTTLED,
 }
-_WITHOUT_FIELDS = {400: Cause.NOT_READY, 422: Cause.SEMANTIC}
+_CAUSE_WITHOUT_FIELDS = {400: Cause.NOT_READY, 422: Cause.SEMANTIC}
 NEVER_SENT = (ConnectError, ConnectTimeout, PoolTimeout)
 
 
-def classify(status: int, headers: Mapping[str, str], body: bytes, now: datetime | None = None) -> Failure:
+def classify_response(status: int, headers: Mapping[str, str], body: bytes, now: datetime | None = None) -> Failure:
     """Returns the failure for a response whose status is not 2xx. A different status in the body is ignored.
 
     `now` is used if `Retry-After` is a date and the response has no `Date` header.
     """
     lower = {name.lower(): value for name, value in headers.items()}
-    problem = read(lower.get("content-type", ""), body)
-    detail = _detail(problem)
-    tail = f" (HTTP {status}, trace {problem.trace})" if problem.trace else f" (HTTP {status})"
+    problem = parse_problem(lower.get("content-type", ""), body)
+    detail = _format_detail(problem)
+    suffix = f" (HTTP {status}, trace {problem.trace})" if problem.trace else f" (HTTP {status})"
     text = f"{problem.title.rstrip('.')}: {detail}" if detail else problem.title
     # The API's 401 can come without a problem document, but an HTML page is always that of a gateway.
-    refused = problem.own or status == 429 or (status == 401 and not body.lstrip().startswith(b"<"))
+    refused = problem.from_api or status == 429 or (status == 401 and not body.lstrip().startswith(b"<"))
     sent = not 400 <= status < 500 or status == 408 or not refused
     return Failure(
-        _cause(status, problem),
-        one_line(text, LIMIT - len(tail)) + tail,
+        _cause_of(status, problem),
+        one_line(text, MAX_LINE_LENGTH - len(suffix)) + suffix,
         status=status,
         title=problem.title,
         detail=detail,
         trace=problem.trace,
-        retry_after=_retry_after(lower, now),
+        retry_after=_parse_retry_after(lower, now),
         sent=sent,
         unexplained=not (sent or any(error.field for error in problem.errors) or status == 429),
     )
 
 
-def unanswered(error: Exception, host: str) -> Failure:
+def connection_failure(error: Exception, host: str) -> Failure:
     """Returns the failure for a request that got no response."""
     reason = one_line(str(error)) or type(error).__name__
     busy = isinstance(error, PoolTimeout)
@@ -67,19 +67,19 @@ def unanswered(error: Exception, host: str) -> Failure:
     return Failure(Cause.BUSY if busy else Cause.TECHNICAL, one_line(text), sent=sent)
 
 
-def busy(text: str, retry_after: float | None = None) -> Failure:
+def busy_failure(text: str, retry_after: float | None = None) -> Failure:
     """Returns the failure for a request that was not sent because of the operator's own limits."""
     return Failure(Cause.BUSY, text, retry_after=retry_after, sent=False)
 
 
-def without(failure: Failure, secrets: Iterable[str]) -> Failure:
+def redact_failure(failure: Failure, secrets: Iterable[str]) -> Failure:
     """Returns the failure with `***` in place of these secrets, in case the response repeats one."""
     hidden = tuple(secrets)
-    text, title, detail = (hide(part, hidden) for part in (failure.text, failure.title, failure.detail))
+    text, title, detail = (redact(part, hidden) for part in (failure.text, failure.title, failure.detail))
     return failure._replace(text=text, title=title, detail=detail)
 
 
-def _detail(problem: Problem) -> str:
+def _format_detail(problem: Problem) -> str:
     """Returns the detail, followed by the field errors in the format of the Go operator (go §2.1)."""
     if not problem.errors:
         return problem.detail
@@ -87,19 +87,19 @@ def _detail(problem: Problem) -> str:
     return one_line(f"{one_line(problem.detail, 300)} | {fields}" if problem.detail else fields)
 
 
-def _cause(status: int, problem: Problem) -> Cause:
+def _cause_of(status: int, problem: Problem) -> Cause:
     if status in (404, 410):
-        return Cause.GONE if problem.own else Cause.TECHNICAL
+        return Cause.GONE if problem.from_api else Cause.TECHNICAL
     if not 400 <= status < 500:
         return Cause.TECHNICAL
-    if status in _BY_STATUS:
-        return _BY_STATUS[status]
+    if status in _CAUSE_BY_STATUS:
+        return _CAUSE_BY_STATUS[status]
     if problem.errors:
-        return _by_fields(problem.errors)
-    return _WITHOUT_FIELDS.get(status, Cause.TRANSIENT)
+        return _cause_from_fields(problem.errors)
+    return _CAUSE_WITHOUT_FIELDS.get(status, Cause.TRANSIENT)
 
 
-def _by_fields(errors: tuple[FieldError, ...]) -> Cause:
+def _cause_from_fields(errors: tuple[FieldError, ...]) -> Cause:
     """Classifies a 400 or 422: errors only about a status or the billing service are temporary (api §5.5)."""
     fields = [error.field.lower() for error in errors]
     if not all(field.startswith("ecommerce.") or field == "status" for field in fields):
@@ -107,18 +107,18 @@ def _by_fields(errors: tuple[FieldError, ...]) -> Cause:
     return Cause.NOT_READY if all(field == "status" for field in fields) else Cause.ACCOUNT
 
 
-def _retry_after(headers: Mapping[str, str], now: datetime | None) -> float | None:
-    """Returns the pause in seconds, up to `LONGEST_PAUSE`. A date is compared with the server's own `Date` header."""
+def _parse_retry_after(headers: Mapping[str, str], now: datetime | None) -> float | None:
+    """Returns the pause in seconds, up to `MAX_RETRY_AFTER`. A date is compared with the server's own `Date` header."""
     text = headers.get("retry-after", "").strip()
     if text.isascii() and text.isdigit():
-        return min(float(text[:6]), LONGEST_PAUSE)
-    until, at = _date(text), _date(headers.get("date", "")) or now
+        return min(float(text[:6]), MAX_RETRY_AFTER)
+    until, at = _parse_date(text), _parse_date(headers.get("date", "")) or now
     if until is None or at is None:
         return None
-    return min(max((until - at).total_seconds(), 0.0), LONGEST_PAUSE)
+    return min(max((until - at).total_seconds(), 0.0), MAX_RETRY_AFTER)
 
 
-def _date(text: str) -> datetime | None:
+def _parse_date(text: str) -> datetime | None:
     try:
         at = parsedate_to_datetime(text)
     except ValueError:

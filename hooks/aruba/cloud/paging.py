@@ -11,31 +11,31 @@ from datetime import timedelta
 from functools import cached_property, partial
 from typing import Any, NamedTuple
 
-from hooks.aruba.cloud.compact import compact
+from hooks.aruba.cloud.compact import compact_rows
 from hooks.aruba.cloud.monotonic import monotonic_now
-from hooks.aruba.cloud.paths import project
+from hooks.aruba.cloud.paths import project_of
 from hooks.aruba.cloud.problem import read_json
-from hooks.aruba.cloud.session import Session
-from hooks.aruba.cloud.shapes import USUAL, Shapes
+from hooks.aruba.cloud.session import CloudSession
+from hooks.aruba.cloud.shapes import DEFAULT_PARSER, BodyParser
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.clock import Clock
 from hooks.meta.deadline import Deadline
-from hooks.transport.pool import Answer
+from hooks.transport.pool import RawResponse
 
-PAGE = 100
-MOST_PAGES = 500
-PAGE_PATIENCE = 10.0
+PAGE_SIZE = 100
+MAX_PAGES = 500
+MAX_PAGE_WAIT = 10.0
 """Longest wait in seconds of a page for its rate slot. It is long because giving up wastes the earlier pages."""
-ROUNDS = 3
+MAX_ROUNDS = 3
 """How often a collection of several pages is read, at most, until two reads return the same IDs."""
 
 
 @dataclass(frozen=True)
-class Read:
+class CollectionRead:
     """One read of a collection; `started` is in monotonic time.
 
-    `counted`: the number of resources equals `total`, which was the same on all pages. Without a `total`, the read
+    `count_matches`: the number of resources equals `total`, which was the same on all pages. Without a `total`, the read
     ended with an empty page. `confirmed`: two reads returned the same IDs. `missing`: the API returned 404, as it does
     for some empty collections.
     """
@@ -43,7 +43,7 @@ class Read:
     by_id: Mapping[str, Live]
     """The resources by ID in lower case, because the API varies the case."""
     pages: int
-    counted: bool
+    count_matches: bool
     started: timedelta
     confirmed: bool = False
     missing: bool = False
@@ -60,109 +60,113 @@ class Read:
         return {name: tuple(rows) for name, rows in named.items()}
 
     @property
-    def conclusive(self) -> bool:
+    def proves_absence(self) -> bool:
         """Whether this read proves absence. Resources can move between pages, so several pages need a second read."""
-        return self.counted and (self.pages <= 1 or self.confirmed)
+        return self.count_matches and (self.pages <= 1 or self.confirmed)
 
     def find(self, resource_id: str) -> Live | None:
         return self.by_id.get(resource_id.lower())
 
 
-class Page(NamedTuple):
+class ListingPage(NamedTuple):
     """One page; `length` includes entries that are not resources, and `total` is None if the API does not return it."""
 
     rows: tuple[Live, ...]
     length: int
     total: int | None
-    more: bool = False
+    has_next_link: bool = False
     missing: bool = False
 
 
 class Pager:
     """Reads collections with one session."""
 
-    def __init__(self, session: Session, clock: Clock, size: int = PAGE, shapes: Shapes = USUAL) -> None:
+    def __init__(
+        self, session: CloudSession, clock: Clock, size: int = PAGE_SIZE, shapes: BodyParser = DEFAULT_PARSER
+    ) -> None:
         self._shapes = shapes
         self._session = session
         self._clock = clock
         self._size = size
 
-    async def read(self, path: str, deadline: Deadline, *, proof: bool) -> Read | Failure:
-        """Reads the collection once; with `proof`, up to `ROUNDS` times until the result proves absence."""
-        first = await self._once(path, deadline)
-        for _ in range(ROUNDS - 1):
-            if isinstance(first, Failure) or not proof or first.conclusive:
+    async def read(self, path: str, deadline: Deadline, *, proof: bool) -> CollectionRead | Failure:
+        """Reads the collection once; with `proof`, up to `MAX_ROUNDS` times until the result proves absence."""
+        first = await self._read_all_pages(path, deadline)
+        for _ in range(MAX_ROUNDS - 1):
+            if isinstance(first, Failure) or not proof or first.proves_absence:
                 break
-            second = await self._once(path, deadline)
+            second = await self._read_all_pages(path, deadline)
             if isinstance(second, Failure):
                 return second
-            if first.counted and second.counted and first.by_id.keys() == second.by_id.keys():
+            if first.count_matches and second.count_matches and first.by_id.keys() == second.by_id.keys():
                 return replace(second, started=first.started, confirmed=True)
             first = second
         return first
 
-    async def _once(self, path: str, deadline: Deadline) -> Read | Failure:
+    async def _read_all_pages(self, path: str, deadline: Deadline) -> CollectionRead | Failure:
         started = monotonic_now(self._clock)
         rows: dict[str, Live] = {}
         totals: set[int | None] = set()
-        last: tuple[Live, ...] = ()
+        previous_rows: tuple[Live, ...] = ()
         offset = 0
-        for number in range(1, MOST_PAGES + 1):
-            page = await self._page(path, offset, deadline)
+        for number in range(1, MAX_PAGES + 1):
+            page = await self._read_page(path, offset, deadline)
             if isinstance(page, Failure):
                 return page
             totals.add(page.total)
-            before = len(rows)
-            rows |= {row.id.lower() or f"?{offset + at}": row for at, row in enumerate(page.rows)}
+            count_before = len(rows)
+            rows |= {row.id.lower() or f"?{offset + index}": row for index, row in enumerate(page.rows)}
             offset += page.length
-            if page.length and (len(rows) == before or page.rows == last):  # the server ignores the offset
-                return Read(rows, number, False, started)
-            last = page.rows
+            if page.length and (
+                len(rows) == count_before or page.rows == previous_rows
+            ):  # the server ignores the offset
+                return CollectionRead(rows, number, False, started)
+            previous_rows = page.rows
             if not _has_next(page, offset):
-                counted = totals == {len(rows)} or (totals == {None} and offset == len(rows) and not page.more)
-                closing = number > 1 and not page.length and offset < self._size
-                return Read(rows, number - closing, counted, started, missing=page.missing)
-        return Read(rows, MOST_PAGES, False, started)
+                counted = totals == {len(rows)} or (totals == {None} and offset == len(rows) and not page.has_next_link)
+                empty_last_page = number > 1 and not page.length and offset < self._size
+                return CollectionRead(rows, number - empty_last_page, counted, started, missing=page.missing)
+        return CollectionRead(rows, MAX_PAGES, False, started)
 
-    async def _page(self, path: str, offset: int, deadline: Deadline) -> Page | Failure:
+    async def _read_page(self, path: str, offset: int, deadline: Deadline) -> ListingPage | Failure:
         params = {"limit": str(self._size), "offset": str(offset)}
-        answer = await self._session.read(path, deadline, params, PAGE_PATIENCE)
-        if isinstance(answer, Failure):
-            return Page((), 0, offset, missing=True) if answer.cause is Cause.GONE else answer
-        page = _read(answer, partial(self._shapes.live, path))
-        rows = page.rows if isinstance(page, Page) else ()
-        for row in rows[:1] if project(path) else rows:  # one row is enough to show that a project is not empty
+        response = await self._session.read(path, deadline, params, MAX_PAGE_WAIT)
+        if isinstance(response, Failure):
+            return ListingPage((), 0, offset, missing=True) if response.cause is Cause.GONE else response
+        page = _parse_page(response, partial(self._shapes.parse, path))
+        rows = page.rows if isinstance(page, ListingPage) else ()
+        for row in rows[:1] if project_of(path) else rows:  # one row is enough to show that a project is not empty
             self._session.record_seen(f"{path}/{row.id}")
         return page
 
 
-def _read(answer: Answer, live: Callable[[Mapping[str, Any]], Live]) -> Page | Failure:
+def _parse_page(response: RawResponse, live: Callable[[Mapping[str, Any]], Live]) -> ListingPage | Failure:
     """Parses a page. An empty body means an empty collection only with status 204."""
-    body = read_json(answer.body)
-    if answer.status == 204:
-        return Page((), 0, 0)
+    body = read_json(response.body)
+    if response.status == 204:
+        return ListingPage((), 0, 0)
     if not isinstance(body, Mapping) or not _is_page(body):
-        return Failure(Cause.TECHNICAL, f"the response to a list request (HTTP {answer.status}) is not a list")
+        return Failure(Cause.TECHNICAL, f"the response to a list request (HTTP {response.status}) is not a list")
     values = body.get("values")
     values = values if isinstance(values, list) else []
-    compact(values)
+    compact_rows(values)
     rows = tuple(live(row) for row in values if isinstance(row, dict))
-    return Page(rows, len(values), _total(body), bool(body.get("next")))
+    return ListingPage(rows, len(values), _total_of(body), bool(body.get("next")))
 
 
 def _is_page(body: Mapping[str, Any]) -> bool:
     """Whether the body has rows, or null in their place, or at least a total."""
     values = body.get("values")
-    return isinstance(values, list) or (values is None and ("values" in body or _total(body) is not None))
+    return isinstance(values, list) or (values is None and ("values" in body or _total_of(body) is not None))
 
 
-def _total(body: Mapping[str, Any]) -> int | None:
+def _total_of(body: Mapping[str, Any]) -> int | None:
     """Returns the total, which has two names (api §5.1)."""
     totals = (body.get("total"), body.get("totalCount"))
     return next((total for total in totals if isinstance(total, int) and not isinstance(total, bool)), None)
 
 
-def _has_next(page: Page, offset: int) -> bool:
+def _has_next(page: ListingPage, offset: int) -> bool:
     """Whether to request another page. A short page is not the last one, because the API may limit the page size.
 
     Without a total, the collection ends with an empty page.

@@ -8,10 +8,10 @@ from hooks.aruba.model.paths import InvalidPath, segment
 
 PROJECTS = "/projects"
 
-_WORD = re.compile(r"[A-Za-z]{1,40}")
+_LABEL_PATTERN = re.compile(r"[A-Za-z]{1,40}")
 
 
-def checked(path: str) -> str:
+def validate(path: str) -> str:
     """Returns the path unchanged. Raises InvalidPath if one of its segments is not allowed."""
     root, *segments = path.split("/")
     if root or not segments:
@@ -21,20 +21,20 @@ def checked(path: str) -> str:
     return path
 
 
-def item(collection: str, resource_id: str) -> str:
+def item_path(collection: str, resource_id: str) -> str:
     """Returns the path of one resource."""
-    return f"{checked(collection)}/{segment(resource_id)}"
+    return f"{validate(collection)}/{segment(resource_id)}"
 
 
-def project(path: str) -> str:
+def project_of(path: str) -> str:
     """Returns the ID of the project that contains this path, or "" for the collection of projects."""
     _, root, *rest = path.split("/")
     return rest[0] if f"/{root}" == PROJECTS and rest else ""
 
 
-def label(path: str) -> str:
+def collection_label(path: str) -> str:
     """Returns the last collection or action in a path, as a label for metrics. It is never an ID."""
     segments = path.split("/")[1:]
     tail = segments[4:] if "providers" in segments[2:3] else segments
     name = tail[(len(tail) - 1) // 2 * 2] if tail else ""
-    return name if _WORD.fullmatch(name) else "other"
+    return name if _LABEL_PATTERN.fullmatch(name) else "other"

@@ -6,20 +6,20 @@ request in the project succeeds in between, the project pauses too. The same hol
 
 from __future__ import annotations
 
-from hooks.aruba.cloud.paths import label, project
+from hooks.aruba.cloud.paths import collection_label, project_of
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.clock import Clock
 
-FIRST_WIDE_PAUSE = 5.0
+FIRST_WIDE_THROTTLE = 5.0
 """Seconds for which two throttled parts pause the whole. Each further part doubles them, up to `Retry-After`."""
-_DOUBLINGS = 7
-_NAMES = ("this API key", "this project", "this collection")
+_MAX_DOUBLINGS = 7
+_SCOPE_NAMES = ("this API key", "this project", "this collection")
 
 Scope = tuple[str, ...]
 """Nothing for the credential; a project; or a project and a collection."""
 
 
-class Pauses:
+class Throttles:
     """The pauses of one credential."""
 
     def __init__(self, clock: Clock) -> None:
@@ -28,39 +28,42 @@ class Pauses:
         self._throttled: dict[Scope, dict[str, float]] = {}
         """The parts of each scope that got a 429 since its last success, and when their pauses end."""
 
-    def holds(self, path: str) -> Failure | None:
+    def check(self, path: str) -> Failure | None:
         """Returns the failure for a request that must not be sent yet. Without a path, only the credential counts."""
         if not self._until:
             return None
-        whole, now = _scope(path) if path else (), self._clock.monotonic()
-        until, depth = max((self._until.get(whole[:depth], now), depth) for depth in range(len(whole) + 1))
-        text = f"the Aruba API limits the request rate of {_NAMES[depth]}"
+        scope, now = _scope_of(path) if path else (), self._clock.monotonic()
+        until, depth = max((self._until.get(scope[:depth], now), depth) for depth in range(len(scope) + 1))
+        text = f"the Aruba API limits the request rate of {_SCOPE_NAMES[depth]}"
         return Failure(Cause.THROTTLED, text, retry_after=until - now, sent=False) if until > now else None
 
     def record_throttled(self, path: str, seconds: float) -> None:
-        whole, now = _scope(path), self._clock.monotonic()
+        scope, now = _scope_of(path), self._clock.monotonic()
         self._expire(now)
-        self._extend(whole, now + seconds)
-        for depth, part in enumerate(whole):
-            parts = self._throttled.setdefault(whole[:depth], {})
+        self._extend(scope, now + seconds)
+        for depth, part in enumerate(scope):
+            parts = self._throttled.setdefault(scope[:depth], {})
             parts[part] = now + seconds
             if len(parts) > 1:
-                wide = FIRST_WIDE_PAUSE * 2 ** min(len(parts) - 2, _DOUBLINGS)
-                self._extend(whole[:depth], now + min(seconds, wide))
+                wide = FIRST_WIDE_THROTTLE * 2 ** min(len(parts) - 2, _MAX_DOUBLINGS)
+                self._extend(scope[:depth], now + min(seconds, wide))
 
     def record_success(self, path: str) -> None:
         """Forgets the evidence that the project or the credential is limited. Running pauses stay."""
         self._throttled.pop((), None)
-        self._throttled.pop((project(path),), None)
+        self._throttled.pop((project_of(path),), None)
 
     def _extend(self, scope: Scope, until: float) -> None:
         self._until[scope] = max(until, self._until.get(scope, until))
 
     def _expire(self, now: float) -> None:
-        self._until = {scope: at for scope, at in self._until.items() if at > now}
-        left = {scope: {one: at for one, at in parts.items() if at > now} for scope, parts in self._throttled.items()}
-        self._throttled = {scope: parts for scope, parts in left.items() if parts}
+        self._until = {scope: until for scope, until in self._until.items() if until > now}
+        active = {
+            scope: {part: until for part, until in parts.items() if until > now}
+            for scope, parts in self._throttled.items()
+        }
+        self._throttled = {scope: parts for scope, parts in active.items() if parts}
 
 
-def _scope(path: str) -> Scope:
-    return project(path), label(path)
+def _scope_of(path: str) -> Scope:
+    return project_of(path), collection_label(path)

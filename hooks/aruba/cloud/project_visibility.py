@@ -10,20 +10,20 @@ from __future__ import annotations
 from datetime import timedelta
 
 from hooks.aruba.cloud import paths
-from hooks.aruba.cloud.items import Items
-from hooks.aruba.cloud.listings import Listings
-from hooks.aruba.cloud.session import Session
+from hooks.aruba.cloud.items import ItemCache
+from hooks.aruba.cloud.listings import ListingCache
+from hooks.aruba.cloud.session import CloudSession
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import ProjectVisibility
 from hooks.meta.deadline import Deadline
 
-LATER = timedelta(microseconds=1)
+TICK = timedelta(microseconds=1)
 
 
 class VisibilityCheck:
     """The check, for one credential."""
 
-    def __init__(self, session: Session, listings: Listings, items: Items) -> None:
+    def __init__(self, session: CloudSession, listings: ListingCache, items: ItemCache) -> None:
         self._session = session
         self._listings = listings
         self._items = items
@@ -35,19 +35,21 @@ class VisibilityCheck:
 
         `resource_id` is empty if a listing of `path` was empty.
         """
-        project = paths.project(path)
+        project = paths.project_of(path)
         if not project:
-            return await self._missing_project(resource_id, since, deadline)
+            return await self._check_lost_project(resource_id, since, deadline)
         read = await self._items.get(paths.PROJECTS, project, since, deadline)
         if isinstance(read, Failure):
             return read
         if read.live is not None:
-            appeared = await self._appeared(path, resource_id, read.started + LATER, deadline)
+            appeared = await self._recheck_missing(path, resource_id, read.started + TICK, deadline)
             return appeared or ProjectVisibility.PROJECT_ANSWERS
-        others = await self._others(project, since, deadline)
+        others = await self._check_other_projects(project, since, deadline)
         return ProjectVisibility.PROJECT_GONE if others is ProjectVisibility.PROJECT_ANSWERS else others
 
-    async def _appeared(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> Failure | None:
+    async def _recheck_missing(
+        self, path: str, resource_id: str, since: timedelta, deadline: Deadline
+    ) -> Failure | None:
         """Reads what was missing again, now that the project has answered."""
         if resource_id:
             item = await self._items.get(path, resource_id, since, deadline)
@@ -60,23 +62,27 @@ class VisibilityCheck:
         text = f"the Aruba API did not show {path}/{found.id} at first, and shows it now"
         return Failure(Cause.TECHNICAL, text, retry_after=1)
 
-    async def _missing_project(self, project: str, since: timedelta, deadline: Deadline) -> ProjectVisibility | Failure:
+    async def _check_lost_project(
+        self, project: str, since: timedelta, deadline: Deadline
+    ) -> ProjectVisibility | Failure:
         """An account may delete its only project, but the API refuses that while the project contains anything."""
-        others = await self._others(project, since, deadline)
+        others = await self._check_other_projects(project, since, deadline)
         return (
             ProjectVisibility.LAST_PROJECT_GONE
             if others is ProjectVisibility.NOTHING_VISIBLE and self._session.was_only_project(project)
             else others
         )
 
-    async def _others(self, project: str, since: timedelta, deadline: Deadline) -> ProjectVisibility | Failure:
+    async def _check_other_projects(
+        self, project: str, since: timedelta, deadline: Deadline
+    ) -> ProjectVisibility | Failure:
         """Checks whether other projects are listed. It is a failure if this one is listed, too."""
         read = await self._listings.get(paths.PROJECTS, since, deadline, proof=True)
         if isinstance(read, Failure):
             return read
         if read.find(project) is not None:
             return Failure(Cause.TECHNICAL, f"the Aruba API lists project {project} but returns 404 for it")
-        if read.rows and not read.conclusive:
+        if read.rows and not read.proves_absence:
             text = f"project {project} was not found, and the list of projects is incomplete"
             return Failure(Cause.TECHNICAL, text)
         return ProjectVisibility.PROJECT_ANSWERS if read.rows else ProjectVisibility.NOTHING_VISIBLE

@@ -12,37 +12,37 @@ from typing import NamedTuple
 from cachetools import LRUCache
 
 from hooks.aruba.cloud.endpoint import TokenEndpoint
-from hooks.aruba.cloud.errors import busy, without
-from hooks.aruba.cloud.paths import checked, label, project
-from hooks.aruba.cloud.pauses import Pauses
-from hooks.aruba.cloud.retry import is_temporary, not_connected, to_failure, unauthorized
-from hooks.aruba.cloud.token import TokenSource
-from hooks.aruba.cloud.turns import IN_LINE, Turns
-from hooks.aruba.cloud.wire import PATIENCE, SHORTEST, Message, Wire
+from hooks.aruba.cloud.errors import busy_failure, redact_failure
+from hooks.aruba.cloud.paths import collection_label, project_of, validate
+from hooks.aruba.cloud.pauses import Throttles
+from hooks.aruba.cloud.retry import is_connect_error, is_temporary, is_unauthorized, to_failure
+from hooks.aruba.cloud.token import TokenCache
+from hooks.aruba.cloud.turns import QUEUED, PassScheduler
+from hooks.aruba.cloud.wire import MAX_SLOT_WAIT, MIN_REQUEST_TIME, CloudRequest, CloudTransport
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call
 from hooks.clock import Clock, Random
 from hooks.meta.deadline import Deadline
-from hooks.transport.pool import Answer
+from hooks.transport.pool import RawResponse
 
-DEFAULT_PAUSE = 5.0
+DEFAULT_THROTTLE = 5.0
 """Pause in seconds after a 429 without `Retry-After`."""
-REMEMBERED_FOR = 900.0
+SIGHTING_TTL = 900.0
 """Seconds for which a resource seen in a project proves that the project exists: the API deletes only empty ones."""
 SLOW_AFTER = 5.0
 """Seconds without a response from a collection after which no further pass waits for it."""
 UNRESPONSIVE_AFTER = 10.0
 """A project counts as unresponsive if a GET in it waited this long, in seconds, without a response."""
-UNRESPONSIVE_PAUSE = 20.0
+UNRESPONSIVE_BACKOFF = 20.0
 """Seconds without a GET to an unresponsive project, so that it cannot use up all slots."""
-READ_TIME = 15.0
+READ_TIMEOUT = 15.0
 """Time limit of one GET in seconds, even if the caller has more time."""
-_PROJECTS = 1024
+_MAX_PROJECTS = 1024
 
 
-class Origin(NamedTuple):
+class CloudUrls(NamedTuple):
     """The complete URLs of the API gateway and the token endpoint."""
 
     gateway: str
@@ -50,187 +50,201 @@ class Origin(NamedTuple):
 
 
 class _Request(NamedTuple):
-    """A call with its limits: it waits up to `patience` seconds for a rate slot, and is not sent after `leave_by`."""
+    """A call with its limits: it waits up to `max_wait` seconds for a rate slot, and is not sent after `leave_by`."""
 
     call: Call
     deadline: Deadline
-    patience: float = PATIENCE
+    max_wait: float = MAX_SLOT_WAIT
     leave_by: float | None = None
 
 
-class Session:
+class CloudSession:
     """The requests of one credential. Errors of the API are returned as a `Failure`, not raised."""
 
     def __init__(
-        self, credential: Credential, origin: Origin, wire: Wire, clock: Clock, chance: Random, turns: Turns
+        self,
+        credential: Credential,
+        urls: CloudUrls,
+        transport: CloudTransport,
+        clock: Clock,
+        rng: Random,
+        scheduler: PassScheduler,
     ) -> None:
-        self._gateway = origin.gateway.rstrip("/")
-        self._secrets = credential.forms
-        self._wire = wire
+        self._gateway = urls.gateway.rstrip("/")
+        self._secrets = credential.secret_encodings
+        self._transport = transport
         self._clock = clock
-        self._chance = chance
-        self._turns = turns
-        self._rate = turns.rate
-        self._pauses = Pauses(clock)
-        self._tokens = TokenSource(TokenEndpoint(origin.token, credential, wire, clock), wire.tasks, clock)
-        self._projects: LRUCache[str, float] = LRUCache(_PROJECTS)
+        self._rng = rng
+        self._scheduler = scheduler
+        self._limiter = scheduler.limiter
+        self._throttles = Throttles(clock)
+        self._tokens = TokenCache(TokenEndpoint(urls.token, credential, transport, clock), transport.tasks, clock)
+        self._project_seen_at: LRUCache[str, float] = LRUCache(_MAX_PROJECTS)
         """When each project was last seen."""
-        self._contents: LRUCache[str, float] = LRUCache(_PROJECTS)
+        self._contents_seen_at: LRUCache[str, float] = LRUCache(_MAX_PROJECTS)
         """When a resource was last seen in each project."""
-        self._deleted: LRUCache[str, bool] = LRUCache(_PROJECTS)
-        self._unresponsive: LRUCache[str, float] = LRUCache(_PROJECTS)
+        self._deleted: LRUCache[str, bool] = LRUCache(_MAX_PROJECTS)
+        self._unresponsive: LRUCache[str, float] = LRUCache(_MAX_PROJECTS)
         """When the pause of each unresponsive project ends."""
-        self._unanswered: LRUCache[tuple[str, str], float] = LRUCache(_PROJECTS)
+        self._pending_since: LRUCache[tuple[str, str], float] = LRUCache(_MAX_PROJECTS)
         """Since when a GET is running in each project and collection without any having ended."""
 
-    def may_read(self, path: str, *, joins: bool) -> Failure | None:
+    def admit_read(self, path: str, *, joins: bool) -> Failure | None:
         """Says why the pass must not start a read, or wait for the running one that it `joins`."""
-        project_id, now = project(path), self._clock.monotonic()
-        if self._left_alone(project_id) or (joins and project_id and project_id in self._unresponsive):
-            return _no_answer(project_id)
-        if self._turns.current() and now - self._unanswered.get((project_id, label(path)), now) >= SLOW_AFTER:
-            return busy(f"project {project_id} has not answered a running request yet", SLOW_AFTER)
-        return None if joins else self._pauses.holds(path) or self._turns.to_read()
+        project_id, now = project_of(path), self._clock.monotonic()
+        if self._is_backing_off(project_id) or (joins and project_id and project_id in self._unresponsive):
+            return _unresponsive_failure(project_id)
+        if (
+            self._scheduler.current_pass()
+            and now - self._pending_since.get((project_id, collection_label(path)), now) >= SLOW_AFTER
+        ):
+            return busy_failure(f"project {project_id} has not answered a running request yet", SLOW_AFTER)
+        return None if joins else self._throttles.check(path) or self._scheduler.admit_read()
 
-    async def may_write(self) -> Failure | None:
+    async def admit_write(self) -> Failure | None:
         """Says why it is not the turn of the pass."""
-        failure = self._turns.to_write()
-        return None if await self.waited_for_turn(failure) else failure
+        failure = self._scheduler.admit_write()
+        return None if await self.wait_if_queued(failure) else failure
 
-    async def waited_for_turn(self, result: object) -> bool:
+    async def wait_if_queued(self, result: object) -> bool:
         """Waits for the turn of the pass if the result offers that."""
-        if result is IN_LINE:
-            await self._turns.wait()
-        return result is IN_LINE
+        if result is QUEUED:
+            await self._scheduler.wait_in_queue()
+        return result is QUEUED
 
-    async def ready(self, deadline: Deadline) -> Failure | None:
+    async def prepare_write(self, deadline: Deadline) -> Failure | None:
         """Gets a token and reserves a rate slot for the write that follows."""
-        one = self._turns.current()
-        token = self._pauses.holds(one.asker.path if one else "") or await self._tokens.get(deadline)
+        ticket = self._scheduler.current_pass()
+        token = self._throttles.check(ticket.asker.path if ticket else "") or await self._tokens.get(deadline)
         if isinstance(token, Failure):
             return token
-        failure = await self._take_slot(deadline, PATIENCE)
+        failure = await self._take_slot(deadline, MAX_SLOT_WAIT)
         if failure is None:
-            self._rate.reserve()
+            self._limiter.reserve()
         return failure
 
     async def read(
-        self, path: str, deadline: Deadline, params: Mapping[str, str] | None = None, patience: float = PATIENCE
-    ) -> Answer | Failure:
+        self, path: str, deadline: Deadline, params: Mapping[str, str] | None = None, max_wait: float = MAX_SLOT_WAIT
+    ) -> RawResponse | Failure:
         """Sends a GET, and once more at once after a temporary network or gateway error."""
-        request = _Request(Call("GET", path, query=params or {}), self._read_deadline(deadline), patience)
-        answer = await self._read_responsive(request)
-        if not isinstance(answer, Failure) or not is_temporary(answer):
-            return answer
-        pause = self._chance.uniform(0.1, 0.3)
-        if deadline.remaining(self._clock.monotonic()) < pause + 2 * SHORTEST:
-            return answer
-        await self._clock.sleep(pause)
-        return await self._run(request._replace(deadline=self._read_deadline(deadline)))
+        request = _Request(Call("GET", path, query=params or {}), self._read_deadline(deadline), max_wait)
+        response = await self._read_if_responsive(request)
+        if not isinstance(response, Failure) or not is_temporary(response):
+            return response
+        delay = self._rng.uniform(0.1, 0.3)
+        if deadline.remaining(self._clock.monotonic()) < delay + 2 * MIN_REQUEST_TIME:
+            return response
+        await self._clock.sleep(delay)
+        return await self._send(request._replace(deadline=self._read_deadline(deadline)))
 
-    async def _read_responsive(self, request: _Request) -> Answer | Failure:
+    async def _read_if_responsive(self, request: _Request) -> RawResponse | Failure:
         """Sends the GET unless its project is unresponsive. After the pause, only one caller at a time tries it."""
-        project_id, began = project(request.call.path), self._clock.monotonic()
-        if self._left_alone(project_id):
-            return _no_answer(project_id)
+        project_id, began = project_of(request.call.path), self._clock.monotonic()
+        if self._is_backing_off(project_id):
+            return _unresponsive_failure(project_id)
         if project_id in self._unresponsive:
-            self._unresponsive[project_id] = began + READ_TIME
-        collection = project_id, label(request.call.path)
+            self._unresponsive[project_id] = began + READ_TIMEOUT
+        collection = project_id, collection_label(request.call.path)
         if project_id:
-            self._unanswered.setdefault(collection, began)
+            self._pending_since.setdefault(collection, began)
         try:
-            answer = await self._run(request)
+            response = await self._send(request)
         finally:
-            self._unanswered.pop(collection, None)
+            self._pending_since.pop(collection, None)
         now = self._clock.monotonic()
-        if isinstance(answer, Failure) and answer.status == 0 and answer.sent and now - began >= UNRESPONSIVE_AFTER:
-            self._unresponsive[project_id] = now + UNRESPONSIVE_PAUSE
+        if (
+            isinstance(response, Failure)
+            and response.status == 0
+            and response.sent
+            and now - began >= UNRESPONSIVE_AFTER
+        ):
+            self._unresponsive[project_id] = now + UNRESPONSIVE_BACKOFF
         elif project_id:
             self._unresponsive.pop(project_id, None)
-        return answer
+        return response
 
-    async def write(self, call: Call, deadline: Deadline, leave_by: float | None = None) -> Answer | Failure:
+    async def write(self, call: Call, deadline: Deadline, leave_by: float | None = None) -> RawResponse | Failure:
         """Sends a write, and once more only if no connection was made."""
         request = _Request(call, deadline, leave_by=leave_by)
         if call.method == "DELETE":
             self._deleted[call.path.rpartition("/")[2]] = True
         began = self._clock.monotonic()
-        answer = await self._run(request)
-        if isinstance(answer, Failure) and not_connected(answer):
-            answer = await self._run(request)
-        if isinstance(answer, Answer) or answer.cause is Cause.TECHNICAL:
-            self._turns.record_write(isinstance(answer, Failure), self._clock.monotonic() - began)
-        return answer
+        response = await self._send(request)
+        if isinstance(response, Failure) and is_connect_error(response):
+            response = await self._send(request)
+        if isinstance(response, RawResponse) or response.cause is Cause.TECHNICAL:
+            self._scheduler.record_write(isinstance(response, Failure), self._clock.monotonic() - began)
+        return response
 
     def has_contents(self, project_id: str) -> bool:
         """Whether a resource was seen in this project recently."""
-        at = self._contents.get(project_id)
-        return at is not None and self._clock.monotonic() - at <= REMEMBERED_FOR
+        at = self._contents_seen_at.get(project_id)
+        return at is not None and self._clock.monotonic() - at <= SIGHTING_TTL
 
     def record_seen(self, path: str) -> None:
         """Remembers that a resource at this path, or in this collection, was read or created."""
-        project_id = project(path)
+        project_id = project_of(path)
         if project_id:
-            seen = self._projects if path.endswith(f"/{project_id}") else self._contents
-            seen[project_id] = self._clock.monotonic()
+            seen_at = self._project_seen_at if path.endswith(f"/{project_id}") else self._contents_seen_at
+            seen_at[project_id] = self._clock.monotonic()
 
     def was_only_project(self, project_id: str) -> bool:
         """Whether only this project was seen recently, and no resource in it.
 
         If the ID is empty, at most one project without resources may have been seen.
         """
-        since = self._clock.monotonic() - REMEMBERED_FOR
-        recent = {name for name, at in self._projects.items() if at >= since}
+        since = self._clock.monotonic() - SIGHTING_TTL
+        recent = {name for name, at in self._project_seen_at.items() if at >= since}
         if any(self.has_contents(name) for name in (*recent, project_id)):
             return False
         others = {name for name in recent if name != project_id and name not in self._deleted}
         return project_id in recent and not others if project_id else len(others) <= 1
 
     def _read_deadline(self, deadline: Deadline) -> Deadline:
-        return deadline.within(self._clock.monotonic(), READ_TIME)
+        return deadline.within(self._clock.monotonic(), READ_TIMEOUT)
 
-    def _left_alone(self, project_id: str) -> bool:
+    def _is_backing_off(self, project_id: str) -> bool:
         now = self._clock.monotonic()
         return bool(project_id) and self._unresponsive.get(project_id, now) > now
 
-    async def _take_slot(self, deadline: Deadline, patience: float) -> Failure | None:
+    async def _take_slot(self, deadline: Deadline, max_wait: float) -> Failure | None:
         """Waits for the next slot of the rate limit, unless that takes too long."""
-        left = deadline.remaining(self._clock.monotonic()) - SHORTEST
-        wait = self._turns.take_slot(min(patience, left))
+        remaining = deadline.remaining(self._clock.monotonic()) - MIN_REQUEST_TIME
+        wait = self._scheduler.take_slot(min(max_wait, remaining))
         if wait is None:
-            return busy("the operator's rate limit for this API key is reached", self._rate.wait())
+            return busy_failure("the operator's rate limit for this API key is reached", self._limiter.next_slot_in())
         if wait:
             await self._clock.sleep(wait)
         return None
 
-    async def _run(self, request: _Request) -> Answer | Failure:
+    async def _send(self, request: _Request) -> RawResponse | Failure:
         """Sends the request, and once more with a new token if the API rejects the first one.
 
         A create, which has a `leave_by`, is never sent twice: a later pass first checks that it had no effect.
         So its own response is returned, also if there is no new token.
         """
-        checked(request.call.path)
-        token = self._pauses.holds(request.call.path) or await self._tokens.get(request.deadline)
+        validate(request.call.path)
+        token = self._throttles.check(request.call.path) or await self._tokens.get(request.deadline)
         if isinstance(token, Failure):
             return token
-        answer, tokens = await self._attempt(request, token), [token]
-        if unauthorized(answer):
-            other = await self._tokens.replace(token, request.deadline)
-            if other is not None and request.leave_by is None:
-                if isinstance(other, Failure):
-                    return other
-                answer = await self._attempt(request, other)
-                tokens.append(other)
-                if unauthorized(answer):
-                    self._tokens.refused_again()
-        return self._evaluate(request.call, answer, tokens)
+        response, tokens = await self._attempt(request, token), [token]
+        if is_unauthorized(response):
+            new_token = await self._tokens.replace(token, request.deadline)
+            if new_token is not None and request.leave_by is None:
+                if isinstance(new_token, Failure):
+                    return new_token
+                response = await self._attempt(request, new_token)
+                tokens.append(new_token)
+                if is_unauthorized(response):
+                    self._tokens.record_second_rejection()
+        return self._handle_response(request.call, response, tokens)
 
-    async def _attempt(self, request: _Request, token: str) -> Answer | Failure:
+    async def _attempt(self, request: _Request, token: str) -> RawResponse | Failure:
         call = request.call
-        reserved = call.method != "GET" and self._rate.use_reserved()
-        failure = self._pauses.holds(call.path)
+        reserved = call.method != "GET" and self._limiter.use_reserved()
+        failure = self._throttles.check(call.path)
         if failure is None and not reserved:  # a pause may begin while the request waits
-            failure = await self._take_slot(request.deadline, request.patience) or self._pauses.holds(call.path)
+            failure = await self._take_slot(request.deadline, request.max_wait) or self._throttles.check(call.path)
         if failure is not None:
             return failure
         headers = {"accept": "application/json", "authorization": f"Bearer {token}"}
@@ -238,24 +252,24 @@ class Session:
         if content is not None:
             headers["content-type"] = "application/json"
         query = {"api-version": call.version} | dict(call.query)
-        url, name = self._gateway + unstamped(call.path), label(call.path)
-        message = Message(call.method, url, name, headers, query, content, leave_by=request.leave_by)
-        return await self._wire.exchange(message, request.deadline, project(call.path))
+        url, name = self._gateway + unstamped(call.path), collection_label(call.path)
+        message = CloudRequest(call.method, url, name, headers, query, content, leave_by=request.leave_by)
+        return await self._transport.exchange(message, request.deadline, project_of(call.path))
 
-    def _evaluate(self, call: Call, answer: Answer | Failure, tokens: list[str]) -> Answer | Failure:
+    def _handle_response(self, call: Call, response: RawResponse | Failure, tokens: list[str]) -> RawResponse | Failure:
         """Returns the response, or its failure without secrets. A 429 also starts a pause."""
-        if isinstance(answer, Answer) and answer.good and (answer.whole or call.method != "GET"):
-            self._pauses.record_success(call.path)
+        if isinstance(response, RawResponse) and response.is_success and (response.complete or call.method != "GET"):
+            self._throttles.record_success(call.path)
             if call.method == "POST":
                 self.record_seen(call.path)
-            return answer
-        failure = without(to_failure(answer, self._clock.now()), (*self._secrets, *tokens))
+            return response
+        failure = redact_failure(to_failure(response, self._clock.now()), (*self._secrets, *tokens))
         if failure.status == 429:
-            pause = DEFAULT_PAUSE if failure.retry_after is None else failure.retry_after
-            failure = failure._replace(retry_after=pause)
-            self._pauses.record_throttled(call.path, pause)
+            delay = DEFAULT_THROTTLE if failure.retry_after is None else failure.retry_after
+            failure = failure._replace(retry_after=delay)
+            self._throttles.record_throttled(call.path, delay)
         return failure
 
 
-def _no_answer(project_id: str) -> Failure:
+def _unresponsive_failure(project_id: str) -> Failure:
     return Failure(Cause.TECHNICAL, f"project {project_id} did not answer the last request", sent=False, retry_after=5)

@@ -9,15 +9,15 @@ from hooks.aruba.model.kind import Collection
 from hooks.aruba.model.live import Live
 
 
-class Shapes:
+class BodyParser:
     """Knows the collections whose bodies are flat."""
 
     def __init__(self, collections: Iterable[Collection] = ()) -> None:
-        self._flat = [(one, one.flat) for one in collections if one.flat]
+        self._flat = [(item, item.flat) for item in collections if item.flat]
 
-    def live(self, path: str, body: Mapping[str, Any]) -> Live:
+    def parse(self, path: str, body: Mapping[str, Any]) -> Live:
         """`path` is that of the collection."""
-        return next((shape.live(path, body) for one, shape in self._flat if one.ids(path)), Live(body))
+        return next((shape.live(path, body) for collection, shape in self._flat if collection.ids(path)), Live(body))
 
 
-USUAL = Shapes()
+DEFAULT_PARSER = BodyParser()

@@ -9,12 +9,12 @@ import asyncio
 from collections.abc import Coroutine
 from typing import Any, TypeVar
 
-from hooks.clock import ended
+from hooks.clock import wait_for_task
 
 T = TypeVar("T")
 
 
-class Tasks:
+class DetachedTasks:
     """The running tasks. They are stored because asyncio keeps only weak references to them."""
 
     def __init__(self) -> None:
@@ -39,4 +39,4 @@ class Tasks:
 
 async def wait_for(task: asyncio.Task[T], seconds: float) -> T | None:
     """Returns the task's result, or None after `seconds`. The task continues, even if the caller is cancelled."""
-    return task.result() if await ended(task, seconds) else None
+    return task.result() if await wait_for_task(task, seconds) else None

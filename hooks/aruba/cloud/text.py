@@ -5,15 +5,15 @@ from __future__ import annotations
 import re
 from html import unescape
 
-from hooks.meta.text import LIMIT
+from hooks.meta.text import MAX_LINE_LENGTH
 
-_HIDDEN = re.compile(r"<(script|style)\b[^<>]*>.*?</\1\s*>", re.IGNORECASE | re.DOTALL)
+_SCRIPT_OR_STYLE = re.compile(r"<(script|style)\b[^<>]*>.*?</\1\s*>", re.IGNORECASE | re.DOTALL)
 _TAG = re.compile(r"<[^<>]*>")
-_READ = 16 * LIMIT
+_MAX_HTML_LENGTH = 16 * MAX_LINE_LENGTH
 
 
-def readable(page: str) -> str:
-    text = _TAG.sub(" ", _HIDDEN.sub(" ", page[:_READ]))
+def html_to_text(page: str) -> str:
+    text = _TAG.sub(" ", _SCRIPT_OR_STYLE.sub(" ", page[:_MAX_HTML_LENGTH]))
     try:
         return unescape(text)
     except ValueError:  # a character reference with thousands of digits

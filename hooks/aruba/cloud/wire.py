@@ -1,6 +1,6 @@
 """Sends one HTTP request within a deadline. Only this module uses the HTTP client.
 
-Sessions and the token endpoint share one `Wire`, and with it the connection pool, the limits and the metrics.
+Sessions and the token endpoint share one `CloudTransport`, and with it the connection pool, the limits and the metrics.
 """
 
 from __future__ import annotations
@@ -12,35 +12,35 @@ from typing import NamedTuple
 from urllib.parse import urlencode
 from weakref import WeakValueDictionary
 
-from hooks.aruba.cloud.errors import busy, unanswered
-from hooks.aruba.cloud.tasks import Tasks, wait_for
+from hooks.aruba.cloud.errors import busy_failure, connection_failure
+from hooks.aruba.cloud.tasks import DetachedTasks, wait_for
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.clock import Clock
 from hooks.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, StreamError, Timeout
 from hooks.meta.deadline import Deadline
 from hooks.transport.clients import OutboundClient
-from hooks.transport.pool import Answer, Bounds
+from hooks.transport.pool import RawResponse, RequestLimits
 
-SHORTEST = 0.3
+MIN_REQUEST_TIME = 0.3
 """No request starts with less than this time left, in seconds."""
-CONNECT = 5.0
-PATIENCE = 2.0
+CONNECT_TIMEOUT = 5.0
+MAX_SLOT_WAIT = 2.0
 """Longest time in seconds that a request waits for a free slot."""
-OVERTIME = 10.0
+CANCEL_GRACE = 10.0
 """Seconds after the deadline when a request that still runs is cancelled."""
-PER_PROJECT = 16
+SLOTS_PER_PROJECT = 16
 """Parallel reads, and parallel writes, in one project: one that hangs must not take all slots."""
-LARGEST = 32 * 1024 * 1024
+MAX_RESPONSE_BYTES = 32 * 1024 * 1024
 
-Observer = Callable[[str, str, int, float], None]
+RequestObserver = Callable[[str, str, int, float], None]
 """Receives method, collection, status (0 without a response) and duration of every request."""
 
 
-def ignore(method: str, collection: str, status: int, seconds: float) -> None:
+def ignore_request(method: str, collection: str, status: int, seconds: float) -> None:
     """Default observer: does nothing."""
 
 
-class Message(NamedTuple):
+class CloudRequest(NamedTuple):
     """A request to send; `label` names it in metrics. It is not sent after `leave_by`, in monotonic seconds."""
 
     method: str
@@ -56,11 +56,16 @@ class Message(NamedTuple):
         return f"Message({self.method} {self.url})"
 
 
-class Wire:
+class CloudTransport:
     """The shared HTTP client and its limits. Writes have a limit of their own, so that reads cannot delay a create."""
 
     def __init__(
-        self, http: AsyncClient, clock: Clock, agent: str, in_flight: int = 50, observe: Observer = ignore
+        self,
+        http: AsyncClient,
+        clock: Clock,
+        agent: str,
+        in_flight: int = 50,
+        observe: RequestObserver = ignore_request,
     ) -> None:
         self._http = http
         self._clock = clock
@@ -69,96 +74,106 @@ class Wire:
         self._reads = asyncio.Semaphore(in_flight)
         self._writes = asyncio.Semaphore(in_flight)
         self._projects: WeakValueDictionary[tuple[str, bool], asyncio.Semaphore] = WeakValueDictionary()
-        self.tasks = Tasks()
+        self.tasks = DetachedTasks()
 
-    async def exchange(self, message: Message, deadline: Deadline, project: str = "") -> Answer | Failure:
+    async def exchange(self, message: CloudRequest, deadline: Deadline, project: str = "") -> RawResponse | Failure:
         """Sends the request once. It continues if the deadline passes or the caller is cancelled."""
-        patience = deadline.within(self._clock.monotonic(), PATIENCE + SHORTEST)
-        with ExitStack() as taken:
-            for slots in self._limits(project, message.method == "GET"):
-                if not await self._acquire(slots, patience):
-                    return busy("the operator's limit of parallel requests to the cloud is reached")
-                taken.callback(slots.release)
+        slot_deadline = deadline.within(self._clock.monotonic(), MAX_SLOT_WAIT + MIN_REQUEST_TIME)
+        with ExitStack() as acquired:
+            for slots in self._semaphores(project, message.method == "GET"):
+                if not await self._acquire(slots, slot_deadline):
+                    return busy_failure("the operator's limit of parallel requests to the cloud is reached")
+                acquired.callback(slots.release)
             now = self._clock.monotonic()
-            left = deadline.remaining(now)
-            too_late = _too_late(message, now, left)
+            remaining = deadline.remaining(now)
+            too_late = _check_time_left(message, now, remaining)
             if too_late is not None:
                 return too_late
-            held = taken.pop_all()
-        task = self.tasks.start(self._send(message, left))
+            held = acquired.pop_all()
+        task = self.tasks.start(self._send_and_observe(message, remaining))
         task.add_done_callback(lambda _: held.close())
-        return await wait_for(task, left) or Failure(
-            Cause.TECHNICAL, f"{URL(message.url).host} did not answer {message.method} within {left:.0f} s"
+        return await wait_for(task, remaining) or Failure(
+            Cause.TECHNICAL, f"{URL(message.url).host} did not answer {message.method} within {remaining:.0f} s"
         )
 
-    def _limits(self, project: str, reads: bool) -> tuple[asyncio.Semaphore, ...]:
+    def _semaphores(self, project: str, reads: bool) -> tuple[asyncio.Semaphore, ...]:
         shared = self._reads if reads else self._writes
         if not project:
             return (shared,)
-        return self._projects.setdefault((project, reads), asyncio.Semaphore(PER_PROJECT)), shared
+        return self._projects.setdefault((project, reads), asyncio.Semaphore(SLOTS_PER_PROJECT)), shared
 
     async def _acquire(self, slots: asyncio.Semaphore, deadline: Deadline) -> bool:
         if not slots.locked():
             return await slots.acquire()
-        left = deadline.remaining(self._clock.monotonic()) - SHORTEST
+        remaining = deadline.remaining(self._clock.monotonic()) - MIN_REQUEST_TIME
         try:
-            async with asyncio.timeout(left):
+            async with asyncio.timeout(remaining):
                 return await slots.acquire()
         except TimeoutError:
             return False
 
-    async def _send(self, message: Message, left: float) -> Answer | Failure:
+    async def _send_and_observe(self, message: CloudRequest, remaining: float) -> RawResponse | Failure:
         began = self._clock.monotonic()
-        answer: Answer | Failure
+        response: RawResponse | Failure
         try:
-            async with asyncio.timeout(left + OVERTIME):
-                answer = await self._deliver(message, left)
+            async with asyncio.timeout(remaining + CANCEL_GRACE):
+                response = await self._send_request(message, remaining)
         except (HTTPError, InvalidURL, StreamError, TimeoutError) as error:
-            answer = unanswered(error, URL(message.url).host)
-        self._observe(message.method, message.label, answer.status, self._clock.monotonic() - began)
-        return answer
+            response = connection_failure(error, URL(message.url).host)
+        self._observe(message.method, message.label, response.status, self._clock.monotonic() - began)
+        return response
 
-    async def _deliver(self, message: Message, left: float) -> Answer:
+    async def _send_request(self, message: CloudRequest, remaining: float) -> RawResponse:
         """Sends the request without the client's defaults, which include cookies set for other credentials."""
-        start = min(left - 0.1, self._start_time(message))
+        start = min(remaining - 0.1, self._setup_timeout(message))
         url = f"{message.url}?{urlencode(message.params)}" if message.params else message.url
         headers, content = {**self._headers, **message.headers}, message.content
         if message.data is not None:
             headers["content-type"], content = "application/x-www-form-urlencoded", urlencode(message.data).encode()
         origin = "/".join(url.split("/", 3)[:3])
         if isinstance(self._http, OutboundClient) and (pool := self._http.pool_for(origin)):
-            bounds = Bounds(connect=min(CONNECT, 2 * start, left - 0.1), respond=left - 0.1, largest=LARGEST)
+            bounds = RequestLimits(
+                connect=min(CONNECT_TIMEOUT, 2 * start, remaining - 0.1),
+                respond=remaining - 0.1,
+                max_bytes=MAX_RESPONSE_BYTES,
+            )
             return await pool.exchange(message.method, url.removeprefix(origin), headers, content, bounds)
-        times = {"timeout": Timeout(left - 0.1, connect=min(CONNECT, start), pool=min(PATIENCE, start)).as_dict()}
-        return await self._exchange(Request(message.method, url, headers=headers, content=content, extensions=times))
+        times = {
+            "timeout": Timeout(
+                remaining - 0.1, connect=min(CONNECT_TIMEOUT, start), pool=min(MAX_SLOT_WAIT, start)
+            ).as_dict()
+        }
+        return await self._send_with_httpx(
+            Request(message.method, url, headers=headers, content=content, extensions=times)
+        )
 
-    def _start_time(self, message: Message) -> float:
+    def _setup_timeout(self, message: CloudRequest) -> float:
         """Returns the time limit for each of the three steps before sending: pool, connection, TLS handshake."""
         if message.leave_by is None:
-            return CONNECT
+            return CONNECT_TIMEOUT
         return max(0.1, (message.leave_by - self._clock.monotonic()) / 3)
 
-    async def _exchange(self, request: Request) -> Answer:
+    async def _send_with_httpx(self, request: Request) -> RawResponse:
         response = await self._http.send(request, stream=True, follow_redirects=False, auth=None)
         try:
-            body = await _body(response)
+            body = await _read_body(response)
         except (HTTPError, StreamError):
-            return Answer(response.status_code, response.headers, b"", whole=False)
+            return RawResponse(response.status_code, response.headers, b"", complete=False)
         finally:
             await response.aclose()
-        return Answer(response.status_code, response.headers, body)
+        return RawResponse(response.status_code, response.headers, body)
 
 
-def _too_late(message: Message, now: float, left: float) -> Failure | None:
+def _check_time_left(message: CloudRequest, now: float, remaining: float) -> Failure | None:
     if message.leave_by is not None and now > message.leave_by:
-        return busy("the request was delayed for too long and was not sent", 1.0)
-    return busy("no time is left in this pass for another request") if left < SHORTEST else None
+        return busy_failure("the request was delayed for too long and was not sent", 1.0)
+    return busy_failure("no time is left in this pass for another request") if remaining < MIN_REQUEST_TIME else None
 
 
-async def _body(response: Response) -> bytes:
+async def _read_body(response: Response) -> bytes:
     body = bytearray()
     async for chunk in response.aiter_bytes():
         body += chunk
-        if len(body) > LARGEST:
-            raise StreamError(f"the response is larger than {LARGEST} bytes")
+        if len(body) > MAX_RESPONSE_BYTES:
+            raise StreamError(f"the response is larger than {MAX_RESPONSE_BYTES} bytes")
     return bytes(body)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 
 @dataclass(frozen=True)
-class Access:
+class VaultConfig:
     """Address and login of Vault; `auth` is approle, kubernetes or token, `auth_path` the mount path of the method."""
 
     address: str
@@ -23,17 +23,17 @@ class Access:
     token_file: str = ""
     ca_file: str = ""
 
-    def place(self, tenant: str) -> str:
+    def describe_secret(self, tenant: str) -> str:
         """Returns the location of a tenant's secret for messages. Vault's own URL has `data/` after the mount."""
         inside = f" in namespace {self.namespace}" if self.namespace else ""
-        return f"{self.kv_mount}/{self.below(tenant)}{inside}"
+        return f"{self.kv_mount}/{self.secret_path(tenant)}{inside}"
 
-    def below(self, tenant: str) -> str:
+    def secret_path(self, tenant: str) -> str:
         """Returns the path of a tenant's secret inside the mount."""
         return f"{self.kv_prefix}/{tenant}" if self.kv_prefix else tenant
 
 
-class Lease(NamedTuple):
+class VaultLease(NamedTuple):
     """A Vault token that is valid for `seconds`; 0 means that it never expires."""
 
     token: str
@@ -44,21 +44,21 @@ class Lease(NamedTuple):
         return f"Lease(seconds={self.seconds}, renewable={self.renewable})"
 
 
-class Down(Exception):
+class VaultDownError(Exception):
     """Vault did not respond, or not in a usable way. A retry may succeed."""
 
 
-class Refused(Exception):
+class LoginRefusedError(Exception):
     """Vault rejected the login, or its credentials cannot be read from their file."""
 
 
-class Unreadable(Refused):
+class LoginFileError(LoginRefusedError):
     """The file with the login credentials cannot be read. No login was sent, so a retry uses up no `secret_id`."""
 
 
-class Denied(Exception):
+class ReadDeniedError(Exception):
     """The token has no permission to read this path."""
 
 
-class Missing(Exception):
+class SecretMissingError(Exception):
     """The secret does not exist, or lacks a key."""

@@ -1,4 +1,4 @@
-"""`Credential`, an API key with its secret, and `Credentials`, the interface of every source of them."""
+"""`Credential`, an API key with its secret, and `CredentialSource`, the interface of every source of them."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Credential:
     client_secret: str = field(repr=False)
 
     @cached_property
-    def key(self) -> str:
+    def cache_key(self) -> str:
         """Returns a digest of the pair. Tokens, rate limits and listings are stored under it."""
         return blake2b(self.client_secret.encode(), key=blake2b(self.client_id.encode()).digest()).hexdigest()[:32]
 
@@ -30,27 +30,27 @@ class Credential:
         return blake2b(self.client_id.encode()).hexdigest()[:12]
 
     @property
-    def basic(self) -> str:
+    def basic_auth(self) -> str:
         """Returns the pair in the encoding of HTTP Basic."""
         pair = f"{quote_plus(self.client_id)}:{quote_plus(self.client_secret)}"
         return b64encode(pair.encode()).decode()
 
     @property
-    def forms(self) -> tuple[str, ...]:
+    def secret_encodings(self) -> tuple[str, ...]:
         """Returns every encoding in which the secret is sent, so that responses can be cleaned of it."""
-        return self.client_secret, quote_plus(self.client_secret), self.basic
+        return self.client_secret, quote_plus(self.client_secret), self.basic_auth
 
 
-class Credentials(Protocol):
+class CredentialSource(Protocol):
     """A source of credentials. The client calls it before every request, so a source should cache."""
 
-    async def credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
+    async def get_credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
         """Returns the tenant's credential within `seconds`, or why there is none. A failing source does not raise."""
 
-    def refused(self, tenant: str, credential: Credential) -> None:
+    def report_rejected(self, tenant: str, credential: Credential) -> None:
         """Reports that the token endpoint or the API rejected this credential; the source should read it again."""
 
 
-def unavailable(text: str) -> Failure:
+def credentials_failure(text: str) -> Failure:
     """Returns the failure of a request that was not sent because there are no credentials."""
     return Failure(Cause.CREDENTIALS, text, sent=False)

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from functools import partial
 
-from hooks.aruba.engine.customize import related
-from hooks.aruba.engine.pause import Pauses
+from hooks.aruba.engine.customize import related_rules
+from hooks.aruba.engine.pause import ReplyDelayer
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.users import has_attached, watched_users
-from hooks.aruba.engine.reconcile import Memory, reconcile
+from hooks.aruba.engine.reconcile import ReplicaCache, reconcile
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
@@ -20,21 +20,23 @@ from hooks.contract.requests import CustomizeCall, Parent, SyncCall
 from hooks.meta.deadline import Deadline
 
 
-def controllers(
-    catalog: Catalog, ports: Ports, settings: Callable[[], EngineSettings], pauses: Callable[[], Pauses]
+def build_controllers(
+    catalog: Catalog, ports: Ports, settings: Callable[[], EngineSettings], new_delayer: Callable[[], ReplyDelayer]
 ) -> dict[str, Controller]:
     """Returns one controller per kind, by plural. Each pass calls `settings` again, since settings may change."""
-    memory = Memory.empty(ports.clock)
-    return {kind.names.plural: _controller(kind, catalog, ports, settings, memory, pauses()) for kind in catalog}
+    cache = ReplicaCache.empty(ports.clock)
+    return {
+        kind.names.plural: _build_controller(kind, catalog, ports, settings, cache, new_delayer()) for kind in catalog
+    }
 
 
-def _warn(parent: Parent, fault: Exception, ports: Ports) -> None:
+def _record_internal_error(parent: Parent, error: Exception, ports: Ports) -> None:
     """Records an Event about an unexpected exception, without its text, which may contain a secret.
 
     The status stays: later passes rely on its reasons, and a reply from a stale view could remove a recorded ID.
     """
     text = (
-        f"The operator failed with an internal error ({type(fault).__name__}), so the status may be out of date. It "
+        f"The operator failed with an internal error ({type(error).__name__}), so the status may be out of date. It "
         f"retries with a growing delay. Ask an administrator to search the log of the webhooks for this object's UID"
     )
     ports.kube.record_event(
@@ -42,33 +44,42 @@ def _warn(parent: Parent, fault: Exception, ports: Ports) -> None:
     )
 
 
-def _controller(
-    kind: Kind, catalog: Catalog, ports: Ports, settings: Callable[[], EngineSettings], memory: Memory, pauses: Pauses
+def _build_controller(
+    kind: Kind,
+    catalog: Catalog,
+    ports: Ports,
+    settings: Callable[[], EngineSettings],
+    cache: ReplicaCache,
+    delayer: ReplyDelayer,
 ) -> Controller:
-    def hook(finalizing: bool) -> Callable[[SyncCall, Deadline], Awaitable[Reply]]:
+    def webhook(finalizing: bool) -> Callable[[SyncCall, Deadline], Awaitable[Reply]]:
         async def run(call: SyncCall, deadline: Deadline) -> Reply:
             if call.finalizing != finalizing:
                 call = call.model_copy(update={"finalizing": finalizing})
             try:
-                return await pauses.reply(
-                    call, lambda: reconcile(kind, catalog, call, ports, settings(), deadline, memory)
+                return await delayer.reconcile_through_polls(
+                    call, lambda: reconcile(kind, catalog, call, ports, settings(), deadline, cache)
                 )
-            except Exception as fault:
-                _warn(call.parent, fault, ports)
+            except Exception as error:
+                _record_internal_error(call.parent, error, ports)
                 raise
 
         return run
 
     def customize(call: CustomizeCall) -> CustomizeReply:
-        return CustomizeReply(relatedResources=related(kind, catalog, call.parent, settings().of(kind).requires_grants))
+        return CustomizeReply(
+            relatedResources=related_rules(kind, catalog, call.parent, settings().for_kind(kind).requires_grants)
+        )
 
     return Controller(
         kind.names.plural,
         kind.names.kind,
         API_VERSION,
-        sync=hook(False),
-        finalize=hook(True),
+        sync=webhook(False),
+        finalize=webhook(True),
         customize=customize,
-        delay=pauses.delay,
-        guests={f"{user}.{API_VERSION}": partial(has_attached, kind, user) for user in watched_users(kind, catalog)},
+        reply_delay=delayer.delay,
+        unmetered_related={
+            f"{user}.{API_VERSION}": partial(has_attached, kind, user) for user in watched_users(kind, catalog)
+        },
     )

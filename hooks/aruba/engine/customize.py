@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from hooks.aruba.engine.read.references import other_namespaces
-from hooks.aruba.engine.read.users import objecting_kinds, watched_users
+from hooks.aruba.engine.read.users import affected_kinds, watched_users
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -15,22 +15,22 @@ from hooks.contract.replies import RelatedRule
 from hooks.contract.requests import Parent
 
 
-def related(kind: Kind, catalog: Catalog, parent: Parent, requires_grants: bool = False) -> list[RelatedRule]:
+def related_rules(kind: Kind, catalog: Catalog, parent: Parent, requires_grants: bool = False) -> list[RelatedRule]:
     """Returns the rules for one object.
 
     They depend only on spec and deletionTimestamp, because Metacontroller caches them by generation (mc §4.1).
     `requires_grants`: includes the Namespaces of referenced objects, so that a new grant starts a pass.
     """
-    own = parent.metadata.namespace or ""
+    own_namespace = parent.metadata.namespace or ""
     namespaces = [
-        own,
+        own_namespace,
         *(other_namespaces(kind, parent) if requires_grants and not parent.metadata.deleting else []),
     ]
-    rules = [RelatedRule(apiVersion="v1", resource="namespaces", names=namespaces)] if own else []
+    rules = [RelatedRule(apiVersion="v1", resource="namespaces", names=namespaces)] if own_namespace else []
     if parent.metadata.deleting:
         return rules + list(_dependent_rules(kind, catalog, parent.metadata.uid))
     referenced: dict[tuple[str, str], list[str]] = {}
-    for field, ref in named_references(kind, parent.spec, own):
+    for field, ref in named_references(kind, parent.spec, own_namespace):
         if field.to is not None:
             names = referenced.setdefault((catalog[field.to.kind].names.plural, ref.namespace), [])
             if ref.name not in names:
@@ -42,21 +42,21 @@ def related(kind: Kind, catalog: Catalog, parent: Parent, requires_grants: bool 
             for (plural, namespace), names in sorted(referenced.items())
         ),
         *_user_rules(watched_users(kind, catalog), parent.metadata.uid),
-        *_user_rules(objecting_kinds(kind, catalog, parent.spec), parent.metadata.uid),
+        *_user_rules(affected_kinds(kind, catalog, parent.spec), parent.metadata.uid),
     ]
 
 
 def _dependent_rules(kind: Kind, catalog: Catalog, uid: str) -> Iterator[RelatedRule]:
     for child in catalog.children(kind):
-        yield _labelled(child, {f"{OWNER_LABEL}{kind.names.singular}": uid})
+        yield _label_rule(child, {f"{OWNER_LABEL}{kind.names.singular}": uid})
     # Users further down in the family go before the children do, so their changes need no pass.
     yield from _user_rules(catalog.outside_users(kind), uid)
 
 
 def _user_rules(users: Iterable[Kind], uid: str) -> Iterator[RelatedRule]:
     for user in users:
-        yield _labelled(user, {user_label(uid): "true"})
+        yield _label_rule(user, {user_label(uid): "true"})
 
 
-def _labelled(kind: Kind, labels: dict[str, str]) -> RelatedRule:
+def _label_rule(kind: Kind, labels: dict[str, str]) -> RelatedRule:
     return RelatedRule(apiVersion=API_VERSION, resource=kind.names.plural, labelSelector={"matchLabels": labels})

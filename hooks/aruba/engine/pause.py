@@ -7,57 +7,59 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 
-from hooks.aruba.engine.report.reply import CLAIMED
+from hooks.aruba.engine.report.reply import METADATA_PATCHED
 from hooks.aruba.model.annotations import user_label
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.contract.replies import Reply, SyncReply
 from hooks.contract.requests import SyncCall
 from hooks.meta.conditions import condition_of
 from hooks.meta.objects import Raw
-from hooks.runtime.replies import BEHIND
+from hooks.runtime.replies import RETRY_WHEN_STORED
 
-SHORT = 0.2
+SHORT_DELAY = 0.2
 """Seconds if the object may have work as soon as the cloud finishes a job."""
-LONG = 0.6
+LONG_DELAY = 0.6
 """Seconds if it is at rest, or a related object has not even sent its request."""
-IN_A_CROWD = 5
+BUSY_FACTOR = 5
 """How many times longer both are while a third of the workers wait."""
-PER_OBJECT = 0.01
+DELAY_PER_OBJECT = 0.01
 """Seconds for each related object. The owner of thousands would otherwise take a whole core while they are deleted."""
-LONGEST = 5.0
-FOR_LOOKUPS = 0.6
+MAX_DELAY = 5.0
+MAX_POLL_WAIT = 0.6
 """Seconds that a call waits in all for lookups that are about to be due."""
-LOOKING = 2
+MAX_POLL_WAITERS = 2
 """Calls that may wait for a lookup. A crowd of new objects would otherwise hold all workers, and delay other users."""
-WORKERS = 18
+MAX_WAITING_WORKERS = 18
 """Metacontroller's workers of one kind that all replicas together may keep waiting; the docs ask for 20 or more."""
-_CHANGING = (None, Phase.PENDING, Phase.DELETED, *TIMED)
+_CHANGING_PHASES = (None, Phase.PENDING, Phase.DELETED, *TIMED)
 
 
-class Pauses:
+class ReplyDelayer:
     """The delayed replies of one kind."""
 
     def __init__(self, sleep: Callable[[float], Awaitable[None]], replicas: int) -> None:
         self._sleep = sleep
-        self._waiting, self._most = 0, max(1, WORKERS // replicas)
+        self._waiting, self._max_waiting = 0, max(1, MAX_WAITING_WORKERS // replicas)
 
-    async def reply(self, call: SyncCall, reconcile: Callable[[], Awaitable[Reply]]) -> Reply:
+    async def reconcile_through_polls(self, call: SyncCall, reconcile: Callable[[], Awaitable[Reply]]) -> Reply:
         """Returns the reply of `reconcile`. If a lookup is about to be due, it waits and reconciles again."""
-        reply, left = await reconcile(), FOR_LOOKUPS
-        if _suspended(call):
+        reply, budget = await reconcile(), MAX_POLL_WAIT
+        if _is_suspended(call):
             return reply
-        while (seconds := _until_lookup(call, reply)) <= left and await self._wait(seconds, LOOKING):
-            reply, left = await reconcile(), left - seconds
+        while (seconds := _seconds_until_poll(call, reply)) <= budget and await self._wait(seconds, MAX_POLL_WAITERS):
+            reply, budget = await reconcile(), budget - seconds
         return reply
 
     def delay(self, call: SyncCall, reply: Reply) -> Awaitable[object] | None:
         """See `Controller.delay`."""
-        seconds = 0.0 if _suspended(call) else _for_related(call, reply, crowded=self._waiting >= self._most / 3)
-        return self._wait(seconds, self._most) if seconds else None
+        seconds = (
+            0.0 if _is_suspended(call) else _delay_for_related(call, reply, busy=self._waiting >= self._max_waiting / 3)
+        )
+        return self._wait(seconds, self._max_waiting) if seconds else None
 
-    async def _wait(self, seconds: float, most: int) -> bool:
-        """Waits, unless `most` calls wait already: other objects need workers too. Returns whether it did."""
-        if not seconds or self._waiting >= min(most, self._most):
+    async def _wait(self, seconds: float, limit: int) -> bool:
+        """Waits, unless `limit` calls wait already: other objects need workers too. Returns whether it did."""
+        if not seconds or self._waiting >= min(limit, self._max_waiting):
             return False
         self._waiting += 1
         try:
@@ -67,50 +69,56 @@ class Pauses:
         return True
 
 
-def _suspended(call: SyncCall) -> bool:
+def _is_suspended(call: SyncCall) -> bool:
     """`undelete` writes the status of such an object, and a late reply would replace it."""
     return condition_of(call.parent.status, "Suspended").get("status") == "True"
 
 
-def _until_lookup(call: SyncCall, reply: Reply) -> float:
+def _seconds_until_poll(call: SyncCall, reply: Reply) -> float:
     """Returns the seconds until the next lookup if the reply would only ask for a call at that time, else 0."""
     if isinstance(reply, SyncReply) and _waits_for_cloud(reply.status) and reply.status == call.parent.status:
         return reply.resyncAfterSeconds and reply.resyncAfterSeconds + 0.001  # it is rounded
     return 0.0
 
 
-def _for_related(call: SyncCall, reply: Reply, crowded: bool) -> float:
-    """`crowded`: many objects wait, so each step of a related object takes seconds, and only its last one is urgent."""
-    own = call.parent.status or {}
-    unchanged = reply is BEHIND or reply is CLAIMED or (isinstance(reply, SyncReply) and reply.status == own)
-    if not unchanged or _waits_for_cloud(own):
+def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
+    """`busy`: many objects wait, so each step of a related object takes seconds, and only its last one is urgent."""
+    status = call.parent.status or {}
+    unchanged = (
+        reply is RETRY_WHEN_STORED
+        or reply is METADATA_PATCHED
+        or (isinstance(reply, SyncReply) and reply.status == status)
+    )
+    if not unchanged or _waits_for_cloud(status):
         return 0.0
     groups = (group for name, group in call.related.items() if name != "Namespace.v1")
     related = [item for group in groups for item in group.values()]
-    if not call.finalizing and own.get("phase") != Phase.ACTIVE:  # it does not wait for its own users
+    if not call.finalizing and status.get("phase") != Phase.ACTIVE:  # it does not wait for its own users
         label = user_label(call.parent.metadata.uid)
         related = [item for item in related if label not in (item["metadata"].get("labels") or {})]
-    changing = [item.get("status") or {} for item in related if _changes(item, call.finalizing)]
+    changing = [item.get("status") or {} for item in related if _is_changing(item, call.finalizing)]
     if not changing:
         return 0.0
-    at_rest = own.get("phase") == Phase.ACTIVE and not call.finalizing
-    soon = all(map(_nearly_done, changing)) if crowded else not any(map(_waits_for_others, changing))
-    usual = (SHORT if soon and not at_rest else LONG) * (IN_A_CROWD if crowded else 1)
-    longest = min(LONGEST, reply.resyncAfterSeconds / 3) if isinstance(reply, SyncReply) else LONGEST
-    return min(max(usual, PER_OBJECT * len(related)), longest)
+    at_rest = status.get("phase") == Phase.ACTIVE and not call.finalizing
+    soon = all(map(_is_nearly_done, changing)) if busy else not any(map(_waits_for_others, changing))
+    delay = (SHORT_DELAY if soon and not at_rest else LONG_DELAY) * (BUSY_FACTOR if busy else 1)
+    max_delay = min(MAX_DELAY, reply.resyncAfterSeconds / 3) if isinstance(reply, SyncReply) else MAX_DELAY
+    return min(max(delay, DELAY_PER_OBJECT * len(related)), max_delay)
 
 
-def _changes(item: Raw, finalizing: bool) -> bool:
+def _is_changing(item: Raw, finalizing: bool) -> bool:
     """A deletion counts only for another deletion. Other objects do not wait for it, and may be deleted next."""
     phase = (item.get("status") or {}).get("phase")
-    return finalizing and phase != Phase.FAILED if item["metadata"].get("deletionTimestamp") else phase in _CHANGING
+    return (
+        finalizing and phase != Phase.FAILED if item["metadata"].get("deletionTimestamp") else phase in _CHANGING_PHASES
+    )
 
 
 def _waits_for_cloud(status: Raw) -> bool:
     return condition_of(status, status.get("phase")).get("reason") == Reason.SYNCHRONIZING
 
 
-def _nearly_done(status: Raw) -> bool:
+def _is_nearly_done(status: Raw) -> bool:
     return _waits_for_cloud(status) or status.get("phase") == Phase.DELETED
 
 

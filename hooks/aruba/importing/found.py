@@ -1,4 +1,4 @@
-"""`Found`, a resource of the project that is imported."""
+"""`FoundResource`, a resource of the project that is imported."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.meta.text import one_line
 
-Key = tuple[str, str]
+ResourceKey = tuple[str, str]
 """A kind and an ID in lower case, because the API varies the case."""
 
 
-class Found(NamedTuple):
+class FoundResource(NamedTuple):
     """A resource; `path` is that of its collection."""
 
     kind: Kind
@@ -21,11 +21,11 @@ class Found(NamedTuple):
     live: Live
 
     @property
-    def key(self) -> Key:
+    def key(self) -> ResourceKey:
         return self.kind.names.kind, self.live.id.lower()
 
     @property
-    def item(self) -> str:
+    def item_path(self) -> str:
         """The path of the resource."""
         return f"{self.path}/{self.live.id}"
 

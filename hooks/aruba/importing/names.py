@@ -7,10 +7,10 @@ import unicodedata
 from collections import Counter
 from collections.abc import Collection, Sequence
 
-from hooks.aruba.importing.found import Found, Key
+from hooks.aruba.importing.found import FoundResource, ResourceKey
 
-LONGEST = 63
-SHORTEST_TAIL = 6
+MAX_NAME_LENGTH = 63
+MIN_SUFFIX_LENGTH = 6
 """Length of the part of the ID that is appended to duplicate names. It is the end of the ID, which differs most."""
 
 _LABEL = r"[a-z0-9](?:[a-z0-9-]*[a-z0-9])?"
@@ -18,37 +18,39 @@ _NAME = re.compile(rf"{_LABEL}(?:\.{_LABEL})*")
 NAMESPACE = re.compile(rf"(?=.{{1,63}}$){_LABEL}")
 
 
-def name_all(found: Sequence[Found], taken: Collection[tuple[str, str]] = ()) -> dict[Key, str]:
+def assign_names(found: Sequence[FoundResource], taken: Collection[tuple[str, str]] = ()) -> dict[ResourceKey, str]:
     """Returns names that are unique within a kind and the same at every import: duplicates get a part of their ID.
 
     `taken` are the kinds and names of existing objects, which a manifest must not overwrite.
     """
-    proposed = {one.key: proposal(one) for one in found}
-    names, tail = proposed, SHORTEST_TAIL
-    while clashing := _clashing(names) | {key for key, name in names.items() if (key[0], name) in taken}:
+    proposed = {item.key: propose_name(item) for item in found}
+    names, length = proposed, MIN_SUFFIX_LENGTH
+    while clashing := _find_duplicates(names) | {key for key, name in names.items() if (key[0], name) in taken}:
         longest = max(len(resource_id) for _, resource_id in clashing)
-        names = {key: _tailed(proposed[key], key, tail) if key in clashing else name for key, name in names.items()}
-        if tail > longest:
+        names = {
+            key: _with_id_suffix(proposed[key], key, length) if key in clashing else name for key, name in names.items()
+        }
+        if length > longest:
             break
-        tail += SHORTEST_TAIL
+        length += MIN_SUFFIX_LENGTH
     return names
 
 
-def proposal(found: Found) -> str:
+def propose_name(found: FoundResource) -> str:
     """Returns the name in the cloud if it is valid, otherwise its letters and digits in lower case with hyphens."""
     name = found.live.name
-    if _NAME.fullmatch(name) and len(name) <= LONGEST:
+    if _NAME.fullmatch(name) and len(name) <= MAX_NAME_LENGTH:
         return name
     plain = unicodedata.normalize("NFKD", name.lower()).encode("ascii", "ignore").decode()
-    words = re.sub(r"[^a-z0-9]+", "-", plain)[:LONGEST].strip("-")
-    return words or _tailed(found.kind.names.singular, found.key, LONGEST)
+    slug = re.sub(r"[^a-z0-9]+", "-", plain)[:MAX_NAME_LENGTH].strip("-")
+    return slug or _with_id_suffix(found.kind.names.singular, found.key, MAX_NAME_LENGTH)
 
 
-def _tailed(base: str, key: Key, length: int) -> str:
-    tail = re.sub(r"[^a-z0-9]", "", key[1])[-min(length, LONGEST // 2) :]
-    return f"{base[: LONGEST - 1 - len(tail)].strip('-.')}-{tail}"
+def _with_id_suffix(base: str, key: ResourceKey, length: int) -> str:
+    suffix = re.sub(r"[^a-z0-9]", "", key[1])[-min(length, MAX_NAME_LENGTH // 2) :]
+    return f"{base[: MAX_NAME_LENGTH - 1 - len(suffix)].strip('-.')}-{suffix}"
 
 
-def _clashing(names: dict[Key, str]) -> set[Key]:
+def _find_duplicates(names: dict[ResourceKey, str]) -> set[ResourceKey]:
     taken = Counter((kind, names[kind, resource_id]) for kind, resource_id in names)
     return {key for key, name in names.items() if taken[key[0], name] > 1}

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from hooks.aruba.engine.observe.values import actual_values, as_set, differs
-from hooks.aruba.importing.found import Found, Key
+from hooks.aruba.importing.found import FoundResource, ResourceKey
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.fields import FieldSpec, plain
@@ -18,7 +18,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 
 
-def values(kind: Kind, live: Live, allowed: tuple[str, ...]) -> dict[str, Any]:
+def read_spec_values(kind: Kind, live: Live, allowed: tuple[str, ...]) -> dict[str, Any]:
     """Returns the values of all fields that are not references, without those that the API does not return.
 
     `allowed` are the allowed values of the kind's schema.
@@ -66,23 +66,23 @@ def _spec_value(kind: Kind, field: FieldSpec, raw: dict[str, Any], actual: Any, 
         desired = {**raw, field.name: candidate}
         if kind.translation is not None:
             desired = kind.translation.plain(desired)
-        one = desired[field.name]
-        if None not in (candidate, one) and not differs(
-            kind, field, frozenset(one) if isinstance(one, list) else one, actual
+        value = desired[field.name]
+        if None not in (candidate, value) and not differs(
+            kind, field, frozenset(value) if isinstance(value, list) else value, actual
         ):
             return candidate
     return raw[field.name]
 
 
-def references(found: Found) -> dict[str, tuple[Key, ...]]:
+def read_references(found: FoundResource) -> dict[str, tuple[ResourceKey, ...]]:
     """Returns the targets of each reference, from the path or the response, sorted by ID."""
     kind = found.kind
     parents = kind.collection.ids(found.path)
     on_path = {kind.parent_field(name).name: resource_id.lower() for name, resource_id in parents.items()}
     actual = actual_values(kind, found.live)
-    targets: dict[str, tuple[Key, ...]] = {}
+    targets: dict[str, tuple[ResourceKey, ...]] = {}
     for field in kind.references:
         ids = as_set(on_path.get(field.name, actual.get(field.name)))
         if field.to is not None and ids:
-            targets[field.name] = tuple((field.to.kind, one) for one in sorted(ids))
+            targets[field.name] = tuple((field.to.kind, item) for item in sorted(ids))
     return targets

@@ -4,35 +4,37 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
 
-from hooks.aruba.importing.found import Found, Key
-from hooks.aruba.importing.reading import references
-from hooks.aruba.importing.suppliers import suppliers
+from hooks.aruba.importing.found import FoundResource, ResourceKey
+from hooks.aruba.importing.reading import read_references
+from hooks.aruba.importing.suppliers import find_suppliers
 from hooks.aruba.model.annotations import RESOURCE_ID
 from hooks.meta.objects import Raw
 
 
-def by_resource(objects: Sequence[Raw]) -> dict[Key, Raw]:
+def objects_by_resource(objects: Sequence[Raw]) -> dict[ResourceKey, Raw]:
     """Returns the object of each resource. One that has the resource wins over one that only asks for it."""
-    asking = [(one, (one["metadata"].get("annotations") or {}).get(RESOURCE_ID)) for one in objects]
-    having = [(one, (one.get("status") or {}).get("resourceID")) for one in objects]
-    return {(one["kind"], found.lower()): one for one, found in (*asking, *having) if found}
+    adopting = [(obj, (obj["metadata"].get("annotations") or {}).get(RESOURCE_ID)) for obj in objects]
+    owning = [(obj, (obj.get("status") or {}).get("resourceID")) for obj in objects]
+    return {(obj["kind"], id_.lower()): obj for obj, id_ in (*adopting, *owning) if id_}
 
 
-def matching(found: Sequence[Found], word: str) -> list[Found]:
+def find_matching(found: Sequence[FoundResource], query: str) -> list[FoundResource]:
     """Returns the resources with this ID, name or KIND/NAME."""
     return [
-        one
-        for one in found
-        if word.lower() in map(str.lower, (one.live.id, one.live.name, f"{one.kind}/{one.live.name}"))
+        item
+        for item in found
+        if query.lower() in map(str.lower, (item.live.id, item.live.name, f"{item.kind}/{item.live.name}"))
     ]
 
 
-def with_targets(chosen: Iterable[Found], found: Sequence[Found], managed: Collection[Key]) -> set[Key]:
+def with_targets(
+    chosen: Iterable[FoundResource], found: Sequence[FoundResource], managed: Collection[ResourceKey]
+) -> set[ResourceKey]:
     """Returns the chosen resources and all that they refer to, as far as they have no object yet."""
-    free = {one.key: one for one in found if one.key not in managed}
-    needed, waiting = set(), [one.key for one in chosen]
-    while waiting:
-        if one := free.pop(waiting.pop(), None):
-            needed.add(one.key)
-            waiting += [key for keys in (references(one) | suppliers(one, found)).values() for key in keys]
+    unmanaged = {item.key: item for item in found if item.key not in managed}
+    needed, queue = set(), [item.key for item in chosen]
+    while queue:
+        if item := unmanaged.pop(queue.pop(), None):
+            needed.add(item.key)
+            queue += [key for keys in (read_references(item) | find_suppliers(item, found)).values() for key in keys]
     return needed

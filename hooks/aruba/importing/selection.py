@@ -13,14 +13,14 @@ from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.aruba.engine.observe.diff import Diff, compare
+from hooks.aruba.engine.observe.diff import Diff, compute_diff
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.policies import EngineSettings
-from hooks.aruba.importing.attachments import with_attachments
-from hooks.aruba.importing.drafts import Draft, Place, draft_all, manifest
-from hooks.aruba.importing.found import Found, Key
-from hooks.aruba.importing.remarks import remarks
-from hooks.aruba.importing.scope import by_resource, with_targets
+from hooks.aruba.importing.attachments import infer_attachments
+from hooks.aruba.importing.drafts import ImportTarget, ObjectDraft, build_drafts, build_manifest
+from hooks.aruba.importing.found import FoundResource, ResourceKey
+from hooks.aruba.importing.remarks import build_remarks
+from hooks.aruba.importing.scope import objects_by_resource, with_targets
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, Phase
@@ -33,114 +33,120 @@ _ANY_TIME = datetime.min.replace(tzinfo=UTC)
 """The time does not matter, because none of the objects is being deleted."""
 
 
-class Adopted(NamedTuple):
+class ImportedResource(NamedTuple):
     """A resource with its manifest, and remarks for the reader."""
 
-    found: Found
+    found: FoundResource
     manifest: dict[str, Any]
     remarks: tuple[str, ...]
 
 
-class LeftOut(NamedTuple):
+class SkippedResource(NamedTuple):
     """A resource without a manifest."""
 
-    found: Found
+    found: FoundResource
     reason: str
 
     def __str__(self) -> str:
         return f"{self.found} is left out: {self.reason}"
 
 
-class Import(NamedTuple):
+class ImportResult(NamedTuple):
     """The result of an import. Referenced resources come before those that refer to them."""
 
-    adopted: tuple[Adopted, ...]
-    left: tuple[LeftOut, ...]
+    adopted: tuple[ImportedResource, ...]
+    skipped: tuple[SkippedResource, ...]
 
 
-def select(
-    catalog: Catalog, found: Sequence[Found], place: Place, objects: Sequence[Raw] = (), only: Sequence[Found] = ()
-) -> Import:
+def build_import(
+    catalog: Catalog,
+    found: Sequence[FoundResource],
+    target: ImportTarget,
+    objects: Sequence[Raw] = (),
+    only: Sequence[FoundResource] = (),
+) -> ImportResult:
     """Builds the manifests of all resources, or of `only` and what they need. Gives a reason for each that is left out.
 
     `objects` are those of the cluster. Their resources get no manifest, and references lead to them.
     """
-    managed, found = by_resource(objects), with_attachments(found)
-    chosen = {one.key for one in only}
-    only = [one for one in found if one.key in chosen]
+    managed, found = objects_by_resource(objects), infer_attachments(found)
+    chosen = {res.key for res in only}
+    only = [res for res in found if res.key in chosen]
     needed = with_targets(only or _without_parts(found), found, managed)
-    usable = [one for one in found if one.key in managed or not _unsuitable(one, place)]
-    drafts = draft_all(usable, objects, place.namespace)
-    known = {one.key: one for one in found}
-    adopted: dict[Key, Adopted] = {}
-    left: list[LeftOut] = []
+    usable = [res for res in found if res.key in managed or not _check_adoptable(res, target)]
+    drafts = build_drafts(usable, objects, target.namespace)
+    by_key = {res.key: res for res in found}
+    adopted: dict[ResourceKey, ImportedResource] = {}
+    skipped: list[SkippedResource] = []
     related: Related = {}
-    present = managed.keys() & known.keys()
+    present = managed.keys() & by_key.keys()
     for key in present:
-        status = {**(managed[key].get("status") or {}), "phase": Phase.ACTIVE, "resourceID": known[key].live.id}
-        _relate(related, {**managed[key], "status": status})
-    for one in in_order(catalog, [known[key] for key in needed]):
-        reason = _unsuitable(one, place) or _missing_target(drafts[one.key], present, known)
-        item = {} if reason else manifest(drafts[one.key], drafts, place)
-        reason = reason or _schema_errors(one.kind, item) or _engine_errors(catalog, one, item, related)
+        status = {**(managed[key].get("status") or {}), "phase": Phase.ACTIVE, "resourceID": by_key[key].live.id}
+        _add_related(related, {**managed[key], "status": status})
+    for res in sort_by_references(catalog, [by_key[key] for key in needed]):
+        reason = _check_adoptable(res, target) or _check_targets(drafts[res.key], present, by_key)
+        item = {} if reason else build_manifest(drafts[res.key], drafts, target)
+        reason = reason or _schema_errors(res.kind, item) or _engine_errors(catalog, res, item, related)
         if reason:
-            left.append(LeftOut(one, one_line(reason)))
+            skipped.append(SkippedResource(res, one_line(reason)))
             continue
-        adopted[one.key] = Adopted(one, item, remarks(one, known))
-        present.add(one.key)
-        _relate(related, _stored(one, item))
-    return Import(tuple(adopted.values()), tuple(left))
+        adopted[res.key] = ImportedResource(res, item, build_remarks(res, by_key))
+        present.add(res.key)
+        _add_related(related, _as_stored(res, item))
+    return ImportResult(tuple(adopted.values()), tuple(skipped))
 
 
-def _without_parts(found: Sequence[Found]) -> list[Found]:
+def _without_parts(found: Sequence[FoundResource]) -> list[FoundResource]:
     """Leaves out what the cloud made for another resource and deletes with it, and the contents of that."""
-    parts = {part for one in found for part in one.kind.part_ids(one.live)}
-    return [one for one in found if parts.isdisjoint(one.item.lower().split("/"))]
+    parts = {part for item in found for part in item.kind.part_ids(item.live)}
+    return [item for item in found if parts.isdisjoint(item.item_path.lower().split("/"))]
 
 
-def _relate(related: Related, item: Raw) -> None:
+def _add_related(related: Related, item: Raw) -> None:
     group = related.setdefault(f"{item['kind']}.{API_VERSION}", {})
     group[f"{item['metadata']['namespace']}/{item['metadata']['name']}"] = item
 
 
-def in_order(catalog: Catalog, found: Sequence[Found]) -> list[Found]:
+def sort_by_references(catalog: Catalog, found: Sequence[FoundResource]) -> list[FoundResource]:
     """Sorts referenced kinds first, then by name."""
-    depths = {str(kind): _depth(catalog, kind) for kind in catalog}
-    return sorted(found, key=lambda one: (depths[str(one.kind)], str(one.kind), one.live.name, one.live.id))
+    depths = {str(kind): _reference_depth(catalog, kind) for kind in catalog}
+    return sorted(found, key=lambda item: (depths[str(item.kind)], str(item.kind), item.live.name, item.live.id))
 
 
-def _depth(catalog: Catalog, kind: Kind, below: tuple[str, ...] = ()) -> int:
+def _reference_depth(catalog: Catalog, kind: Kind, visited: tuple[str, ...] = ()) -> int:
     """Returns the length of the longest chain of references from this kind, without loops."""
-    names = {field.to.kind for field in kind.references if field.to is not None} - {str(kind), *below}
-    return max((1 + _depth(catalog, catalog[name], (*below, str(kind))) for name in names), default=0)
+    names = {field.to.kind for field in kind.references if field.to is not None} - {str(kind), *visited}
+    return max((1 + _reference_depth(catalog, catalog[name], (*visited, str(kind))) for name in names), default=0)
 
 
-def _unsuitable(one: Found, place: Place) -> str:
+def _check_adoptable(resource: FoundResource, target: ImportTarget) -> str:
     """Returns why a resource cannot be adopted in its state, or "" if it can."""
-    state = classify_state(one.kind.states, one.live.state)
+    state = classify_state(resource.kind.states, resource.live.state)
     if state in (StateClass.DELETING, StateClass.GONE):
         return "it is being deleted in the cloud"
     if state is StateClass.FAILED:
-        reason = f": {one.live.failure_reason}" if one.live.failure_reason else ""
-        return f"the cloud reports {one.live.state}{reason}"
-    if one.owner_tags and not place.take_over:
+        reason = f": {resource.live.failure_reason}" if resource.live.failure_reason else ""
+        return f"the cloud reports {resource.live.state}{reason}"
+    if resource.owner_tags and not target.take_over:
         return (
-            f"its tag {one.owner_tags[0]} shows that an object of this operator created it: keep that object, "
+            f"its tag {resource.owner_tags[0]} shows that an object of this operator created it: keep that object, "
             "or add --take-over if its cluster no longer exists"
         )
     return ""
 
 
-def _missing_target(draft: Draft, present: Collection[Key], known: Mapping[Key, Found]) -> str:
+def _check_targets(
+    draft: ObjectDraft, present: Collection[ResourceKey], by_key: Mapping[ResourceKey, FoundResource]
+) -> str:
     """Returns which reference has no object to refer to."""
     for name, keys in draft.targets.items():
         for key in keys:
-            if key in known and key not in present:
-                return f"it refers to {known[key]}, which is left out"
+            if key in by_key and key not in present:
+                return f"it refers to {by_key[key]}, which is left out"
             if key not in present:
                 return f"it refers to {key[0]} {key[1]}, which was not found in this project"
-        if len(keys) > 1 and not draft.found.kind.by_name[name].many:
-            named = ", ".join(str(known[key]) for key in keys)
+        if len(keys) > 1 and not draft.resource.kind.by_name[name].many:
+            named = ", ".join(str(by_key[key]) for key in keys)
             return f"spec.{name} can refer to one resource only, but the cloud shows {named}"
     return ""
 
@@ -159,31 +165,31 @@ def _schema_error(code: str, name: str, text: str) -> str:
     return f"the cloud returns no value for spec.{name}" if code == "missing" else f"spec.{name}: {text}"
 
 
-def _engine_errors(catalog: Catalog, one: Found, item: Mapping[str, Any], related: Related) -> str:
+def _engine_errors(catalog: Catalog, resource: FoundResource, item: Mapping[str, Any], related: Related) -> str:
     """Returns what the engine would reject or change if this object were applied."""
     # A validation of the call would copy all related objects for each resource.
-    call = SyncCall.model_construct(parent=Parent.model_validate(_stored(one, item)), related=related)
-    ctx = replace(build_context(one.kind, catalog, call, EngineSettings(), _ANY_TIME), path=one.path)
+    call = SyncCall.model_construct(parent=Parent.model_validate(_as_stored(resource, item)), related=related)
+    ctx = replace(build_context(resource.kind, catalog, call, EngineSettings(), _ANY_TIME), path=resource.path)
     if ctx.violations:
         return "; ".join(violation.text for violation in ctx.violations)
-    return _differences(compare(ctx, one.live))
+    return _describe_diff(compute_diff(ctx, resource.live))
 
 
-def _differences(found: Diff) -> str:
-    texts = [violation.text for violation in found.wrong_parents]
-    texts += [f"spec.{one.field} would be {one.wanted}, but the cloud has {one.actual}" for one in found.immutable]
-    texts += [f"spec.{name} cannot express the value in the cloud" for call in found.changes for name in call.fields]
-    texts += [f"spec.{extra.field} cannot express everything that is attached" for extra in found.unmanaged]
+def _describe_diff(diff: Diff) -> str:
+    texts = [violation.text for violation in diff.wrong_parents]
+    texts += [f"spec.{item.field} would be {item.wanted}, but the cloud has {item.actual}" for item in diff.immutable]
+    texts += [f"spec.{name} cannot express the value in the cloud" for change in diff.changes for name in change.fields]
+    texts += [f"spec.{extra.field} cannot express everything that is attached" for extra in diff.unmanaged]
     return "; ".join(texts)
 
 
-def _stored(one: Found, item: Mapping[str, Any]) -> dict[str, Any]:
+def _as_stored(resource: FoundResource, item: Mapping[str, Any]) -> dict[str, Any]:
     """Returns the object as Kubernetes would store it once it is Active, with defaults."""
-    spec = one.kind.spec.model_validate(item["spec"]).model_dump(mode="json", exclude_none=True)
+    spec = resource.kind.spec.model_validate(item["spec"]).model_dump(mode="json", exclude_none=True)
     return {
         "apiVersion": API_VERSION,
-        "kind": str(one.kind),
-        "metadata": {**item["metadata"], "uid": one.live.id},
+        "kind": str(resource.kind),
+        "metadata": {**item["metadata"], "uid": resource.live.id},
         "spec": spec,
-        "status": {"phase": Phase.ACTIVE, "resourceID": one.live.id},
+        "status": {"phase": Phase.ACTIVE, "resourceID": resource.live.id},
     }

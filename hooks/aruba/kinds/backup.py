@@ -37,7 +37,7 @@ class BackupStatus(CommonStatus):
     """Time when the retention ends, if the cloud tells it."""
 
 
-def full_backup_first(spec: BackupSpec) -> str | None:
+def incremental_advice(spec: BackupSpec) -> str | None:
     if spec.type != "Incremental":
         return None
     return "spec.type Incremental probably needs a complete Full backup of this volume: create one, or wait for it"
@@ -51,7 +51,7 @@ BACKUP = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Storage/backups"),
     changes=(Put(("tags",), body=("billingPeriod",)),),
     fixed={"billingPeriod": "Hour"},
-    refusals=(Refusal(r"\btype: invalid", full_backup_first, temporary=True),),
+    refusals=(Refusal(r"\btype: invalid", incremental_advice, temporary=True),),
     recreate=False,
     sample={
         "volumeReference": {"name": "shop-web1-data", "namespace": "default"},

@@ -6,19 +6,19 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.kinds.elasticip import OLD_PERIODS, Period, holder
+from hooks.aruba.kinds.elasticip import OLD_PERIODS, Period, used_by
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Ignored, Seed, Seen, To, UsedBy
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec
 
-FIRST_DATA = Ignored("only the create uses it")
+CREATE_ONLY = Ignored("only the create uses it")
 
 
 def billing_period(live: Live) -> Any:
     """Converts the values of older volumes, such as `hourly`."""
-    shown = live.get("billingPeriod")
-    return OLD_PERIODS.get(str(shown).lower(), shown)
+    period = live.get("billingPeriod")
+    return OLD_PERIODS.get(str(period).lower(), period)
 
 
 class BlockStorageSpec(RegionalSpec):
@@ -36,9 +36,9 @@ class BlockStorageSpec(RegionalSpec):
     """Whether a server can boot from this volume. Requires spec.image, or a copy of a bootable volume."""
     image: Annotated[str | None, At("image"), CaseInsensitive()] = None
     """Image of a bootable volume, for example LU24-001."""
-    snapshotReference: Annotated[Ref | None, To("Snapshot"), At("snapshot"), Seed(), FIRST_DATA] = None
+    snapshotReference: Annotated[Ref | None, To("Snapshot"), At("snapshot"), Seed(), CREATE_ONLY] = None
     """The Snapshot whose data a new volume starts with. Afterwards you may remove this field, and the Snapshot."""
-    backupReference: Annotated[Ref | None, To("Backup"), At("backup"), Seed(), FIRST_DATA] = None
+    backupReference: Annotated[Ref | None, To("Backup"), At("backup"), Seed(), CREATE_ONLY] = None
     """The Backup whose data a new volume starts with. Afterwards you may remove this field, and the Backup."""
 
 
@@ -47,7 +47,7 @@ class BlockStorageStatus(CommonStatus):
 
     sizeGB: Annotated[int | None, At("sizeGb"), Column("Size", type="integer")] = None
     """Size of the volume in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
-    usedBy: Annotated[str | None, UsedBy(holder), Column("Used By", priority=1)] = None
+    usedBy: Annotated[str | None, UsedBy(used_by), Column("Used By", priority=1)] = None
     """The object that uses the volume, or else the cloud resource, as collection and ID."""
 
 

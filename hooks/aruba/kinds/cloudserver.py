@@ -12,35 +12,35 @@ from hooks.aruba.model.live import Ids, Live, last_segment
 from hooks.aruba.model.marks import Added, At, CaseInsensitive, Column, Confidential, Exclusive, Follows, Of, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema, SecretKey
 
-POWER = {"active": "On", "running": "On", "stopped": "Off", "poweredoff": "Off", "shutdown": "Off"}
+POWER_STATES = {"active": "On", "running": "On", "stopped": "Off", "poweredoff": "Off", "shutdown": "Off"}
 
 
-def interfaces(live: Live) -> Ids | None:
+def subnet_ids(live: Live) -> Ids | None:
     """Returns the IDs of the subnets, if every network interface names its own (api §8.9).
 
     This and the next functions never return an empty set: the cloud may just not show that kind of attachment.
     """
-    subnets = [card.get("subnet") for card in _cards(live)]
-    ids = frozenset(last_segment(one.get("uri") if isinstance(one, dict) else one) for one in subnets)
+    subnets = [nic.get("subnet") for nic in _interfaces(live)]
+    ids = frozenset(last_segment(subnet.get("uri") if isinstance(subnet, dict) else subnet) for subnet in subnets)
     return ids if ids and "" not in ids else None
 
 
-def _cards(live: Live) -> list[dict[str, Any]]:
-    cards = live.get("networkInterfaces")
-    return [card for card in cards if isinstance(card, dict)] if isinstance(cards, list) else []
+def _interfaces(live: Live) -> list[dict[str, Any]]:
+    nics = live.get("networkInterfaces")
+    return [nic for nic in nics if isinstance(nic, dict)] if isinstance(nics, list) else []
 
 
-def security_groups(live: Live) -> Ids | None:
+def security_group_ids(live: Live) -> Ids | None:
     """Returns the IDs of the security groups, which the API returns in `linkedResources` (api §8.9)."""
     return live.linked("securityGroups") or None
 
 
-def elastic_ip(live: Live) -> Ids | None:
+def elastic_ip_ids(live: Live) -> Ids | None:
     """Returns the ID of the elastic IP, which the API returns in `linkedResources`, too."""
     return live.linked("elasticIps") or None
 
 
-def data_volumes(live: Live) -> Ids | None:
+def data_volume_ids(live: Live) -> Ids | None:
     """Returns the IDs of the linked volumes without the boot volume. The API also calls them `volumes` (api §3.2)."""
     boot = last_segment(live.get("bootVolume.uri"))
     linked = (live.linked("blockStorages") or frozenset()) | (live.linked("volumes") or frozenset())
@@ -51,13 +51,13 @@ def flavor(live: Live) -> object:
     return live.get("flavor.name") or None
 
 
-def power(live: Live) -> str | None:
-    return POWER.get(live.state.lower())
+def power_state(live: Live) -> str | None:
+    return POWER_STATES.get(live.state.lower())
 
 
-def shown_addresses(live: Live) -> str | None:
+def private_addresses(live: Live) -> str | None:
     """Returns the private addresses of all interfaces in one line."""
-    lists = [card["ips"] for card in _cards(live) if isinstance(card.get("ips"), list)]
+    lists = [nic["ips"] for nic in _interfaces(live) if isinstance(nic.get("ips"), list)]
     return ", ".join(ip for ips in lists for ip in ips if ip and isinstance(ip, str)) or None
 
 
@@ -77,21 +77,25 @@ class CloudServerSpec(InVpcSpec):
     """Flavor of the server, for example CSO2A4 with 2 CPUs and 4 GB of memory."""
     vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
     """The VPC of the server's subnets."""
-    subnetReferences: Annotated[tuple[Ref, ...], To("Subnet"), At("subnets"), Seen(interfaces), Field(min_length=1)]
+    subnetReferences: Annotated[tuple[Ref, ...], To("Subnet"), At("subnets"), Seen(subnet_ids), Field(min_length=1)]
     """The subnets that the server is connected to."""
     securityGroupReferences: Annotated[
-        tuple[Ref, ...], To("SecurityGroup"), At("securityGroups"), Seen(security_groups), Field(min_length=1)
+        tuple[Ref, ...], To("SecurityGroup"), At("securityGroups"), Seen(security_group_ids), Field(min_length=1)
     ]
     """The security groups that apply to the server."""
     keyPairReference: Annotated[Ref | None, To("KeyPair"), At("keyPair")] = None
     """The SSH key for logging in to the server. Without it, the user data must set up a login."""
     bootVolumeReference: Annotated[Ref, To("BlockStorage"), At("bootVolume"), Exclusive()]
     """The bootable volume from which the server starts."""
-    dataVolumeReferences: Annotated[tuple[Ref, ...] | None, To("BlockStorage"), Seen(data_volumes), Exclusive()] = None
+    dataVolumeReferences: Annotated[tuple[Ref, ...] | None, To("BlockStorage"), Seen(data_volume_ids), Exclusive()] = (
+        None
+    )
     """Additional volumes. They are attached when the server is active."""
-    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("elasticIp"), Seen(elastic_ip), Exclusive()] = None
+    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("elasticIp"), Seen(elastic_ip_ids), Exclusive()] = (
+        None
+    )
     """The public address of the server."""
-    powerState: Annotated[Literal["On", "Off"] | None, Seen(power), Added()] = None
+    powerState: Annotated[Literal["On", "Off"] | None, Seen(power_state), Added()] = None
     """Keeps the server "On" or "Off"; YAML needs the quotes. If it is omitted, the operator never switches it."""
     userData: Annotated[str | None, Confidential("userData"), Field(repr=False)] = None
     """Plain text for cloud-init at the first start. If it contains secrets, use userDataFrom."""
@@ -102,7 +106,7 @@ class CloudServerSpec(InVpcSpec):
 class CloudServerStatus(CommonStatus):
     """Observed state of a CloudServer."""
 
-    addresses: Annotated[str | None, Seen(shown_addresses), Column("Addresses", priority=1)] = None
+    addresses: Annotated[str | None, Seen(private_addresses), Column("Addresses", priority=1)] = None
     """Private addresses of the network interfaces."""
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP")] = None
     """Address of the ElasticIP that is bound to the server."""
@@ -122,7 +126,7 @@ def boot_volume_must_be_bootable(volume: Mapping[str, Any]) -> str | None:
     return None if volume.get("bootable") else "is not bootable: it needs spec.bootable: true and spec.image"
 
 
-def flavor_of_account(spec: CloudServerSpec) -> str:
+def flavor_advice(spec: CloudServerSpec) -> str:
     """The cloud names the flavor by an ID that users never see (api §10.3)."""
     return (
         f"This account may not use spec.flavorName {spec.flavorName}: choose another one, "
@@ -160,7 +164,7 @@ CLOUD_SERVER = Kind(
         ),
     ),
     reference_checks=(ReferenceCheck("bootVolumeReference", boot_volume_must_be_bootable),),
-    refusals=(Refusal(r"\bFlavorId:", flavor_of_account),),
+    refusals=(Refusal(r"\bFlavorId:", flavor_advice),),
     recreate=False,
     stateless=True,
     cel=(("!has(self.userData) || !has(self.userDataFrom)", "set either userData or userDataFrom", ".userDataFrom"),),

@@ -67,7 +67,7 @@ class DBaaSStatus(CommonStatus):
     """Address of the ElasticIP that is bound to the server."""
 
 
-def write(properties: Raw) -> Raw:
+def to_request(properties: Raw) -> Raw:
     """The API takes references as plain texts, and needs the flag of autoscaling."""
     network = {name: raw_at(to, "uri") or to for name, to in properties.get("networking", {}).items()}
     scaling = {"enabled": True, **properties["autoscaling"]} if properties.get("autoscaling") else None
@@ -76,7 +76,7 @@ def write(properties: Raw) -> Raw:
     return without_none({**properties, "networking": network, "autoscaling": scaling})
 
 
-def read(live: Live) -> Live:
+def from_response(live: Live) -> Live:
     """Returns the resource in the shape of a request. A plan's resource has that shape already."""
     enabled = live.get("autoscaling.enabled")
     if enabled is None:
@@ -93,26 +93,30 @@ def read(live: Live) -> Live:
     return live._replace(body={**live.body, "properties": without_none(properties)})
 
 
-def plain(values: dict[str, Any]) -> dict[str, Any]:
+def normalize(values: dict[str, Any]) -> dict[str, Any]:
     """The numbers turn autoscaling on, and count only while it is on."""
     if values["autoscaling.enabled"] is False:
         return {**values, "autoscaling.freeGB": None, "autoscaling.stepGB": None}
     return {**values, "autoscaling.enabled": True} if values["autoscaling.freeGB"] else values
 
 
-BOTH_NUMBERS = "spec.autoscaling needs freeGB and stepGB, or enabled: false"
+INCOMPLETE_AUTOSCALING = "spec.autoscaling needs freeGB and stepGB, or enabled: false"
 
 
 def autoscaling_is_complete(spec: DBaaSSpec) -> str | None:
-    given = spec.autoscaling
-    return None if given is None or given.enabled is False or (given.freeGB and given.stepGB) else BOTH_NUMBERS
+    scaling = spec.autoscaling
+    return (
+        None
+        if scaling is None or scaling.enabled is False or (scaling.freeGB and scaling.stepGB)
+        else INCOMPLETE_AUTOSCALING
+    )
 
 
-def known_engine(spec: DBaaSSpec) -> str:
+def engine_advice(spec: DBaaSSpec) -> str:
     return f"The cloud does not offer spec.engine {spec.engine}: choose another one, such as mysql-8.0"
 
 
-def known_flavor(spec: DBaaSSpec) -> str:
+def flavor_advice(spec: DBaaSSpec) -> str:
     return f"The cloud does not offer spec.flavorName {spec.flavorName}: choose another one, such as DBO2A4"
 
 
@@ -140,16 +144,16 @@ DBAAS = Kind(
             translated=True,
         ),
     ),
-    translation=Translation(write, read, plain),
+    translation=Translation(to_request, from_response, normalize),
     checks=(Check(_AUTOSCALING, autoscaling_is_complete),),
     impossible=(
         Impossible(
             f"has(self.autoscaling) && !({has('autoscaling.enabled')} && !self.autoscaling.enabled)"
             " && !(has(self.autoscaling.freeGB) && has(self.autoscaling.stepGB))",
-            BOTH_NUMBERS,
+            INCOMPLETE_AUTOSCALING,
         ),
     ),
-    refusals=(Refusal(r"\bEngine\b.*not found", known_engine), Refusal(r"\bFlavor\b.*not found", known_flavor)),
+    refusals=(Refusal(r"\bEngine\b.*not found", engine_advice), Refusal(r"\bFlavor\b.*not found", flavor_advice)),
     recreate=False,
     precious=True,
     privileged=True,

@@ -40,12 +40,12 @@ class DBaaSBackupStatus(CommonStatus):
     """Size of the backup."""
 
 
-def write(properties: Raw) -> Raw:
+def to_request(properties: Raw) -> Raw:
     """The API takes the name of the database, and not its path."""
     return {**properties, "database": {"name": unstamped(raw_at(properties, "database.name.uri")).rpartition("/")[2]}}
 
 
-def unknown_database(spec: DBaaSBackupSpec) -> str:
+def database_advice(spec: DBaaSBackupSpec) -> str:
     return (
         "The backup service does not find the database of spec.databaseReference: check that it exists in the cloud. "
         "An unconfirmed report says that the service can take 30 minutes to find a new database"
@@ -60,8 +60,8 @@ DBAAS_BACKUP = Kind(
     status=DBaaSBackupStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Database/backups", cloud_names=True),
     fixed={"billingPlan": {"billingPeriod": "Hour"}},
-    translation=Translation(write, lambda live: live, lambda values: values),
-    refusals=(Refusal(r"Database name is not found", unknown_database, early=timedelta(minutes=45)),),
+    translation=Translation(to_request, lambda live: live, lambda values: values),
+    refusals=(Refusal(r"Database name is not found", database_advice, early=timedelta(minutes=45)),),
     recreate=False,
     precious=True,
     privileged=True,

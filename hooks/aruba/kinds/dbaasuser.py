@@ -47,7 +47,7 @@ def password_required(spec: DBaaSUserSpec) -> str | None:
     return None if spec.passwordFrom else f"a new user needs spec.passwordFrom: name a Secret of the type {PASSWORD}"
 
 
-def acceptable_password(spec: DBaaSUserSpec) -> str | None:
+def password_advice(spec: DBaaSUserSpec) -> str | None:
     if spec.passwordFrom is None:
         return None
     return (
@@ -72,7 +72,7 @@ DBAAS_USER = Kind(
     changes=(Rotate("passwordFrom.secretKeyRef", "password"),),
     checks=(Check(("username",), username_fits), Check(("username",), password_required)),
     # One unconfirmed report says that a DBaaS that has just become Active refuses good passwords too (api §14).
-    refusals=(Refusal("password|confidential", acceptable_password, retry_for=timedelta(minutes=10)),),
+    refusals=(Refusal("password|confidential", password_advice, retry_for=timedelta(minutes=10)),),
     impossible=(Impossible(f"!self.username.matches('^{SQL_NAME}$')", f"spec.username {SQL_NAME_RULE}"),),
     sample={
         "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},

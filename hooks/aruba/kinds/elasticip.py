@@ -15,11 +15,11 @@ OLD_PERIODS = {"hourly": "Hour", "monthly": "Month", "yearly": "Year"}
 
 def billing_period(live: Live) -> Any:
     """Converts the values of addresses from before May 2026, such as `hourly`."""
-    shown = live.get("billingPlan.billingPeriod")
-    return OLD_PERIODS.get(str(shown).lower(), shown)
+    period = live.get("billingPlan.billingPeriod")
+    return OLD_PERIODS.get(str(period).lower(), period)
 
 
-def holder(live: Live) -> str | None:
+def used_by(live: Live) -> str | None:
     """Returns the resource that uses this one, as `<collection>/<id>`."""
     return ", ".join(holders(live)) or None
 
@@ -36,7 +36,7 @@ class ElasticIPStatus(CommonStatus):
 
     address: Annotated[str | None, At("address"), Column("Address")] = None
     """The public address."""
-    usedBy: Annotated[str | None, UsedBy(holder), Column("Used By", priority=1)] = None
+    usedBy: Annotated[str | None, UsedBy(used_by), Column("Used By", priority=1)] = None
     """The object that uses the address, or else the cloud resource, as collection and ID."""
 
 

@@ -73,7 +73,7 @@ _HASHES = (
     f"md5(_128)?|sha1(_160)?|sha256(_96)?|sha384|sha512|aesxcbc|aescmac|aes{_BITS}gmac",
     "a hash in lower case, such as sha256 or sha512",
 )
-_WORDS = MappingProxyType(
+_ALLOWED_VALUES = MappingProxyType(
     {
         "ike.encryption": _CIPHERS,
         "ike.hash": _HASHES,
@@ -86,13 +86,13 @@ _WORDS = MappingProxyType(
 
 
 def settings_must_be_known(spec: BaseModel) -> str | None:
-    for name, (pattern, wanted) in _WORDS.items():
-        if (word := value_at(spec, name)) is not None and not re.fullmatch(pattern, word):
-            return f"spec.{name} is {word!r}, but must be {wanted}"
+    for name, (pattern, wanted) in _ALLOWED_VALUES.items():
+        if (value := value_at(spec, name)) is not None and not re.fullmatch(pattern, value):
+            return f"spec.{name} is {value!r}, but must be {wanted}"
     return None
 
 
 IMPOSSIBLE = tuple(
     Impossible(f"{has(name)} && !{matches(f'self.{name}', pattern)}", f"spec.{name} must be {wanted}")
-    for name, (pattern, wanted) in _WORDS.items()
+    for name, (pattern, wanted) in _ALLOWED_VALUES.items()
 )

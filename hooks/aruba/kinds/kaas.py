@@ -58,7 +58,7 @@ class KaaSSpec(InVpcSpec):
     nodePools: Annotated[
         tuple[nodepool.NodePool, ...],
         At("nodePools"),
-        Keyed("name", nodepool.dates),
+        Keyed("name", nodepool.creation_dates),
         Field(min_length=1, max_length=50),
     ]
     """The node pools. A pool that you remove here is deleted only if the operator made it."""
@@ -81,13 +81,13 @@ class KaaSStatus(ConnectedStatus):
 
     kubernetesVersion: Annotated[str | None, At("kubernetesVersion.value"), Column("Version")] = None
     """Version that the cluster runs. If an upgrade was refused, the spec can go back to this one."""
-    nodes: Annotated[int | None, Seen(nodepool.count), Column("Nodes", type="integer")] = None
+    nodes: Annotated[int | None, Seen(nodepool.node_count), Column("Nodes", type="integer")] = None
     """Number of nodes in all pools."""
     managementIP: Annotated[str | None, At("managementIp"), Column("Management IP", priority=1)] = None
     """Management address of the cluster, if the cloud tells it."""
 
 
-def write(properties: Raw) -> Raw:
+def to_request(properties: Raw) -> Raw:
     """Converts the pools, and repeats a scheduled upgrade unless the request asks for another version.
 
     A PUT with only the running version may cancel that upgrade (api §8.15).
@@ -98,7 +98,7 @@ def write(properties: Raw) -> Raw:
     return {
         **properties,
         "kubernetesVersion": scheduled["request"] if keeps_version else {"value": version["value"]},
-        "nodePools": [nodepool.write(pool) for pool in properties["nodePools"]],
+        "nodePools": [nodepool.to_request(pool) for pool in properties["nodePools"]],
     }
 
 
@@ -108,7 +108,7 @@ def running_version(live: Live) -> Any:
 
 
 def _version(live: Live) -> Raw:
-    """Returns the running version, and what `write` needs to repeat a scheduled upgrade."""
+    """Returns the running version, and what `to_request` needs to repeat a scheduled upgrade."""
     running = running_version(live)
     target, date = (live.get(f"kubernetesVersion.upgradeTo.{name}") for name in ("value", "scheduledAt"))
     if not (running and target and date) or version_numbers(target) <= version_numbers(running):
@@ -116,37 +116,35 @@ def _version(live: Live) -> Raw:
     return {"value": running, "scheduled": {"from": running, "request": {"value": target, "upgradeDate": date}}}
 
 
-def read(live: Live) -> Live:
+def from_response(live: Live) -> Live:
     """Returns the resource in the shape of a request. A plan's resource has that shape already."""
     properties = {
         "kubernetesVersion": _version(live),
         "nodeCidr": {"address": live.get("nodecidr.address") or live.get("nodeCidr.address")},
         "podCidr": live.get("podcidr.address") or live.get("podCidr"),
-        "nodePools": nodepool.read(live),
+        "nodePools": nodepool.from_response(live),
         **{name: live.get(name) for name in ("vpc", "subnet", "ha", "storage", "billingPlan", _ACCESS)},
     }
     return live._replace(body={**live.body, "properties": without_none(properties)})
 
 
-def newer_version(spec: KaaSSpec, live: Live) -> str | None:
+def newer_version_note(spec: KaaSSpec, live: Live) -> str | None:
     """The platform upgrades a cluster whose version has lost its support."""
-    runs = str(running_version(live) or "")
-    if version_numbers(runs) <= version_numbers(spec.kubernetesVersion):
+    running = str(running_version(live) or "")
+    if version_numbers(running) <= version_numbers(spec.kubernetesVersion):
         return None
-    return (
-        f"the cluster runs {runs} and cannot go back to {spec.kubernetesVersion}: set spec.kubernetesVersion to {runs}"
-    )
+    return f"the cluster runs {running} and cannot go back to {spec.kubernetesVersion}: set spec.kubernetesVersion to {running}"
 
 
-def known_version(spec: KaaSSpec) -> str:
+def version_advice(spec: KaaSSpec) -> str:
     return f"The cloud does not offer spec.kubernetesVersion {spec.kubernetesVersion} here: choose one from its console"
 
 
-def free_range(spec: KaaSSpec) -> str:
+def node_cidr_advice(spec: KaaSSpec) -> str:
     return f"Set spec.nodeCIDR to a private range that no subnet of the VPC overlaps with, instead of {spec.nodeCIDR}"
 
 
-_CHANGING = ("kubernetesVersion", "nodePools", "highAvailability", "maxStorageGB", "billingPeriod")
+_MUTABLE_FIELDS = ("kubernetesVersion", "nodePools", "highAvailability", "maxStorageGB", "billingPeriod")
 _POOL = {"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", "nodes": 2}
 _SAMPLE = {
     "kubernetesVersion": "1.33.2",
@@ -168,19 +166,19 @@ KAAS = Kind(
     parts=(Part("nodeCidr.name", "nodecidr.uri"), Part("securityGroup.name", "securityGroup.uri")),
     changes=(
         Put(
-            ("tags", *_CHANGING, "apiServer.allowedCIDRs", "apiServer.private"),
+            ("tags", *_MUTABLE_FIELDS, "apiServer.allowedCIDRs", "apiServer.private"),
             body=("kubernetesVersion", "nodePools", "ha", "storage", "billingPlan", _ACCESS),
             doubtful=("nodePools",),  # each PUT disturbs the cluster for minutes
             translated=True,
         ),
     ),
-    translation=Translation(write, read, dict),
+    translation=Translation(to_request, from_response, dict),
     checks=nodepool.CHECKS,
     impossible=nodepool.IMPOSSIBLE,
-    notes=(newer_version,),
+    notes=(newer_version_note,),
     refusals=(
-        Refusal(r"\bKubernetesVersion\b", known_version, also_changes=True),
-        Refusal(r"\bNodeCidr\b", free_range),
+        Refusal(r"\bKubernetesVersion\b", version_advice, also_changes=True),
+        Refusal(r"\bNodeCidr\b", node_cidr_advice),
         *nodepool.REFUSALS,
     ),
     output=Output(Download("value", "download", kubeconfig, "kubernetesVersion.value")),

@@ -29,7 +29,7 @@ class KMIPStatus(ConnectedStatus):
     """Observed state of a KMIP."""
 
 
-def pem(member: str, response: Mapping[str, Any]) -> bytes:
+def read_pem(member: str, response: Mapping[str, Any]) -> bytes:
     """Returns the member if it is PEM, as text or in base64. The API only says that it is a text."""
     content = str(response.get(member) or "").encode(errors="replace")
     with suppress(ValueError):
@@ -47,7 +47,13 @@ KMIP = Kind(
     status=KMIPStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Security/kms/{kms}/kmip", tag_in_name=TagInName("id")),
     output=Output(
-        Download("tls.crt", "download", partial(pem, "cert"), "creationDate", more=(("tls.key", partial(pem, "key")),))
+        Download(
+            "tls.crt",
+            "download",
+            partial(read_pem, "cert"),
+            "creationDate",
+            more=(("tls.key", partial(read_pem, "key")),),
+        )
     ),
     located=False,
     recreate=False,

@@ -14,7 +14,7 @@ from hooks.aruba.model.schema import Schema
 from hooks.meta.objects import Raw
 
 
-class Bounds(Schema):
+class NodeCountRange(Schema):
     """Lets the cloud choose the number of nodes."""
 
     min: Annotated[int, At("minCount"), Field(ge=0, le=1000)]
@@ -34,45 +34,45 @@ class NodePool(Schema):
     """Data center of the nodes, for example ITBG-1."""
     nodes: Annotated[int | None, At("nodes"), Unless("autoscaling"), Field(ge=0, le=1000)] = None
     """Number of nodes. With autoscaling it is optional, and only a new pool starts with it."""
-    autoscaling: Bounds | None = None
+    autoscaling: NodeCountRange | None = None
     """Lets the cloud choose the number of nodes. Without it, autoscaling is off."""
 
 
-def _shown(live: Live) -> list[Any]:
+def _raw_pools(live: Live) -> list[Any]:
     """Aruba's SDK expects the second spelling."""
     pools = live.get("nodePools") or live.get("nodesPool")
     return pools if isinstance(pools, list) else []
 
 
-def dates(live: Live) -> list[Any]:
-    return [raw_at(pool, "creationDate") for pool in _shown(live)]
+def creation_dates(live: Live) -> list[Any]:
+    return [raw_at(pool, "creationDate") for pool in _raw_pools(live)]
 
 
-def count(live: Live) -> int | None:
-    return sum(pool["nodes"] for pool in read(live) or ()) if read(live) else None
+def node_count(live: Live) -> int | None:
+    return sum(pool["nodes"] for pool in from_response(live) or ()) if from_response(live) else None
 
 
-def read(live: Live) -> list[Raw] | None:
+def from_response(live: Live) -> list[Raw] | None:
     """Returns the pools in the shape of a request, or None unless a request could repeat each one as it is."""
-    pools = [_as_requested(pool) for pool in _shown(live)]
-    return pools if pools and all(map(_complete, pools)) else None
+    pools = [_to_request_shape(pool) for pool in _raw_pools(live)]
+    return pools if pools and all(map(_is_complete, pools)) else None
 
 
-def _as_requested(pool: Any) -> Raw:
+def _to_request_shape(pool: Any) -> Raw:
     scaling = raw_at(pool, "autoscaling") is True
-    shown = {name: raw_at(pool, name) for name in ("name", "nodes", *(("minCount", "maxCount") if scaling else ()))}
+    fields = {name: raw_at(pool, name) for name in ("name", "nodes", *(("minCount", "maxCount") if scaling else ()))}
     for name in ("instance", "dataCenter"):
-        shown[name] = raw_at(pool, f"{name}.code") or raw_at(pool, f"{name}.name") or raw_at(pool, name)
-    return without_none(shown | {"autoscaling": scaling})
+        fields[name] = raw_at(pool, f"{name}.code") or raw_at(pool, f"{name}.name") or raw_at(pool, name)
+    return without_none(fields | {"autoscaling": scaling})
 
 
-def _complete(pool: Raw) -> bool:
+def _is_complete(pool: Raw) -> bool:
     numbers = ("nodes", "minCount", "maxCount") if pool["autoscaling"] else ("nodes",)
     texts = all(isinstance(pool.get(name), str) and pool[name] for name in ("name", "instance", "dataCenter"))
     return texts and all(isinstance(pool.get(name), int) for name in numbers)
 
 
-def write(pool: Raw) -> Raw:
+def to_request(pool: Raw) -> Raw:
     """The API needs the flag, and a count within the bounds."""
     if "maxCount" not in pool:
         return pool | {"autoscaling": False}
@@ -88,12 +88,12 @@ def pools_have_a_size(spec: Any) -> str | None:
     return None
 
 
-def known_flavors(spec: Any) -> str:
+def flavor_advice(spec: Any) -> str:
     flavors = ", ".join(dict.fromkeys(pool.flavorName for pool in spec.nodePools))
     return f"The cloud does not offer a flavorName of spec.nodePools ({flavors}): choose another one, such as K2A4"
 
 
-def same_zone(spec: Any) -> str:
+def zone_advice(spec: Any) -> str:
     return "A pool cannot move: restore its zone in spec.nodePools, or give the pool a new name to replace it"
 
 
@@ -109,6 +109,6 @@ IMPOSSIBLE = (
     ),
 )
 REFUSALS = (
-    Refusal(r"\bInstance\b.*not found", known_flavors, also_changes=True),
-    Refusal(r"\bDataCenter cannot be modified", same_zone, also_changes=True),
+    Refusal(r"\bInstance\b.*not found", flavor_advice, also_changes=True),
+    Refusal(r"\bDataCenter cannot be modified", zone_advice, also_changes=True),
 )

@@ -13,7 +13,7 @@ from hooks.aruba.model.schema import CommonSpec, CommonStatus
 from hooks.aruba.model.states import States
 
 
-def shown_description(live: Live) -> str:
+def read_description(live: Live) -> str:
     """Returns "" for a project without a description: None would mean that the API does not return it."""
     return str(live.get("description") or "")
 
@@ -21,7 +21,7 @@ def shown_description(live: Live) -> str:
 class ProjectSpec(CommonSpec):
     """A project of an Aruba Cloud account."""
 
-    description: Annotated[str | None, At("description"), Seen(shown_description), Field(max_length=1000)] = None
+    description: Annotated[str | None, At("description"), Seen(read_description), Field(max_length=1000)] = None
     """Description of the project. If it is omitted, the cloud keeps the present one; an empty text removes it."""
 
 

@@ -20,7 +20,7 @@ _PRIVATE = "10[.].*/(0?[89]|[1-3].)|172[.](1[6-9]|2.|3[01])[.].*/(1[2-9]|[23].)|
 _OUTSIDE = "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
 
 
-def range_fault(name: str, text: str | None, *, private: bool = True) -> str | None:
+def validate_range(name: str, text: str | None, *, private: bool = True) -> str | None:
     """The cloud accepts no host bits, and for subnets only RFC 1918 (api §8.3). The schema checks only the format."""
     if text is None:
         return None
@@ -37,27 +37,27 @@ def range_warnings(name: str, *, private: bool = True) -> tuple[Impossible, ...]
         f"has({field}) && !{matches(field, RANGE)}",
         f"spec.{name} is not an IPv4 range such as 10.20.1.0/24: it needs four numbers up to 255, and one up to 32",
     )
-    public = Impossible(f"{valid(field)} && !{matches(field, _PRIVATE)}", f"spec.{name} {_OUTSIDE}")
+    public = Impossible(f"{cel_is_range(field)} && !{matches(field, _PRIVATE)}", f"spec.{name} {_OUTSIDE}")
     host_bits = Impossible(
-        f"{valid(field)} && {first(field)} % {size(field)} != 0",
+        f"{cel_is_range(field)} && {cel_range_start(field)} % {cel_range_size(field)} != 0",
         f"spec.{name} must begin with the first address of its range, as in 10.20.1.0/24",
     )
     return (malformed, public, host_bits) if private else (malformed, host_bits)
 
 
-def valid(field: str) -> str:
+def cel_is_range(field: str) -> str:
     return f"has({field}) && {matches(field, RANGE)}"
 
 
-def number(address: str) -> str:
+def cel_address_number(address: str) -> str:
     return f"[{address}.split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0]"
 
 
-def first(field: str) -> str:
-    return number(f"{field}.split('/')[0]")
+def cel_range_start(field: str) -> str:
+    return cel_address_number(f"{field}.split('/')[0]")
 
 
-def size(field: str) -> str:
+def cel_range_size(field: str) -> str:
     return f"{[2**bits for bits in range(32, -1, -1)]}[int({field}.split('/')[1])]"
 
 
@@ -66,6 +66,6 @@ def subnet_range(status: Mapping[str, Any]) -> str | None:
     return status.get("cidr") or None
 
 
-def one_of(reference: str, field: str) -> tuple[str, str, str]:
+def exactly_one_rule(reference: str, field: str) -> tuple[str, str, str]:
     """Returns the CEL rule for a range that a reference to a Subnet can supply."""
     return f"has(self.{reference}) != has(self.{field})", f"set either {reference} or {field}", ""

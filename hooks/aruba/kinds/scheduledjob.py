@@ -26,27 +26,27 @@ def in_utc(time: object) -> str | None:
     return format_time(parsed) if parsed else None
 
 
-def _step(live: Live) -> Raw:
+def _first_step(live: Live) -> Raw:
     steps = live.get("steps")
     return steps[0] if isinstance(steps, list) and steps and isinstance(steps[0], dict) else {}
 
 
-def server(live: Live) -> str | None:
-    return last_segment(_step(live).get("resourceUri")) or None
+def server_id(live: Live) -> str | None:
+    return last_segment(_first_step(live).get("resourceUri")) or None
 
 
-def action(live: Live) -> str | None:
+def read_action(live: Live) -> str | None:
     """The cloud writes `/poweroff` for `poweroff`."""
-    word = last_segment(_step(live).get("actionUri"))
-    return ACTIONS.get(word, word) or None
+    name = last_segment(_first_step(live).get("actionUri"))
+    return ACTIONS.get(name, name) or None
 
 
-def only_run(live: Live) -> str | None:
+def single_run_time(live: Live) -> str | None:
     """For a recurring job, `scheduleAt` is its start, which the spec does not have."""
     return None if live.get("cron") else in_utc(live.get("scheduleAt"))
 
 
-def end(live: Live) -> str | None:
+def end_time(live: Live) -> str | None:
     return in_utc(live.get("executeUntil")) if live.get("cron") else None
 
 
@@ -59,15 +59,15 @@ class ScheduledJobSpec(LocatedSpec):
 
     projectReference: Annotated[Ref | None, To("Project"), Inherited("serverReference")] = None
     """The Project that this resource belongs to. The default is the Project of the server."""
-    serverReference: Annotated[Ref, To("CloudServer"), At("server"), Seen(server), Column("Server")]
+    serverReference: Annotated[Ref, To("CloudServer"), At("server"), Seen(server_id), Column("Server")]
     """The server. It must not have spec.powerState, which would undo the job."""
     action: Annotated[Literal["PowerOn", "PowerOff"], At("action"), Seen(action), Column("Action")]
     """What happens to the server."""
     cron: Annotated[str | None, At("cron"), Column("Cron"), Field(max_length=200)] = None
     """Minute, hour, day, month and weekday of the runs, in UTC, such as "0 20 * * 1-5". It needs until."""
-    until: Annotated[str | None, At("executeUntil"), Seen(end), Field(max_length=40)] = None
+    until: Annotated[str | None, At("executeUntil"), Seen(end_time), Field(max_length=40)] = None
     """Time when cron ends, such as "2035-12-31T00:00:00Z"."""
-    at: Annotated[str | None, At("scheduleAt"), Seen(only_run), Field(max_length=40)] = None
+    at: Annotated[str | None, At("scheduleAt"), Seen(single_run_time), Field(max_length=40)] = None
     """Time of a single run, instead of cron."""
     enabled: Annotated[bool, At("enabled"), Column("Enabled", type="boolean")] = True
     """Set it to false to pause the job."""
@@ -80,13 +80,13 @@ class ScheduledJobStatus(CommonStatus):
     """Time of the next run."""
 
 
-def write(properties: Raw) -> Raw:
+def to_request(properties: Raw) -> Raw:
     """A create has the server and the action. A PUT has the step as the cloud shows it."""
-    shown = Live({"properties": properties})
+    live = Live({"properties": properties})
     step = {
-        "name": _step(shown).get("name") or "power",
-        "resourceUri": raw_at(properties, "server.uri") or _step(shown).get("resourceUri"),
-        "actionUri": str(properties.get("action") or action(shown)).lower(),
+        "name": _first_step(live).get("name") or "power",
+        "resourceUri": raw_at(properties, "server.uri") or _first_step(live).get("resourceUri"),
+        "actionUri": str(properties.get("action") or read_action(live)).lower(),
         "httpVerb": "POST",
     }
     return without_none(
@@ -100,7 +100,7 @@ def write(properties: Raw) -> Raw:
     )
 
 
-def plain(values: dict[str, Any]) -> dict[str, Any]:
+def normalize(values: dict[str, Any]) -> dict[str, Any]:
     return {**values, "at": in_utc(values["at"]), "until": in_utc(values["until"])}
 
 
@@ -109,13 +109,13 @@ def server_has_no_power_state(spec: Mapping[str, Any]) -> str | None:
     return undone if spec.get("powerState") else None
 
 
-def turned_off_by_cloud(spec: ScheduledJobSpec, live: Live) -> str | None:
+def disabled_note(spec: ScheduledJobSpec, live: Live) -> str | None:
     if live.state.lower() != "disabled" or live.get("enabled") is not True:
         return None
     return "the cloud reports Disabled although the job is enabled, so it may not run: check the account in the console"
 
 
-def cron_of_cloud(spec: ScheduledJobSpec) -> str:
+def cron_advice(spec: ScheduledJobSpec) -> str:
     return f"The cloud does not accept spec.cron {spec.cron!r}: use numbers, and let each range go from low to high"
 
 
@@ -175,11 +175,11 @@ SCHEDULED_JOB = Kind(
     ),
     replace=Replace(("serverReference", "action", "cron", "until", "at")),
     ends=("at", "until"),
-    translation=Translation(write, lambda live: live, plain),
+    translation=Translation(to_request, lambda live: live, normalize),
     cel=tuple((rule, text, "") for rule, text in _RULES),
     reference_checks=(ReferenceCheck("serverReference", server_has_no_power_state, lasting=True),),
-    refusals=(Refusal(r"\bCron\b", cron_of_cloud),),
-    notes=(turned_off_by_cloud,),
+    refusals=(Refusal(r"\bCron\b", cron_advice),),
+    notes=(disabled_note,),
     privileged=True,  # its author could switch off the server of another Namespace
     sample=_SAMPLE,
     full_sample={

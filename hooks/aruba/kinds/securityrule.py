@@ -27,7 +27,7 @@ Port = Annotated[
 ]
 
 
-def one_address(status: Mapping[str, Any]) -> str | None:
+def host_range(status: Mapping[str, Any]) -> str | None:
     """Returns the range that has only the address of an ElasticIP."""
     return f"{status['address']}/32" if status.get("address") else None
 
@@ -43,7 +43,7 @@ class Target(Schema):
         Ref | None, To("SecurityGroup"), Supplies("target.value"), Column("Target group", priority=1)
     ] = None
     """The SecurityGroup whose members are the other side, instead of value. Only for the type SecurityGroup."""
-    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), Supplies("target.value", one_address)] = None
+    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), Supplies("target.value", host_range)] = None
     """The ElasticIP whose address is the other side, instead of value. Only for the type Ip."""
 
 
@@ -105,44 +105,49 @@ def target_group(spec: SecurityRuleSpec) -> str | None:
     return spec.target.value if spec.target.type == "SecurityGroup" else None
 
 
-def write(properties: Raw) -> Raw:
+def to_request(properties: Raw) -> Raw:
     """Converts protocol ALL to `ANY` and port ALL to `*`, and removes the port for `ANY` and ICMP."""
     sent = dict(properties)
-    sent["protocol"] = _protocol(sent.get("protocol"))
-    port = _port(sent.pop("port", None), sent["protocol"])
+    sent["protocol"] = _normalize_protocol(sent.get("protocol"))
+    port = _normalize_port(sent.pop("port", None), sent["protocol"])
     return sent if port is None else {**sent, "port": port}
 
 
-def read(live: Live) -> Live:
+def from_response(live: Live) -> Live:
     """Converts a response to the same values: protocol in upper case, port as a string (api §8.5)."""
     properties = dict(live.body.get("properties") or {})
     port = properties.get("port")
-    protocol = _protocol(properties.get("protocol"))
-    properties["port"] = _port(port.get("value") if isinstance(port, dict) else port, protocol)
+    protocol = _normalize_protocol(properties.get("protocol"))
+    properties["port"] = _normalize_port(port.get("value") if isinstance(port, dict) else port, protocol)
     properties["protocol"] = protocol
     target = properties.get("target")
     if isinstance(target, dict):
-        properties["target"] = {**target, "value": _target(target.get("kind"), target.get("value"))}
+        properties["target"] = {**target, "value": _normalize_target(target.get("kind"), target.get("value"))}
     return Live({**live.body, "properties": properties})
 
 
-def plain(values: dict[str, Any]) -> dict[str, Any]:
+def normalize(values: dict[str, Any]) -> dict[str, Any]:
     """Converts the values of a spec to those of the API, so that ALL and `ANY` are not a difference."""
-    protocol = _protocol(values.get("protocol"))
-    target = _target(values.get("target.type"), values.get("target.value"))
-    return {**values, "protocol": protocol, "port": _port(values.get("port"), protocol), "target.value": target}
+    protocol = _normalize_protocol(values.get("protocol"))
+    target = _normalize_target(values.get("target.type"), values.get("target.value"))
+    return {
+        **values,
+        "protocol": protocol,
+        "port": _normalize_port(values.get("port"), protocol),
+        "target.value": target,
+    }
 
 
 def allows_tcp(rule: Live, direction: str, port: int | None = None) -> bool:
     """Whether a rule in the cloud lets TCP pass in this direction: on `port`, or on any port if that is None."""
-    rule = read(rule)
+    rule = from_response(rule)
     if str(rule.get("direction")).lower() != direction.lower() or rule.get("protocol") not in ("TCP", "ANY"):
         return False
     ports = PORTS.fullmatch(rule.get("port") or "*")
     return port is None or ports is None or int(ports[1]) <= port <= int(ports[2] or ports[1])
 
 
-def _target(kind: Any, value: Any) -> Any:
+def _normalize_target(kind: Any, value: Any) -> Any:
     """Reduces a group to its ID and removes host bits from a range, because the API changes their spelling."""
     if str(kind).lower() == "securitygroup" and value is not None:
         return last_segment(value)
@@ -152,12 +157,12 @@ def _target(kind: Any, value: Any) -> Any:
         return value
 
 
-def _protocol(text: Any) -> Any:
+def _normalize_protocol(text: Any) -> Any:
     upper = text.upper() if isinstance(text, str) else text
     return "ANY" if upper == "ALL" else upper
 
 
-def _port(text: Any, protocol: Any) -> Any:
+def _normalize_port(text: Any, protocol: Any) -> Any:
     if protocol in PORTLESS or text in (None, ""):
         return None
     return "*" if str(text).upper() in ("ALL", "*") else str(text)
@@ -217,7 +222,7 @@ SECURITY_RULE = Kind(
             ".target",
         ),
     ),
-    translation=Translation(write, read, plain),
+    translation=Translation(to_request, from_response, normalize),
     sample={
         "protocol": "TCP",
         "port": "443",

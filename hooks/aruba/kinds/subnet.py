@@ -8,7 +8,17 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.kinds.ranges import CIDR, OCTETS, RANGE, first, number, range_fault, range_warnings, size, valid
+from hooks.aruba.kinds.ranges import (
+    CIDR,
+    OCTETS,
+    RANGE,
+    cel_address_number,
+    cel_is_range,
+    cel_range_size,
+    cel_range_start,
+    range_warnings,
+    validate_range,
+)
 from hooks.aruba.model.impossible import ADDRESS, has, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, Sibling, Translation
 from hooks.aruba.model.live import Live
@@ -40,17 +50,21 @@ class Route(Schema):
         return f"{self.address} via {self.gateway}"
 
 
-def shown_routes(live: Live) -> list[Route] | None:
-    shown = live.get("dhcp.routes")
+def read_routes(live: Live) -> list[Route] | None:
+    routes = live.get("dhcp.routes")
     try:
-        return [Route.model_validate(one) for one in shown] or None
+        return [Route.model_validate(route) for route in routes] or None
     except (TypeError, ValueError):
         return None
 
 
 def name_servers(live: Live) -> list[str] | None:
-    shown = live.get("dhcp.dns")
-    return [one for one in shown if one and isinstance(one, str)] or None if isinstance(shown, list) else None
+    servers = live.get("dhcp.dns")
+    return (
+        [server for server in servers if server and isinstance(server, str)] or None
+        if isinstance(servers, list)
+        else None
+    )
 
 
 class Dhcp(Schema):
@@ -60,9 +74,9 @@ class Dhcp(Schema):
     """Whether servers get their addresses by DHCP. A new subnet has it by default."""
     range: Range | None = None
     """The addresses to assign. By default the platform chooses them."""
-    routes: Annotated[
-        tuple[Route, ...] | None, At("dhcp.routes"), Seen(shown_routes), Added(), Field(max_length=32)
-    ] = None
+    routes: Annotated[tuple[Route, ...] | None, At("dhcp.routes"), Seen(read_routes), Added(), Field(max_length=32)] = (
+        None
+    )
     """Additional routes for the servers."""
     dns: Annotated[tuple[Address, ...] | None, At("dhcp.dns"), Seen(name_servers), Added(), Field(max_length=32)] = None
     """Addresses of the name servers."""
@@ -95,20 +109,20 @@ def cidr_must_be_valid(spec: SubnetSpec) -> str | None:
         return (
             "spec.cidr is needed for spec.type Advanced, for example 10.20.1.0/24" if spec.type == "Advanced" else None
         )
-    return range_fault("cidr", spec.cidr)
+    return validate_range("cidr", spec.cidr)
 
 
 def dhcp_must_fit(spec: SubnetSpec) -> str | None:
     """These settings cannot be corrected later, and the platform ignores them in a Basic subnet."""
     dhcp = spec.dhcp or Dhcp()
-    given = [f"spec.dhcp.{name}" for name in ("range", "routes", "dns") if getattr(dhcp, name)]
-    if given and (spec.type == "Basic" or spec.cidr is None):
-        return f"{given[0]} needs an Advanced subnet: set spec.cidr, and spec.type to Advanced"
+    fields = [f"spec.dhcp.{name}" for name in ("range", "routes", "dns") if getattr(dhcp, name)]
+    if fields and (spec.type == "Basic" or spec.cidr is None):
+        return f"{fields[0]} needs an Advanced subnet: set spec.cidr, and spec.type to Advanced"
     if dhcp.range is None or spec.cidr is None or cidr_must_be_valid(spec):
         return None
     with suppress(ValueError):
         start = IPv4Address(dhcp.range.start)
-        if all(one in IPv4Network(spec.cidr) for one in (start, start + dhcp.range.count - 1)):
+        if all(address in IPv4Network(spec.cidr) for address in (start, start + dhcp.range.count - 1)):
             return None
     return f"spec.dhcp.range, {dhcp.range.count} addresses from {dhcp.range.start}, is not inside spec.cidr {spec.cidr}"
 
@@ -124,18 +138,22 @@ def is_advanced(live: Live) -> bool:
     return str(live.get("type")).lower() == "advanced"
 
 
-def without_chosen(live: Live) -> Live:
+def hide_basic_settings(live: Live) -> Live:
     """Hides the settings that the platform may have chosen, whatever the request said, so that none is compared."""
     return live if is_advanced(live) else Live({**live.body, "properties": {"type": live.get("type")}})
 
 
-def ignored_settings(spec: SubnetSpec, live: Live) -> str | None:
-    asked: dict[str, Any] = {"cidr": spec.cidr, "dhcp.enabled": spec.dhcp.enabled if spec.dhcp else None}
-    shown = {"cidr": live.get("network.address"), "dhcp.enabled": live.get("dhcp.enabled")}
-    names = [name for name in asked if None not in (asked[name], shown[name]) and shown[name] not in ("", asked[name])]
+def ignored_settings_note(spec: SubnetSpec, live: Live) -> str | None:
+    desired: dict[str, Any] = {"cidr": spec.cidr, "dhcp.enabled": spec.dhcp.enabled if spec.dhcp else None}
+    actual = {"cidr": live.get("network.address"), "dhcp.enabled": live.get("dhcp.enabled")}
+    names = [
+        name
+        for name in desired
+        if None not in (desired[name], actual[name]) and actual[name] not in ("", desired[name])
+    ]
     if not names or is_advanced(live):
         return None
-    values = ", ".join(f"spec.{name} is {asked[name]}, the cloud has {shown[name]}".lower() for name in names)
+    values = ", ".join(f"spec.{name} is {desired[name]}, the cloud has {actual[name]}".lower() for name in names)
     return f"the platform chooses the settings of a Basic subnet: {values}. To choose them, create an Advanced subnet"
 
 
@@ -144,16 +162,16 @@ def cidr_must_not_overlap(spec: SubnetSpec, other: Live) -> str | None:
     if spec.cidr is None or spec.type == "Basic":
         return None
     try:
-        theirs = ip_network(str(other.get("network.address")))
+        network = ip_network(str(other.get("network.address")))
     except ValueError:
         return None
-    if not ip_network(spec.cidr).overlaps(theirs):
+    if not ip_network(spec.cidr).overlaps(network):
         return None
-    return f"spec.cidr {spec.cidr} overlaps {theirs} of subnet {other.name!r} ({other.id}) in the same VPC"
+    return f"spec.cidr {spec.cidr} overlaps {network} of subnet {other.name!r} ({other.id}) in the same VPC"
 
 
-_VALID, _SIZE = valid("self.cidr"), size("self.cidr")
-_OFFSET = f"{number('self.dhcp.range.start')} - {first('self.cidr')}"
+_VALID, _SIZE = cel_is_range("self.cidr"), cel_range_size("self.cidr")
+_OFFSET = f"{cel_address_number('self.dhcp.range.start')} - {cel_range_start('self.cidr')}"
 IMPOSSIBLE = (
     *range_warnings("cidr"),
     Impossible(
@@ -200,8 +218,8 @@ SUBNET = Kind(
     ),
     checks=(Check(("cidr",), cidr_must_be_valid), Check(("dhcp.range.start",), dhcp_must_fit)),
     impossible=IMPOSSIBLE,
-    translation=Translation(with_defaults, without_chosen, dict),
-    notes=(ignored_settings,),
+    translation=Translation(with_defaults, hide_basic_settings, dict),
+    notes=(ignored_settings_note,),
     free_when={"cidr": "(has(oldSelf.spec.type) && oldSelf.spec.type == 'Basic')"},
     siblings=(Sibling(cidr_must_not_overlap),),
     sample={

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Annotated
 
 from hooks.aruba.kinds.elasticip import Period, billing_period
-from hooks.aruba.kinds.ranges import IS_RANGE, one_of, range_fault, range_warnings, subnet_range
+from hooks.aruba.kinds.ranges import IS_RANGE, exactly_one_rule, range_warnings, subnet_range, validate_range
 from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Refusal
 from hooks.aruba.model.marks import At, Column, Inherited, Seen, Supplies, To, Within
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
@@ -44,15 +44,15 @@ class VPCPeeringRouteStatus(CommonStatus):
 
 
 def ranges_must_be_valid(spec: VPCPeeringRouteSpec) -> str | None:
-    return range_fault("localCIDR", spec.localCIDR) or range_fault("remoteCIDR", spec.remoteCIDR)
+    return validate_range("localCIDR", spec.localCIDR) or validate_range("remoteCIDR", spec.remoteCIDR)
 
 
-def local_subnet(spec: VPCPeeringRouteSpec) -> str | None:
+def local_cidr_advice(spec: VPCPeeringRouteSpec) -> str | None:
     text = "Set spec.localCIDR to the exact range of a subnet in the VPC of the peering"
     return None if spec.localSubnetReference else text
 
 
-def remote_subnet(spec: VPCPeeringRouteSpec) -> str | None:
+def remote_cidr_advice(spec: VPCPeeringRouteSpec) -> str | None:
     text = "Set spec.remoteCIDR to the exact range of a subnet in the other VPC"
     return None if spec.remoteSubnetReference else text
 
@@ -76,8 +76,11 @@ VPC_PEERING_ROUTE = Kind(
     changes=(Put(("tags",), metadata=("name", "tags")),),
     checks=(Check(("localCIDR", "remoteCIDR"), ranges_must_be_valid),),
     impossible=(*range_warnings("localCIDR"), *range_warnings("remoteCIDR")),
-    cel=(one_of("localSubnetReference", "localCIDR"), one_of("remoteSubnetReference", "remoteCIDR")),
-    refusals=(Refusal("LocalNetworkAddress", local_subnet), Refusal("RemoteNetworkAddress", remote_subnet)),
+    cel=(
+        exactly_one_rule("localSubnetReference", "localCIDR"),
+        exactly_one_rule("remoteSubnetReference", "remoteCIDR"),
+    ),
+    refusals=(Refusal("LocalNetworkAddress", local_cidr_advice), Refusal("RemoteNetworkAddress", remote_cidr_advice)),
     sample=_SAMPLE,
     sample_needs={
         "remoteSubnetReference": {

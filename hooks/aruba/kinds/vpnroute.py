@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from hooks.aruba.kinds.ranges import IS_RANGE, one_of, range_fault, range_warnings, subnet_range
+from hooks.aruba.kinds.ranges import IS_RANGE, exactly_one_rule, range_warnings, subnet_range, validate_range
 from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, Column, Inherited, Seen, Supplies, To, Within
@@ -15,7 +15,7 @@ _SHAPES = ("cloudSubnet", "cloudSubnet.cidr", "cloudSubnet.properties.network.ad
 
 def cloud_subnet(live: Live) -> str | None:
     """Responses have the range, a reference with the range, or the whole subnet in one of two forms."""
-    return next((shown for shown in map(live.get, _SHAPES) if shown and isinstance(shown, str)), None)
+    return next((value for value in map(live.get, _SHAPES) if value and isinstance(value, str)), None)
 
 
 class VPNRouteSpec(LocatedSpec):
@@ -43,10 +43,10 @@ class VPNRouteStatus(CommonStatus):
 
 
 def ranges_must_be_valid(spec: VPNRouteSpec) -> str | None:
-    return range_fault("localCIDR", spec.localCIDR) or range_fault("remoteCIDR", spec.remoteCIDR, private=False)
+    return validate_range("localCIDR", spec.localCIDR) or validate_range("remoteCIDR", spec.remoteCIDR, private=False)
 
 
-def routable_subnet(spec: VPNRouteSpec) -> str:
+def subnet_advice(spec: VPNRouteSpec) -> str:
     field = "subnetReference" if spec.subnetReference else "localCIDR"
     return f"Set spec.{field} to a subnet of the tunnel's VPC, but not to the one that the tunnel made"
 
@@ -67,8 +67,8 @@ VPN_ROUTE = Kind(
     changes=(Put(("tags",)),),
     checks=(Check(("localCIDR", "remoteCIDR"), ranges_must_be_valid),),
     impossible=(*range_warnings("localCIDR"), *range_warnings("remoteCIDR", private=False)),
-    cel=(one_of("subnetReference", "localCIDR"),),
-    refusals=(Refusal("CloudSubnet", routable_subnet),),
+    cel=(exactly_one_rule("subnetReference", "localCIDR"),),
+    refusals=(Refusal("CloudSubnet", subnet_advice),),
     sample=_SAMPLE,
     full_sample={
         "tenant": "ARU-000001",

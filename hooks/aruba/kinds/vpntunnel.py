@@ -11,7 +11,7 @@ from pydantic import Field
 from hooks.aruba.kinds import ipsec
 from hooks.aruba.kinds.elasticip import Period, billing_period
 from hooks.aruba.kinds.ipsec import CLIENT
-from hooks.aruba.kinds.ranges import IS_RANGE, range_fault, range_warnings
+from hooks.aruba.kinds.ranges import IS_RANGE, range_warnings, validate_range
 from hooks.aruba.model.impossible import ADDRESS, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Part, Put, Refusal, Rotate, Translation
 from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, Exclusive, Of, Seen, To
@@ -68,7 +68,7 @@ class VPNTunnelStatus(RotatingStatus):
 
 
 def cidr_must_be_valid(spec: VPNTunnelSpec) -> str | None:
-    return range_fault("cidr", spec.cidr)
+    return validate_range("cidr", spec.cidr)
 
 
 def peer_must_be_an_address(spec: VPNTunnelSpec) -> str | None:
@@ -80,16 +80,16 @@ def key_required(spec: VPNTunnelSpec) -> str | None:
     return None if spec.psk.secretFrom else text
 
 
-def free_range(spec: VPNTunnelSpec) -> str:
+def cidr_advice(spec: VPNTunnelSpec) -> str:
     return f"Set spec.cidr to a private range that no subnet of the VPC overlaps with, instead of {spec.cidr}"
 
 
-def another_key(spec: VPNTunnelSpec) -> str | None:
-    named = spec.psk.secretFrom
-    return f"Put another key into the Secret {named.secretKeyRef.name} of spec.psk.secretFrom" if named else None
+def key_advice(spec: VPNTunnelSpec) -> str | None:
+    source = spec.psk.secretFrom
+    return f"Put another key into the Secret {source.secretKeyRef.name} of spec.psk.secretFrom" if source else None
 
 
-_CHANGING = ("tags", "peerAddress", "psk.cloudSite", "psk.onPremSite", *ipsec.FIELDS)
+_MUTABLE_FIELDS = ("tags", "peerAddress", "psk.cloudSite", "psk.onPremSite", *ipsec.FIELDS)
 _SAMPLE = {
     "vpcReference": {"name": "shop-net", "namespace": "default"},
     "elasticIPReference": {"name": "shop-vpn", "namespace": "default"},
@@ -111,13 +111,16 @@ VPN_TUNNEL = Kind(
     group="connectivity",
     fixed={"vpnType": "Site-To-Site", "vpnClientProtocol": "ikev2"},
     parts=(Part("ipConfigurations.subnet.name", "ipConfigurations.subnet.uri"),),
-    changes=(Put(_CHANGING, body=("vpnType", "vpnClientProtocol", CLIENT)), Rotate("psk.secretFrom.secretKeyRef")),
+    changes=(
+        Put(_MUTABLE_FIELDS, body=("vpnType", "vpnClientProtocol", CLIENT)),
+        Rotate("psk.secretFrom.secretKeyRef"),
+    ),
     translation=Translation(ipsec.with_defaults, lambda live: live, dict),
     checks=(
         Check(("cidr",), cidr_must_be_valid),
         Check(("peerAddress",), peer_must_be_an_address),
         Check(ipsec.FIELDS, ipsec.settings_must_be_known),
-        Check(_CHANGING, key_required),
+        Check(_MUTABLE_FIELDS, key_required),
     ),
     impossible=(
         *range_warnings("cidr"),
@@ -125,7 +128,7 @@ VPN_TUNNEL = Kind(
         *ipsec.IMPOSSIBLE,
         Impossible("!has(self.psk.secretFrom)", f"spec.psk.secretFrom must name a Secret of the type {PASSWORD}"),
     ),
-    refusals=(Refusal("overlaps", free_range), Refusal(r"Psk\.Secret|confidential", another_key)),
+    refusals=(Refusal("overlaps", cidr_advice), Refusal(r"Psk\.Secret|confidential", key_advice)),
     patience=timedelta(minutes=20),
     sample=_SAMPLE,
     sample_needs={"elasticIPReference": {}},

@@ -15,7 +15,7 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.meta.objects import Raw
 
 
-def impossible_values(catalog: Iterable[Kind]) -> list[Raw]:
+def warning_rules(catalog: Iterable[Kind]) -> list[Raw]:
     """Returns each rule once, with the kinds that have it."""
     kinds: dict[tuple[str, str], list[str]] = {}
     for kind in catalog:
@@ -24,32 +24,32 @@ def impossible_values(catalog: Iterable[Kind]) -> list[Raw]:
     return [{"kinds": names, "when": when, "text": text} for (when, text), names in kinds.items()]
 
 
-def named_in_spec(kinds: Iterable[Kind]) -> list[str]:
+def kinds_named_in_spec(kinds: Iterable[Kind]) -> list[str]:
     """Returns the kinds whose resources do not get the name of their object."""
     return [str(kind) for kind in kinds if kind.collection.by_name]
 
 
 @cache
-def _named_in_spec() -> list[str]:
-    return named_in_spec(discover())
+def _all_named_in_spec() -> list[str]:
+    return kinds_named_in_spec(discover())
 
 
-def warnings(rules: list[Raw], new: Raw, old: Raw | None) -> Iterator[str]:
+def admission_warnings(rules: list[Raw], new: Raw, old: Raw | None) -> Iterator[str]:
     """Yields the warnings about what this write makes wrong. A resource that is adopted may have any values."""
-    yield from naming.warnings(new, old, named_in_spec=new.get("kind") in _named_in_spec())
+    yield from naming.warnings(new, old, named_in_spec=new.get("kind") in _all_named_in_spec())
     if new.get("apiVersion") != API_VERSION or RESOURCE_ID in (raw_at(new, "metadata.annotations") or {}):
         return
     spec, before = new.get("spec") or {}, (old or {}).get("spec")
     for rule in rules if spec and spec != before else ():
         if (
             new["kind"] in rule["kinds"]
-            and _holds(rule["when"], spec)
-            and not (before and _holds(rule["when"], before))
+            and _evaluate(rule["when"], spec)
+            and not (before and _evaluate(rule["when"], before))
         ):
             yield f"{new['kind']} {new['metadata']['name']}: {rule['text']}"
 
 
-def _holds(condition: str, spec: Raw) -> bool:
+def _evaluate(condition: str, spec: Raw) -> bool:
     import cel  # noqa: PLC0415 - only local mode needs it, and the image leaves it out
 
     try:

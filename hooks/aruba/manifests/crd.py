@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from hooks.aruba.manifests.columns import columns
+from hooks.aruba.manifests.columns import printer_columns
 from hooks.aruba.manifests.rules import own_rules, transition_rules
 from hooks.aruba.manifests.samples import samples
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.schema import Ref
-from hooks.manifests import Served, custom_resource_definition
-from hooks.manifests.schema import RULES, Schema, node_at, structural
+from hooks.manifests import ServedKind, custom_resource_definition
+from hooks.manifests.schema import VALIDATIONS, Schema, node_at, structural_schema
 
 CATEGORY = "aruba"
 
@@ -25,14 +25,14 @@ def crds(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
 
 def crd(kind: Kind) -> dict[str, Any]:
     """Returns the CustomResourceDefinition of one kind."""
-    return custom_resource_definition(GROUP, VERSION, served(kind))
+    return custom_resource_definition(GROUP, VERSION, describe_kind(kind))
 
 
-def served(kind: Kind) -> Served:
+def describe_kind(kind: Kind) -> ServedKind:
     """Returns the description of a kind for the manifest writers."""
-    return Served(
-        names=_names(kind),
-        columns=columns(kind),
+    return ServedKind(
+        names=_crd_names(kind),
+        columns=printer_columns(kind),
         spec=spec_schema(kind),
         status=status_schema(kind),
         rules=transition_rules(kind),
@@ -43,12 +43,12 @@ def served(kind: Kind) -> Served:
 def spec_schema(kind: Kind) -> Schema:
     """Returns the schema of `spec`, with the kind's own CEL rules."""
     rules = own_rules(kind)
-    schema = structural(kind.spec)
+    schema = structural_schema(kind.spec)
     for field in kind.fields:
         if field.keyed is not None:
             keys = {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": [field.keyed.key]}
             node_at(schema, field.name).update(keys)
-    return {**schema, RULES: rules} if rules else schema
+    return {**schema, VALIDATIONS: rules} if rules else schema
 
 
 def status_schema(kind: Kind) -> Schema:
@@ -56,21 +56,29 @@ def status_schema(kind: Kind) -> Schema:
 
     `observedGeneration` is -1 by default. Otherwise some tools regard a new object without a status as ready.
     """
-    schema = structural(kind.status)
-    found = schema["properties"]
-    conditions = {**found.pop("conditions"), "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
+    schema = structural_schema(kind.status)
+    properties = schema["properties"]
+    conditions = {
+        **properties.pop("conditions"),
+        "x-kubernetes-list-type": "map",
+        "x-kubernetes-list-map-keys": ["type"],
+    }
     ids = {field.id_field: _id_schema(field) for field in kind.references if not field.seed}
     for field in kind.references:
         if field.inherited is not None:
             text = f"What follows from spec.{field.inherited.source}, if the spec omits {field.name}."
-            found[field.name] = {**structural(Ref), "description": text}
+            properties[field.name] = {**structural_schema(Ref), "description": text}
     for field in kind.keyed:
         text = f"The items of spec.{field.name} that the operator made, with date and request. It removes no others."
-        found[field.made_field] = {"description": text, "type": "array", "items": {"type": "string"}}
-    return {**schema, "default": {"observedGeneration": -1}, "properties": {**found, **ids, "conditions": conditions}}
+        properties[field.made_field] = {"description": text, "type": "array", "items": {"type": "string"}}
+    return {
+        **schema,
+        "default": {"observedGeneration": -1},
+        "properties": {**properties, **ids, "conditions": conditions},
+    }
 
 
-def _names(kind: Kind) -> dict[str, Any]:
+def _crd_names(kind: Kind) -> dict[str, Any]:
     names = kind.names
     return {
         "kind": names.kind,

@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests.chart import FOLDER, TEMPLATES, chart
-from hooks.aruba.manifests.crd import served
+from hooks.aruba.manifests.chart import FOLDER, TEMPLATES, chart_files
+from hooks.aruba.manifests.crd import describe_kind
 from hooks.aruba.manifests.groups import group_files
 from hooks.aruba.manifests.pages import kind_pages
-from hooks.aruba.manifests.samples import stack
+from hooks.aruba.manifests.samples import stack_samples
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.names import BASE_URL, operator_names
-from hooks.manifests import OperatorNames, hooks_rbac, metacontroller_rbac
-from hooks.manifests.files import Folders, Operator, operator_files, sample_files
+from hooks.manifests import OperatorNames, metacontroller_rbac, webhooks_rbac
+from hooks.manifests.files import OperatorManifests, OutputFolders, operator_files, sample_files
 
-_FOLDERS = Folders("crds", "metacontroller", "docs/reference/kinds", "docs/reference/samples")
+_FOLDERS = OutputFolders("crds", "metacontroller", "docs/reference/kinds", "docs/reference/samples")
 FOLDERS = (*_FOLDERS, FOLDER, TEMPLATES)
 """Folders that contain only generated files."""
 OVERLAYS = f"{_FOLDERS.metacontroller}/overlays"
@@ -27,21 +27,21 @@ def names(base_url: str = BASE_URL, groups: Collection[str] = ()) -> OperatorNam
     return operator_names(discover(groups), base_url)
 
 
-def generated() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     catalog = discover()
     installed = names()
-    operator = Operator(
+    operator = OperatorManifests(
         installed,
-        [served(kind)._replace(samples={}) for kind in catalog.only(())],
-        hooks_rbac(installed),
+        [describe_kind(kind)._replace(samples={}) for kind in catalog.only(())],
+        webhooks_rbac(installed),
         metacontroller_rbac(installed),
         kind_pages(catalog),
     )
-    sampled = [served(kind)._replace(samples=stack(catalog, kind)) for kind in catalog]
+    with_samples = [describe_kind(kind)._replace(samples=stack_samples(catalog, kind)) for kind in catalog]
     return {
         **operator_files(BANNER, _FOLDERS, operator),
-        **sample_files(BANNER, _FOLDERS, sampled),
+        **sample_files(BANNER, _FOLDERS, with_samples),
         **group_files(_FOLDERS, catalog),
-        **chart(catalog),
+        **chart_files(catalog),
     }

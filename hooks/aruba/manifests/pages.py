@@ -7,24 +7,24 @@ import re
 from collections import Counter
 from collections.abc import Iterable
 
-from hooks.aruba.manifests.crd import served, spec_schema
-from hooks.aruba.manifests.rules import freedom
-from hooks.aruba.manifests.samples import samples, shortened
+from hooks.aruba.manifests.crd import describe_kind, spec_schema
+from hooks.aruba.manifests.rules import mutability_of
+from hooks.aruba.manifests.samples import samples, shorten_references
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.manifests import pages
-from hooks.manifests.pages import listed, short_names, table
-from hooks.manifests.schema import Schema, node_at, required_at
+from hooks.manifests.pages import join_words, markdown_table, short_names
+from hooks.manifests.schema import Schema, is_required_at, node_at
 
 _TITLES = {
     "Spec": ["Field", "Type", "Default", "Required", "Can it change?", "Description"],
     "Status": pages.STATUS_TITLES,
     "Columns": pages.COLUMN_TITLES,
 }
-_COMMON = (
+_COMMON_INTRO = (
     f"All [kinds](README.md) are namespaced and belong to `{API_VERSION}`. `kubectl get aruba` lists the objects of all"
     " kinds. The name of a resource in the cloud has 4 to 50 letters, digits and hyphens. All kinds take the same"
     " [annotations](../annotations.md).\n\n"
@@ -32,7 +32,7 @@ _COMMON = (
     " reference that follows from another, the status has that reference too.\n\n"
     "If a row leaves a kind out, that kind lacks the field or describes it on its own page."
 )
-_INDEX = (
+_INDEX_INTRO = (
     "The page of a kind has its own fields. [What the kinds share](common.md) has the others. A"
     " [group](../../how-to/install.md#groups-of-kinds) is off until you enable it.\n\n"
     "**No kind has run against the live cloud.** *OpenAPI* means Aruba's published files. *Clients* are its Go SDK and"
@@ -40,7 +40,7 @@ _INDEX = (
     " [what others saw in the live cloud](../../background/aruba-api.md#14-reports-from-the-live-cloud)."
     " [`probe`](../commands.md#probe) can try each kind with your account."
 )
-_LEFT_OUT = """## Types that are left out
+_UNSUPPORTED_TYPES = """## Types that are left out
 
 Aruba's Terraform and Crossplane providers lack them too. The reasons are from the OpenAPI files and from reports.
 
@@ -64,20 +64,20 @@ Tables = dict[str, list[Row]]
 def kind_pages(catalog: Catalog) -> dict[str, str]:
     """Returns the page of each kind, that of the rows that most kinds share, and the list of kinds, by file name."""
     tables = {str(kind): _tables(kind) for kind in catalog}
-    common = {title: _common_rows([one[title] for one in tables.values()]) for title in _TITLES}
+    common = {title: _common_rows([item[title] for item in tables.values()]) for title in _TITLES}
     own = {f"{kind.names.singular}.md": _kind_page(catalog, kind, tables[str(kind)], common) for kind in catalog}
     return {**own, "common.md": _common_page(tables, common), "README.md": _index_page(catalog)}
 
 
 def _tables(kind: Kind) -> Tables:
-    crd = served(kind)
-    implied = _of_references(kind)
+    crd = describe_kind(kind)
+    implied = _reference_status_fields(kind)
     status = (row for row in pages.status_rows(crd) if re.sub(r"\..*`", "`", row[0]) not in implied)
     rows = {"Spec": _spec_rows(kind), "Status": status, "Columns": pages.column_rows(crd)}
     return {title: [tuple(row) for row in rows[title]] for title in _TITLES}
 
 
-def _of_references(kind: Kind) -> list[str]:
+def _reference_status_fields(kind: Kind) -> list[str]:
     """Returns the status fields that the common page explains once for all references."""
     ids = [field.id_field for field in kind.references if not field.seed]
     return [f"`{name}`" for name in (*ids, *(field.name for field in kind.references if field.inherited))]
@@ -92,54 +92,57 @@ def _common_rows(tables: list[list[Row]]) -> list[Row]:
 
 
 def _index_page(catalog: Catalog) -> str:
-    rows = ([_link(k), short_names(served(k)), k.group, _owner(k), _about(k), k.evidence] for k in catalog)
-    kinds = table(["Kind", "Short names", "Group", "Owner", "Description", "Known from"], rows)
-    return f"<!-- {BANNER} -->\n# The kinds\n\n{_INDEX}\n\n{kinds}\n{_LEFT_OUT}"
+    rows = (
+        [_link(k), short_names(describe_kind(k)), k.group, _owner_link(k), _kind_description(k), k.evidence]
+        for k in catalog
+    )
+    kinds = markdown_table(["Kind", "Short names", "Group", "Owner", "Description", "Known from"], rows)
+    return f"<!-- {BANNER} -->\n# The kinds\n\n{_INDEX_INTRO}\n\n{kinds}\n{_UNSUPPORTED_TYPES}"
 
 
 def _common_page(tables: dict[str, Tables], common: Tables) -> str:
-    parts = [f"<!-- {BANNER} -->\n# What the kinds share\n\n{_COMMON}\n"]
+    parts = [f"<!-- {BANNER} -->\n# What the kinds share\n\n{_COMMON_INTRO}\n"]
     for title, rows in common.items():
         lines = ([*row, _all_but([kind for kind, own in tables.items() if row not in own[title]])] for row in rows)
-        parts.append(f"## {title}\n\n{table([*_TITLES[title], 'Kinds'], lines)}")
+        parts.append(f"## {title}\n\n{markdown_table([*_TITLES[title], 'Kinds'], lines)}")
     return "\n".join(parts)
 
 
 def _all_but(kinds: list[str]) -> str:
-    return f"all but {listed(kinds)}" if kinds else "all"
+    return f"all but {join_words(kinds)}" if kinds else "all"
 
 
 def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> str:
     sections = {title: _section(title, rows, common[title]) for title, rows in tables.items()}
-    if implied := _of_references(kind):
+    if implied := _reference_status_fields(kind):
         sections["Status"] = f"{sections['Status'].rstrip()}\n\nFrom its references: {', '.join(implied)}."
     full = samples(kind)["full"]
-    shown = served(kind)._replace(samples={"full": full | {"spec": shortened(kind, full["spec"])}})
-    return pages.kind_page(BANNER, API_VERSION, shown, _family(catalog, kind), sections)
+    described = describe_kind(kind)._replace(samples={"full": full | {"spec": shorten_references(kind, full["spec"])}})
+    return pages.kind_page(BANNER, API_VERSION, described, _describe_relations(catalog, kind), sections)
 
 
 def _section(title: str, rows: list[Row], common: list[Row]) -> str:
     """Returns a link to the common rows, and the table of the others."""
     own = [list(row) for row in rows if row not in common]
     if len(own) == len(rows):
-        return table(_TITLES[title], own)
+        return markdown_table(_TITLES[title], own)
     text = f"It has the [common {'columns' if title == 'Columns' else 'fields'}](common.md#{title.lower()})"
     if title == "Spec":  # the author of a manifest needs every name
-        text += f" {listed([row[0] for row in rows if row in common])}"
-    return f"{text}, and these:\n\n{table(_TITLES[title], own)}" if own else f"{text}."
+        text += f" {join_words([row[0] for row in rows if row in common])}"
+    return f"{text}, and these:\n\n{markdown_table(_TITLES[title], own)}" if own else f"{text}."
 
 
-def _family(catalog: Catalog, kind: Kind) -> str:
+def _describe_relations(catalog: Catalog, kind: Kind) -> str:
     enable = f"It needs the [group](../../how-to/install.md#groups-of-kinds) `{kind.group}`."
     sentences = [enable] if kind.group else []
     if kind.owner is not None:
-        sentences.append(f"It is deleted with its owner, the {_owner(kind)} in `spec.{kind.owner.name}`.")
+        sentences.append(f"It is deleted with its owner, the {_owner_link(kind)} in `spec.{kind.owner.name}`.")
     for others, text in (
         (catalog.children(kind), f"Deleting a {kind} also deletes its"),
         (catalog.users(kind), "It is used by"),
     ):
         if others:
-            sentences.append(f"{text} {listed([_link(other) for other in others])} objects.")
+            sentences.append(f"{text} {join_words([_link(other) for other in others])} objects.")
     sentences.append(f"API path: `{kind.collection.path}`.")
     if kind.patience:
         minutes = kind.patience.total_seconds() / 60
@@ -159,40 +162,47 @@ def _spec_rows(kind: Kind) -> Iterable[list[str]]:
     for field in kind.fields:
         node = node_at(schema, field.name)
         default = f"`{json.dumps(node['default'])}`" if "default" in node else ""
-        required = "yes" if required_at(schema, field.name) else "no"
-        yield [f"`{field.name}`", _type(node, field), default, required, freedom(kind, field), _meaning(node, field)]
+        required = "yes" if is_required_at(schema, field.name) else "no"
+        yield [
+            f"`{field.name}`",
+            _describe_type(node, field),
+            default,
+            required,
+            mutability_of(kind, field),
+            _describe_field(node, field),
+        ]
         for part in field.parts:
             inner, required = (
                 node_at(node["items"], part.name),
-                "yes" if required_at(node["items"], part.name) else "no",
+                "yes" if is_required_at(node["items"], part.name) else "no",
             )
             yield [
                 f"`{field.name}[].{part.name}`",
-                _type(inner, part),
+                _describe_type(inner, part),
                 "",
                 required,
-                freedom(kind, field),
-                _meaning(inner, part),
+                mutability_of(kind, field),
+                _describe_field(inner, part),
             ]
 
 
-def _type(node: Schema, field: FieldSpec) -> str:
+def _describe_type(node: Schema, field: FieldSpec) -> str:
     if field.to is not None:
         to = f"[{field.to.kind}]({field.to.kind.lower()}.md)"
         return f"references to {to}" if field.many else f"reference to {to}"
-    return pages.type_of(node)
+    return pages.describe_type(node)
 
 
-def _meaning(node: Schema, field: FieldSpec) -> str:
+def _describe_field(node: Schema, field: FieldSpec) -> str:
     ignored = f" Not compared with the cloud: {field.ignored.why}." if field.ignored is not None else ""
-    return pages.meaning(node) + ignored
+    return pages.describe_field(node) + ignored
 
 
-def _about(kind: Kind) -> str:
+def _kind_description(kind: Kind) -> str:
     return str(spec_schema(kind)["description"])
 
 
-def _owner(kind: Kind) -> str:
+def _owner_link(kind: Kind) -> str:
     if kind.owner is None or kind.owner.to is None:
         return ""
     return f"[{kind.owner.to.kind}]({kind.owner.to.kind.lower()}.md)"

@@ -16,9 +16,9 @@ from typing import Any
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 
-Rule = dict[str, Any]
+CelRule = dict[str, Any]
 
-UNBORN = "!has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''"
+NOT_CREATED = "!has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''"
 """True if the old object has no cloud resource yet."""
 _RESERVED = frozenset(
     "true false null in as break const continue else for function if import let loop package namespace return var void"
@@ -26,7 +26,7 @@ _RESERVED = frozenset(
 )
 
 
-class Freedom(StrEnum):
+class Mutability(StrEnum):
     """Says whether a field of the spec can change. The reference pages show the text."""
 
     FREE = "yes"
@@ -38,61 +38,68 @@ class Freedom(StrEnum):
     NEVER = "no"
 
 
-def freedom(kind: Kind, field: FieldSpec) -> Freedom:
+def mutability_of(kind: Kind, field: FieldSpec) -> Mutability:
     """Returns whether a field can change. The engine checks the tenant, unless the kind has its own rule for it."""
     if any(path == f".{field.name}" for _, _, path in kind.cel):
-        return Freedom.NEVER
+        return Mutability.NEVER
     if field.grows:
-        return Freedom.GROWS
+        return Mutability.GROWS
     if field.name in kind.replace.fields:
-        return Freedom.REPLACES
+        return Mutability.REPLACES
     if field.seed:
-        return Freedom.SEEDS
+        return Mutability.SEEDS
     if kind.is_bound(field):
-        return Freedom.RENAMES
+        return Mutability.RENAMES
     if field.name in kind.mutable or field.late or not (field.compared or field.to or field.confidential):
-        return Freedom.FREE
-    return Freedom.BOUND
+        return Mutability.FREE
+    return Mutability.BOUND
 
 
-def transition_rules(kind: Kind) -> list[Rule]:
+def transition_rules(kind: Kind) -> list[CelRule]:
     """Returns the rules for the root of the schema: one for each field that cannot change freely."""
-    return [rule for field in kind.fields if (rule := _rule(kind, freedom(kind, field), field.name)) is not None]
+    return [
+        rule
+        for field in kind.fields
+        if (rule := _transition_rule(kind, mutability_of(kind, field), field.name)) is not None
+    ]
 
 
-def own_rules(kind: Kind) -> list[Rule]:
+def own_rules(kind: Kind) -> list[CelRule]:
     """Returns the kind's own rules, for the schema of `spec`."""
-    return [_worded(rule, message, path) for rule, message, path in kind.cel]
+    return [_build_rule(rule, message, path) for rule, message, path in kind.cel]
 
 
-def _rule(kind: Kind, freedom: Freedom, name: str) -> Rule | None:
-    field, free = kind.by_name[name], [*filter(None, [kind.free_when.get(name)]), _differs(kind.by_name[name])]
-    way_out = _next_step(kind, name)
-    if freedom is Freedom.BOUND:
-        text = f"{name} cannot be changed once the resource exists. {way_out}"
-        return _worded(_any(UNBORN, *_same(name), *free), text, f".spec.{name}")
-    if freedom in (Freedom.RENAMES, Freedom.SEEDS) and field.optional and field.inherited is None:
-        text = f"{name} cannot be added{'' if field.seed else ' or removed'} once the resource exists. {way_out}"
-        same = f"({_present('self', name)}) == ({_present('oldSelf', name)})"
-        return _worded(_any(UNBORN, same, *free), text, f".spec.{name}")
-    if freedom is Freedom.GROWS:
-        way = "go up" if field.version else "grow" if field.default is not None else "be turned on or raised"
+def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule | None:
+    field, exemptions = (
+        kind.by_name[name],
+        [*filter(None, [kind.free_when.get(name)]), _cel_differs(kind.by_name[name])],
+    )
+    advice = _edit_advice(kind, name)
+    if mutability is Mutability.BOUND:
+        text = f"{name} cannot be changed once the resource exists. {advice}"
+        return _build_rule(_cel_or(NOT_CREATED, *_cel_unchanged(name), *exemptions), text, f".spec.{name}")
+    if mutability in (Mutability.RENAMES, Mutability.SEEDS) and field.optional and field.inherited is None:
+        text = f"{name} cannot be added{'' if field.seed else ' or removed'} once the resource exists. {advice}"
+        same = f"({_cel_has('self', name)}) == ({_cel_has('oldSelf', name)})"
+        return _build_rule(_cel_or(NOT_CREATED, same, *exemptions), text, f".spec.{name}")
+    if mutability is Mutability.GROWS:
+        verb = "go up" if field.version else "grow" if field.default is not None else "be turned on or raised"
         keep = f"Set it to status.{name}, or else start anew. " if field.version else ""
-        return _worded(
-            _any(UNBORN, *_grown(field), *_refused(kind, name), *free),
-            f"{name} can only {way} once the resource exists. {keep}{way_out}",
+        return _build_rule(
+            _cel_or(NOT_CREATED, *_cel_not_decreased(field), *_cel_undo_increase(kind, name), *exemptions),
+            f"{name} can only {verb} once the resource exists. {keep}{advice}",
             f".spec.{name}",
         )
     return None
 
 
-def _differs(field: FieldSpec) -> str:
+def _cel_differs(field: FieldSpec) -> str:
     """Returns the condition that the cloud has another value for the field, or for the one that it supplies."""
     name = field.supplies.field if field.supplies else field.name
     return f"(has(oldSelf.status.differingFields) && '{name}' in oldSelf.status.differingFields)"
 
 
-def _next_step(kind: Kind, name: str) -> str:
+def _edit_advice(kind: Kind, name: str) -> str:
     """Returns the advice for a refused edit. kubectl, Flux and Argo CD offer to force it, which deletes the object."""
     follow = "If the cloud has the new value already, wait until status.differingFields names the field. Otherwise"
     by_name = kind.collection.by_name
@@ -105,55 +112,58 @@ def _next_step(kind: Kind, name: str) -> str:
     )
 
 
-def _worded(rule: str, message: str, path: str) -> Rule:
+def _build_rule(rule: str, message: str, path: str) -> CelRule:
     return {"rule": rule, "message": message, "reason": "FieldValueForbidden", "fieldPath": path}
 
 
-def _any(*alternatives: str) -> str:
+def _cel_or(*alternatives: str) -> str:
     """Joins alternatives with `||`, one per line."""
     return "\n|| ".join(alternatives)
 
 
-def _same(name: str) -> tuple[str, str]:
+def _cel_unchanged(name: str) -> tuple[str, str]:
     """Returns alternatives that hold if the field is unchanged: equal in both objects, or missing in both."""
-    now, before = _present("self", name), _present("oldSelf", name)
-    return f"({now} && {before} && {_value('self', name)} == {_value('oldSelf', name)})", f"(!({now}) && !({before}))"
+    now, before = _cel_has("self", name), _cel_has("oldSelf", name)
+    return (
+        f"({now} && {before} && {_cel_path('self', name)} == {_cel_path('oldSelf', name)})",
+        f"(!({now}) && !({before}))",
+    )
 
 
-def _grown(field: FieldSpec) -> tuple[str, ...]:
+def _cel_not_decreased(field: FieldSpec) -> tuple[str, ...]:
     """Returns alternatives that hold if the field was missing before, has not decreased, or is left to the cloud."""
-    now, before = _present("self", field.name), _present("oldSelf", field.name)
-    new, old = (_rank(field, _value(who, field.name)) for who in ("self", "oldSelf"))
+    now, before = _cel_has("self", field.name), _cel_has("oldSelf", field.name)
+    new, old = (_cel_ordinal(field, _cel_path(root, field.name)) for root in ("self", "oldSelf"))
     unset = [f"!({now})"] if field.optional and field.default is None else []
     return f"!({before})", f"({now} && {new} >= {old})", *unset
 
 
-def _rank(field: FieldSpec, value: str) -> str:
+def _cel_ordinal(field: FieldSpec, value: str) -> str:
     """Returns a version as one number. The field's pattern must allow only three numbers below 1000."""
     if not field.version:
         return value
-    return " + ".join(f"int({value}.split('.')[{at}]) * {1000 ** (2 - at)}" for at in range(3))
+    return " + ".join(f"int({value}.split('.')[{index}]) * {1000 ** (2 - index)}" for index in range(3))
 
 
-def _refused(kind: Kind, name: str) -> list[str]:
+def _cel_undo_increase(kind: Kind, name: str) -> list[str]:
     """Allows a decrease to the value in the status, so that users can undo an increase that the cloud refused."""
     if name not in kind.status.model_fields:
         return []
-    shown = f"oldSelf.status.{_escaped(name)}"
+    in_status = f"oldSelf.status.{_escape(name)}"
     sign = "==" if kind.by_name[name].version else ">="  # the cloud's version may have any form
-    return [f"({_present('self', name)} && has({shown}) && {_value('self', name)} {sign} {shown})"]
+    return [f"({_cel_has('self', name)} && has({in_status}) && {_cel_path('self', name)} {sign} {in_status})"]
 
 
-def _value(who: str, name: str) -> str:
-    return ".".join([who, "spec", *(_escaped(step) for step in name.split("."))])
+def _cel_path(root: str, name: str) -> str:
+    return ".".join([root, "spec", *(_escape(step) for step in name.split("."))])
 
 
-def _present(who: str, name: str) -> str:
+def _cel_has(root: str, name: str) -> str:
     """Returns a `has` check for the spec and for each step of the path below it."""
-    steps = _value(who, name).split(".")
+    steps = _cel_path(root, name).split(".")
     return " && ".join(f"has({'.'.join(steps[: length + 1])})" for length in range(1, len(steps)))
 
 
-def _escaped(step: str) -> str:
+def _escape(step: str) -> str:
     """Escapes a property name that is a reserved word in CEL, as Kubernetes requires."""
     return f"__{step}__" if step in _RESERVED else step

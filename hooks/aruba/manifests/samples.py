@@ -18,57 +18,64 @@ def samples(kind: Kind) -> dict[str, dict[str, Any]]:
 
     If the kind declares no full sample, both are the same.
     """
-    return {"minimal": _object(kind, kind.sample), "full": _object(kind, kind.full_sample or kind.sample)}
+    return {"minimal": _sample_object(kind, kind.sample), "full": _sample_object(kind, kind.full_sample or kind.sample)}
 
 
-def stack(catalog: Catalog, kind: Kind) -> dict[str, dict[str, Any]]:
+def stack_samples(catalog: Catalog, kind: Kind) -> dict[str, dict[str, Any]]:
     """Returns this kind's part of a stack that fits together: an object for each name that the samples refer to.
 
     Of several objects, only those get the full sample whose user refuses the minimal one, such as a boot volume.
     """
-    demanding: dict[str, bool] = {}
+    needs_full: dict[str, bool] = {}
     consents: dict[str, dict[str, Any]] = {}
-    own: dict[str, Mapping[str, Any]] = {}
+    custom: dict[str, Mapping[str, Any]] = {}
     for user in catalog:
         for needed in user.prerequisites:
             if needed.kind == str(kind):
-                own[f"shop-{needed.test.__name__.replace('_', '-')}"] = {**kind.sample, **needed.sample}
+                custom[f"shop-{needed.test.__name__.replace('_', '-')}"] = {**kind.sample, **needed.sample}
         refused = {check.reference for check in user.reference_checks if check.test(kind.sample)}
         for field, ref in named_references(user, user.full_sample or user.sample, "default"):
             if field.to is None or field.to.kind != str(kind):
                 continue
             if field.name in user.sample_needs:
-                own[ref.name] = {**kind.sample, **user.sample_needs[field.name]}
+                custom[ref.name] = {**kind.sample, **user.sample_needs[field.name]}
             else:
-                demanding[ref.name] = demanding.get(ref.name, False) or field.name in refused
+                needs_full[ref.name] = needs_full.get(ref.name, False) or field.name in refused
                 if field.overwrites:
                     consents[ref.name] = {"annotations": {ALLOW_RESTORE: f"shop-{user.names.singular}"}}
     specs = {
-        name: samples(kind)["full" if len(demanding) < 2 or demanding[name] else "minimal"]["spec"]
-        for name in demanding or [f"shop-{kind.names.singular}"]
+        name: samples(kind)["full" if len(needs_full) < 2 or needs_full[name] else "minimal"]["spec"]
+        for name in needs_full or [f"shop-{kind.names.singular}"]
     }
     return {
-        name: {**_object(kind, shortened(kind, spec)), "metadata": {"name": name, **consents.get(name, {})}}
-        for name, spec in (specs | own).items()
+        name: {
+            **_sample_object(kind, shorten_references(kind, spec)),
+            "metadata": {"name": name, **consents.get(name, {})},
+        }
+        for name, spec in (specs | custom).items()
     }
 
 
-def shortened(kind: Kind, spec: Mapping[str, Any]) -> dict[str, Any]:
+def shorten_references(kind: Kind, spec: Mapping[str, Any]) -> dict[str, Any]:
     """Returns the spec of an object in the Namespace `default` with short references."""
     short = dict(spec)
     for field in kind.references:
         if field.inherited is not None:
             short.pop(field.name, None)
         elif value := raw_at(spec, field.name):
-            set_at(short, field.name, [_short(ref) for ref in value] if field.many else _short(value))
+            set_at(
+                short,
+                field.name,
+                [_shorten_reference(ref) for ref in value] if field.many else _shorten_reference(value),
+            )
     return short
 
 
-def _short(ref: dict[str, str]) -> dict[str, str]:
+def _shorten_reference(ref: dict[str, str]) -> dict[str, str]:
     return {"name": ref["name"]} if ref.get("namespace") == "default" else ref
 
 
-def _object(kind: Kind, spec: Mapping[str, Any]) -> dict[str, Any]:
+def _sample_object(kind: Kind, spec: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "apiVersion": API_VERSION,
         "kind": kind.names.kind,

@@ -15,8 +15,8 @@ def secrets_role() -> Raw:
     return cluster_role(SECRETS_ROLE, [rule("", ["secrets"], ["get", "create", "patch", "delete"])])
 
 
-def secrets_policy(is_hooks: str) -> list[Raw]:
-    """Returns the policy and its binding. `is_hooks` is a CEL condition on the request.
+def secrets_policy(is_operator: str) -> list[Raw]:
+    """Returns the policy and its binding. `is_operator` is a CEL condition on the request.
 
     RBAC cannot limit a right to one type, and with `create` alone the hooks could get the token of any ServiceAccount.
     """
@@ -24,7 +24,7 @@ def secrets_policy(is_hooks: str) -> list[Raw]:
     spec = {
         "failurePolicy": "Fail",
         "matchConstraints": {"resourceRules": [writes | {"resources": ["secrets"]}]},
-        "matchConditions": [{"name": "by-the-hooks", "expression": is_hooks}],
+        "matchConditions": [{"name": "by-the-hooks", "expression": is_operator}],
         "validations": [
             {
                 "expression": f"{secret} == null || (has({secret}.type) && {secret}.type == '{CONNECTION}')",

@@ -7,4 +7,4 @@ from functools import partial
 from hooks.manifests import text
 
 BANNER = text.banner("hooks/aruba/kinds")
-manifest = partial(text.manifest, BANNER)
+manifest = partial(text.render_manifest, BANNER)

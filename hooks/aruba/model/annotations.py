@@ -73,7 +73,7 @@ MOVED_FROM = "arubacloud.com/moved-from"
 MOVED_TO = "arubacloud.com/moved-to"
 HANDED_OVER = "arubacloud.com/handed-over"
 RESTORED = "arubacloud.com/restored"
-WRITTEN = (
+OPERATOR_ANNOTATIONS = (
     OWNER_REFERENCES,
     CREATE_PENDING,
     CREATED_ID,
@@ -94,8 +94,8 @@ WRITTEN = (
     RESTORED,
 )
 """The annotations that only the operator writes. `release` removes them."""
-KNOWN = (
-    *WRITTEN,
+ALL_ANNOTATIONS = (
+    *OPERATOR_ANNOTATIONS,
     *(RESOURCE_NAME, RESOURCE_ID, RECONCILE_AT, UNDELETE, ALLOW_RESTORE, ALLOW_DELETE, MOVED_FROM, MOVED_TO),
     *(ADOPTION_POLICY, DELETE_POLICY, ON_EXTERNAL_DELETE, DRIFT_POLICY, MODE, SUSPEND, PROTECTION, TIMEOUT),
 )
@@ -181,7 +181,7 @@ def mark_intent(meta: ObjectMeta, tenant: str, installation: str = "") -> dict[s
     return {**intent, INSTALLATION: f"{installation} {meta.uid}"} if installation else intent
 
 
-class Place(NamedTuple):
+class ResourceLocation(NamedTuple):
     """Where the operator looks for a resource later, even if the spec was edited or the status lost."""
 
     tenant: str
@@ -190,14 +190,14 @@ class Place(NamedTuple):
     account: str
     """The account whose API key was used: another one cannot see the resource."""
 
-    def records(self, meta: ObjectMeta) -> dict[str, str | None]:
+    def to_annotations(self, meta: ObjectMeta) -> dict[str, str | None]:
         keys = (RESOURCE_TENANT, RESOURCE_PATH, RESOURCE_ACCOUNT)
         return {key: f"{value} {meta.uid}" for key, value in zip(keys, self, strict=True)}
 
 
-def mark_attempt(meta: ObjectMeta, now: datetime, place: Place) -> dict[str, str | None]:
+def mark_attempt(meta: ObjectMeta, now: datetime, location: ResourceLocation) -> dict[str, str | None]:
     """Returns the annotations that record an attempt to create: its time and its place."""
-    return {CREATE_PENDING: f"{format_precise(now)} {meta.uid}", **place.records(meta)}
+    return {CREATE_PENDING: f"{format_precise(now)} {meta.uid}", **location.to_annotations(meta)}
 
 
 def restore_mark(meta: ObjectMeta, now: datetime, path: str | None) -> dict[str, str | None]:
@@ -224,16 +224,16 @@ def mark_adopting(meta: ObjectMeta, resource_id: str) -> dict[str, str | None]:
     return {ADOPTING: f"{resource_id} {meta.uid}"}
 
 
-def mark_adopted(meta: ObjectMeta, resource_id: str, place: Place, tag: str) -> dict[str, str | None]:
+def mark_adopted(meta: ObjectMeta, resource_id: str, location: ResourceLocation, tag: str) -> dict[str, str | None]:
     """Returns the annotations that record an adoption: the resource and its place.
 
     With a `tag` that proves that this object created the resource, they record a creation instead.
     """
-    ours: dict[str, str | None] = {RESOURCE_ID: resource_id}
+    identity: dict[str, str | None] = {RESOURCE_ID: resource_id}
     if tag:
-        other = f"{tag} {meta.uid}" if tag != owner_tag(meta.uid) else None
-        ours = {**mark_created(meta, resource_id), OWNER_TAG: other}
-    return {ADOPTING: None, **place.records(meta), **ours}
+        tag_record = f"{tag} {meta.uid}" if tag != owner_tag(meta.uid) else None
+        identity = {**mark_created(meta, resource_id), OWNER_TAG: tag_record}
+    return {ADOPTING: None, **location.to_annotations(meta), **identity}
 
 
 def recorded_value(meta: ObjectMeta, annotation: str) -> str | None:
@@ -269,10 +269,14 @@ def proven_tag(meta: ObjectMeta, tags: Iterable[str]) -> str:
 
     A restored object has another UID than before. Its annotation `created-id` still ends with the earlier one.
     """
-    earlier = meta.annotations.get(CREATED_ID, "").rpartition(" ")[2]
-    recorded, _, owner = meta.annotations.get(OWNER_TAG, "").rpartition(" ")
-    own = {tag_of(meta), owner_tag(earlier) if earlier else "", recorded if owner == earlier else ""}
-    return next((tag for tag in tags if is_owner_tag(tag) and tag in own), "")
+    earlier_uid = meta.annotations.get(CREATED_ID, "").rpartition(" ")[2]
+    recorded, _, recorded_uid = meta.annotations.get(OWNER_TAG, "").rpartition(" ")
+    own_tags = {
+        tag_of(meta),
+        owner_tag(earlier_uid) if earlier_uid else "",
+        recorded if recorded_uid == earlier_uid else "",
+    }
+    return next((tag for tag in tags if is_owner_tag(tag) and tag in own_tags), "")
 
 
 def reconcile_at(meta: ObjectMeta) -> str:

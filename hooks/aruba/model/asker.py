@@ -6,7 +6,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 
-class Standing(Enum):
+class Activity(Enum):
     """How the last pass over the object ended."""
 
     AT_REST = auto()
@@ -14,9 +14,9 @@ class Standing(Enum):
     FAILING = auto()
 
 
-class Asker(NamedTuple):
+class Requester(NamedTuple):
     """The object of a pass. `path` is its collection in the cloud; empty while that is unknown."""
 
     namespace: str
     path: str
-    standing: Standing
+    activity: Activity

@@ -33,8 +33,8 @@ class ByName(NamedTuple):
         if not isinstance(name, str) or not name:
             return Live({"properties": body})
         date = format_time(created) if created else None  # a list and a GET may differ in the fraction
-        told = date or str(body.get("creationDate"))[:_SECONDS]  # without a zone it still tells two apart
-        stamp = sha256(f"{unstamped(path)} {name} {told}".encode(errors="replace")).hexdigest()[:12]
+        created_text = date or str(body.get("creationDate"))[:_SECONDS]  # without a zone it still tells two apart
+        stamp = sha256(f"{unstamped(path)} {name} {created_text}".encode(errors="replace")).hexdigest()[:12]
         return Live({"metadata": {"id": f"{name}~{stamp}", "name": name, "creationDate": date}, "properties": body})
 
 

@@ -33,7 +33,7 @@ class Catalog:
         """Returns the kinds of these groups, and those without a group."""
         return Catalog(kind for kind in self if not kind.group or kind.group in groups)
 
-    def of(self, group: str) -> tuple[Kind, ...]:
+    def in_group(self, group: str) -> tuple[Kind, ...]:
         return tuple(kind for kind in self if kind.group == group)
 
     @cached_property
@@ -42,7 +42,7 @@ class Catalog:
 
     @cached_property
     def _children(self) -> dict[str, tuple[Kind, ...]]:
-        return {name: tuple(k for k in self if _owner(k) == name) for name in self._kinds}
+        return {name: tuple(k for k in self if _owner_kind(k) == name) for name in self._kinds}
 
     @cached_property
     def _users(self) -> dict[str, tuple[Kind, ...]]:
@@ -69,7 +69,7 @@ class Catalog:
         return self._outside_users[kind.names.kind]
 
 
-def _owner(kind: Kind) -> str | None:
+def _owner_kind(kind: Kind) -> str | None:
     return kind.owner.to.kind if kind.owner is not None and kind.owner.to is not None else None
 
 

@@ -28,7 +28,7 @@ class Cause(Enum):
     """The operator's own limits, such as the deadline of the pass or the rate limit. The request was not sent."""
 
 
-CONCERNS_ALL = frozenset({Cause.THROTTLED, Cause.CREDENTIALS, Cause.BUSY})
+AFFECT_ALL_REQUESTS = frozenset({Cause.THROTTLED, Cause.CREDENTIALS, Cause.BUSY})
 """Failures of a listing after which a GET would fail too."""
 
 CATEGORY = {Cause.SEMANTIC: "semantic", Cause.TECHNICAL: "technical", Cause.BUSY: "technical"}

@@ -93,9 +93,9 @@ class FieldSpec(NamedTuple):
         """The status field with the items of a keyed list that the operator made."""
         return f"{self.name}Made"
 
-    def exceeds(self, one: Any, other: Any) -> bool:
+    def exceeds(self, value: Any, other: Any) -> bool:
         """Whether the first value of this field is above the second."""
-        return bool(version_numbers(one) > version_numbers(other) if self.version else one > other)
+        return bool(version_numbers(value) > version_numbers(other) if self.version else value > other)
 
     @property
     def stem(self) -> str:
@@ -132,7 +132,7 @@ def _unwrap(annotation: Any) -> tuple[Any, bool]:
     return annotation, False
 
 
-def _mark(info: FieldInfo, kind: type) -> Any:
+def _find_mark(info: FieldInfo, kind: type) -> Any:
     return next((mark for mark in info.metadata if isinstance(mark, kind)), None)
 
 
@@ -140,40 +140,40 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
     """Lists the fields of a spec model in the order of declaration, including those of nested models."""
     for name, info in model.model_fields.items():
         inner, optional = _unwrap(info.annotation)
-        to, confidential = _mark(info, To), _mark(info, Confidential)
+        to, confidential = _find_mark(info, To), _find_mark(info, Confidential)
         if to is None and confidential is None and isinstance(inner, type) and issubclass(inner, BaseModel):
             nested = spec_fields(inner, f"{prefix}{name}.")
-            yield from (one._replace(optional=one.optional or optional) for one in nested)
+            yield from (field._replace(optional=field.optional or optional) for field in nested)
             continue
         yield FieldSpec(
             name=prefix + name,
-            at=_mark(info, At),
-            at_meta=_mark(info, AtMeta),
-            seen=_mark(info, Seen),
+            at=_find_mark(info, At),
+            at_meta=_find_mark(info, AtMeta),
+            seen=_find_mark(info, Seen),
             to=to,
             many=get_origin(inner) is tuple,
             optional=optional or not info.is_required(),
-            grows=_mark(info, Grows) is not None,
-            ignored=_mark(info, Ignored),
-            word=get_origin(inner) is Literal or _mark(info, CaseInsensitive) is not None,
-            exclusive=_mark(info, Exclusive) is not None,
-            source=_mark(info, Source) is not None,
+            grows=_find_mark(info, Grows) is not None,
+            ignored=_find_mark(info, Ignored),
+            word=get_origin(inner) is Literal or _find_mark(info, CaseInsensitive) is not None,
+            exclusive=_find_mark(info, Exclusive) is not None,
+            source=_find_mark(info, Source) is not None,
             default=None if info.is_required() else info.default,
-            inherited=_mark(info, Inherited),
-            supplies=_mark(info, Supplies),
+            inherited=_find_mark(info, Inherited),
+            supplies=_find_mark(info, Supplies),
             confidential=confidential,
-            within=_mark(info, Within),
-            remote=_mark(info, Remote) is not None,
-            follows=_mark(info, Follows),
-            seed=_mark(info, Seed) is not None,
-            at_least=_mark(info, AtLeast) is not None,
-            version=_mark(info, Version) is not None,
-            keyed=_mark(info, Keyed),
-            parts=tuple(spec_fields(get_args(inner)[0])) if _mark(info, Keyed) else (),
-            unless=_mark(info, Unless),
-            on_delete=_mark(info, OnDelete),
-            overwrites=_mark(info, Overwrites) is not None,
-            added=_mark(info, Added) is not None,
+            within=_find_mark(info, Within),
+            remote=_find_mark(info, Remote) is not None,
+            follows=_find_mark(info, Follows),
+            seed=_find_mark(info, Seed) is not None,
+            at_least=_find_mark(info, AtLeast) is not None,
+            version=_find_mark(info, Version) is not None,
+            keyed=_find_mark(info, Keyed),
+            parts=tuple(spec_fields(get_args(inner)[0])) if _find_mark(info, Keyed) else (),
+            unless=_find_mark(info, Unless),
+            on_delete=_find_mark(info, OnDelete),
+            overwrites=_find_mark(info, Overwrites) is not None,
+            added=_find_mark(info, Added) is not None,
         )
 
 
@@ -190,7 +190,7 @@ def value_at(spec: BaseModel, name: str) -> Any:
 def plain(value: Any) -> Any:
     """Returns the value of a field as JSON has it."""
     if isinstance(value, (tuple, list)):
-        return [plain(one) for one in value]
+        return [plain(item) for item in value]
     return value.model_dump() if isinstance(value, BaseModel) else value
 
 

@@ -9,11 +9,11 @@ NONE = "none"
 
 def parse_groups(text: str) -> tuple[str, ...]:
     """Returns the groups in a list with commas. Raises ValueError for an unknown one."""
-    words = {word.strip() for word in text.split(",")} - {""}
-    if words != {NONE} and not words <= set(GROUPS):
+    names = {name.strip() for name in text.split(",")} - {""}
+    if names != {NONE} and not names <= set(GROUPS):
         raise ValueError(f"expected {NONE}, or some of {', '.join(GROUPS)} with commas between them")
-    return tuple(group for group in GROUPS if group in words)
+    return tuple(group for group in GROUPS if group in names)
 
 
-def needs(group: str) -> str:
+def missing_group_hint(group: str) -> str:
     return f"it needs the group {group} in the setting kind-groups (chart value enableGroups.{group}=true)"

@@ -33,16 +33,16 @@ def impossible(kind: Kind) -> Iterator[Impossible]:
     yield from kind.impossible
     for field in kind.references:
         yield Impossible(
-            f"{has(field.name)} && {_listed(field)}.exists(one, !{matches('one.name', _NAME + '|' * field.optional)})",
+            f"{has(field.name)} && {_as_list(field)}.exists(one, !{matches('one.name', _NAME + '|' * field.optional)})",
             f"spec.{field.name} needs the name of an object: lowercase letters, digits, hyphens and dots",
         )
         if field.many:
-            items = _listed(field)
+            items = _as_list(field)
             yield Impossible(
                 f"{has(field.name)} && size({items}) <= 100 && {items}.exists(a, size({items}.filter(b, a == b)) > 1)",
                 f"spec.{field.name} names an object more than once",
             )
 
 
-def _listed(field: FieldSpec) -> str:
+def _as_list(field: FieldSpec) -> str:
     return f"self.{field.name}" if field.many else f"[self.{field.name}]"

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-LONGEST = 512
+MAX_RECORD_LENGTH = 512
 """Characters of another installation's record that the status repeats."""
 THIS = "this"
 """The value of the annotation `installation` with which a person hands an object over to the installation here."""
@@ -31,7 +31,7 @@ class Installation(NamedTuple):
         """
         value, _, owner = annotation.rpartition(" ")
         recorded = value if owner == uid else status
-        return "" if annotation == THIS or self._manages(recorded) else recorded[:LONGEST]
+        return "" if annotation == THIS or self._manages(recorded) else recorded[:MAX_RECORD_LENGTH]
 
     def _manages(self, recorded: str) -> bool:
         """Whether a record is of this installation. Names decide if both have one."""

@@ -18,49 +18,51 @@ Items = Mapping[str, Mapping[str, Any]]
 def rows(field: FieldSpec, live: Live) -> dict[str, Raw] | None:
     """Returns the cloud's items by key, or None unless it shows all of them. `live` is translated."""
     assert field.keyed is not None
-    shown, key = field.read(live), _path(next(part for part in field.parts if part.name == field.keyed.key))
-    if not isinstance(shown, list):
+    cloud_items, key = field.read(live), _api_path(next(part for part in field.parts if part.name == field.keyed.key))
+    if not isinstance(cloud_items, list):
         return None
-    found = {name: row for row in shown if isinstance(name := raw_at(row, key), str) and name}
-    return found if len(found) == len(shown) else None
+    found = {name: row for row in cloud_items if isinstance(name := raw_at(row, key), str) and name}
+    return found if len(found) == len(cloud_items) else None
 
 
 def actual(field: FieldSpec, live: Live) -> Items | None:
     found = rows(field, live)
-    return found and {key: _counting(field, _read(field, row)) for key, row in found.items()}
+    return found and {key: _compared_values(field, _read_item(field, row)) for key, row in found.items()}
 
 
 def desired(field: FieldSpec, spec: BaseModel) -> Items:
-    return {key: _counting(field, values) for key, values in _given(field, spec).items()}
+    return {key: _compared_values(field, values) for key, values in _spec_items(field, spec).items()}
 
 
-def differences(field: FieldSpec, one: Items, other: Items) -> Iterator[tuple[str, Any, Any]]:
+def differences(field: FieldSpec, first: Items, second: Items) -> Iterator[tuple[str, Any, Any]]:
     """Yields a name such as `nodePools[main].nodes` with both values. An item that one side lacks is one value."""
-    for key in {**one, **other}:
+    for key in {**first, **second}:
         name = f"{field.name}[{key}]"
-        if key not in one or key not in other:
-            yield name, _in_words(field, one.get(key)), _in_words(field, other.get(key))
+        if key not in first or key not in second:
+            yield name, _describe_item(field, first.get(key)), _describe_item(field, second.get(key))
             continue
         for part in field.parts:
-            left, right = one[key].get(part.name), other[key].get(part.name)
+            left, right = first[key].get(part.name), second[key].get(part.name)
             if str(left).casefold() != str(right).casefold() if part.word else left != right:
                 yield f"{name}.{part.name}", left, right
 
 
-def request(field: FieldSpec, spec: BaseModel, shown: Mapping[str, Raw], remove: Collection[str] = ()) -> list[Raw]:
+def request(
+    field: FieldSpec, spec: BaseModel, cloud_items: Mapping[str, Raw], remove: Collection[str] = ()
+) -> list[Raw]:
     """Returns the list for a request: the cloud's items, with those of the spec over them.
 
     It lacks the items of `remove` that the spec does not have.
     """
-    given = _given(field, spec)
-    result = {key: row for key, row in shown.items() if key not in remove or key in given}
-    for key, values in given.items():
-        present = _read(field, shown.get(key, {}))
-        chosen = {name: value for name, value in present.items() if _left_to_cloud(field, name, values)}
+    wanted = _spec_items(field, spec)
+    result = {key: row for key, row in cloud_items.items() if key not in remove or key in wanted}
+    for key, values in wanted.items():
+        present = _read_item(field, cloud_items.get(key, {}))
+        chosen = {name: value for name, value in present.items() if _is_chosen_by_cloud(field, name, values)}
         result[key] = {}
         for part in field.parts:
             if (value := (values | chosen).get(part.name)) is not None:
-                set_at(result[key], _path(part), value)
+                set_at(result[key], _api_path(part), value)
     return list(result.values())
 
 
@@ -73,32 +75,32 @@ def as_spec(items: Items) -> list[Raw]:
     return result
 
 
-def _given(field: FieldSpec, spec: BaseModel) -> dict[str, Raw]:
+def _spec_items(field: FieldSpec, spec: BaseModel) -> dict[str, Raw]:
     assert field.keyed is not None
-    listed = [
-        {part.name: plain(value_at(one, part.name)) for part in field.parts} for one in value_at(spec, field.name)
+    items = [
+        {part.name: plain(value_at(item, part.name)) for part in field.parts} for item in value_at(spec, field.name)
     ]
-    return {one[field.keyed.key]: {name: value for name, value in one.items() if value is not None} for one in listed}
+    return {item[field.keyed.key]: {name: value for name, value in item.items() if value is not None} for item in items}
 
 
-def _read(field: FieldSpec, row: Raw) -> Raw:
-    return {part.name: value for part in field.parts if (value := raw_at(row, _path(part))) is not None}
+def _read_item(field: FieldSpec, row: Raw) -> Raw:
+    return {part.name: value for part in field.parts if (value := raw_at(row, _api_path(part))) is not None}
 
 
-def _counting(field: FieldSpec, values: Raw) -> Raw:
-    return {name: value for name, value in values.items() if not _left_to_cloud(field, name, values)}
+def _compared_values(field: FieldSpec, values: Raw) -> Raw:
+    return {name: value for name, value in values.items() if not _is_chosen_by_cloud(field, name, values)}
 
 
-def _left_to_cloud(field: FieldSpec, name: str, values: Raw) -> bool:
+def _is_chosen_by_cloud(field: FieldSpec, name: str, values: Raw) -> bool:
     unless = next(part.unless for part in field.parts if part.name == name)
     return unless is not None and any(other.partition(".")[0] == unless.field for other in values)
 
 
-def _in_words(field: FieldSpec, values: Mapping[str, Any] | None) -> str | None:
+def _describe_item(field: FieldSpec, values: Mapping[str, Any] | None) -> str | None:
     assert field.keyed is not None
     return None if values is None else ", ".join(f"{n} {value}" for n, value in values.items() if n != field.keyed.key)
 
 
-def _path(part: FieldSpec) -> str:
+def _api_path(part: FieldSpec) -> str:
     assert part.at is not None, "every field of an item has the mark At"
     return part.at.path

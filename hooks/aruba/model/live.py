@@ -38,11 +38,11 @@ class Live(NamedTuple):
     @property
     def id(self) -> str:
         """`metadata.id`, or the `id` at the top level of older responses (api §8.6)."""
-        return str(self._part("metadata").get("id") or self.body.get("id") or "")
+        return str(self._section("metadata").get("id") or self.body.get("id") or "")
 
     @property
     def name(self) -> str:
-        return str(self._part("metadata").get("name") or "")
+        return str(self._section("metadata").get("name") or "")
 
     @property
     def unremovable(self) -> bool:
@@ -62,17 +62,17 @@ class Live(NamedTuple):
 
     @property
     def tags(self) -> tuple[str, ...]:
-        tags = self._part("metadata").get("tags")
+        tags = self._section("metadata").get("tags")
         return tuple(str(tag) for tag in tags) if isinstance(tags, list) else ()
 
     @property
-    def words(self) -> tuple[str, ...]:
+    def identifiers(self) -> tuple[str, ...]:
         """What an object can recognise its resource by: the ID in lower case, the name and the tags."""
         return self.id.lower(), self.name, *self.tags
 
     @property
     def state(self) -> str:
-        return str(self._part("status").get("state") or "")
+        return str(self._section("status").get("state") or "")
 
     @property
     def failure_reason(self) -> str:
@@ -82,7 +82,7 @@ class Live(NamedTuple):
         texts += reasons if isinstance(reasons, list) else []
         return ", ".join(str(text) for text in texts if text)
 
-    def _part(self, name: str) -> Mapping[str, Any]:
+    def _section(self, name: str) -> Mapping[str, Any]:
         part = self.body.get(name)
         return part if isinstance(part, (dict, Mapping)) else {}
 

@@ -14,11 +14,11 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase
 from hooks.meta.objects import Raw
 
-LONGEST_LIST = 100
+MAX_LIST_LENGTH = 100
 """Entries of a list in a spec. The CRDs accept any number, as the Go operator's do, but passes share one event loop."""
 
 
-class Named(NamedTuple):
+class ReferencedName(NamedTuple):
     """The object that a reference names."""
 
     namespace: str
@@ -32,7 +32,7 @@ def long_form(kind: Kind, spec: Mapping[str, Any], namespace: str | None, status
     """Returns a copy of the spec with complete references. Values of a wrong type stay as they are."""
     complete = dict(spec)
     for field in kind.references:
-        value = _written(field, spec, status)
+        value = _reference_value(field, spec, status)
         if value is not None:
             set_at(complete, field.name, _with_namespace(value, namespace or ""))
         elif field.seed:
@@ -40,12 +40,12 @@ def long_form(kind: Kind, spec: Mapping[str, Any], namespace: str | None, status
     return complete
 
 
-def _written(field: FieldSpec, spec: Mapping[str, Any], status: Raw | None) -> Any:
+def _reference_value(field: FieldSpec, spec: Mapping[str, Any], status: Raw | None) -> Any:
     if field.seed and raw_at(status, "resourceID") and raw_at(status, "phase") != Phase.CREATING:
         return None
     value = raw_at(spec, field.name)
     if isinstance(value, list):  # one entry too many makes the spec invalid, so the rest does not matter
-        return value[: LONGEST_LIST + 1]
+        return value[: MAX_LIST_LENGTH + 1]
     return raw_at(status, field.name) if value is None and field.inherited is not None else value
 
 
@@ -57,13 +57,13 @@ def _with_namespace(value: Any, namespace: str) -> Any:
 
 def named_references(
     kind: Kind, spec: Mapping[str, Any], namespace: str | None, status: Raw | None = None
-) -> Iterator[tuple[FieldSpec, Named]]:
+) -> Iterator[tuple[FieldSpec, ReferencedName]]:
     """Yields every reference that has a name. Without the status, it yields no inherited one."""
     for field in kind.references:
-        value = _written(field, spec, status)
+        value = _reference_value(field, spec, status)
         for item in value if isinstance(value, list) else [value]:
             if isinstance(item, dict) and item.get("name"):
-                yield field, Named(str(item.get("namespace") or namespace or ""), str(item["name"]))
+                yield field, ReferencedName(str(item.get("namespace") or namespace or ""), str(item["name"]))
 
 
 def omitted(kind: Kind, spec: Mapping[str, Any]) -> list[FieldSpec]:

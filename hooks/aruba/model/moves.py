@@ -6,7 +6,7 @@ import re
 from hashlib import sha256
 
 from hooks.aruba.model.annotations import MOVED_FROM
-from hooks.aruba.model.long_form import Named
+from hooks.aruba.model.long_form import ReferencedName
 from hooks.meta.objects import ObjectMeta
 
 MOVE_LABEL = MOVED_FROM
@@ -16,18 +16,18 @@ MOVED = "Moved"
 _NAMED = re.compile(r"(?:([a-z0-9][-a-z0-9]{0,62})/)?([a-z0-9][-a-z0-9.]{0,252})")
 
 
-def parse_name(value: str, namespace: str) -> Named | None:
+def parse_name(value: str, namespace: str) -> ReferencedName | None:
     """Reads `name` or `namespace/name`. Returns None for any other text."""
     found = _NAMED.fullmatch(value.strip())
-    return Named(found[1] or namespace, found[2]) if found else None
+    return ReferencedName(found[1] or namespace, found[2]) if found else None
 
 
-def moved_from(meta: ObjectMeta) -> Named | None:
+def moved_from(meta: ObjectMeta) -> ReferencedName | None:
     """Returns the earlier object that the annotation names, or None if the annotation is missing or invalid."""
     named = parse_name(meta.annotations.get(MOVED_FROM, ""), meta.namespace or "")
     return None if named == (meta.namespace, meta.name) else named
 
 
-def move_digest(named: Named) -> str:
+def move_digest(named: ReferencedName) -> str:
     """Returns the value of the label. A name may be too long for a label."""
     return sha256(str(named).encode()).hexdigest()[:32]

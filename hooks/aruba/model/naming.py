@@ -32,12 +32,12 @@ def warnings(new: Raw, old: Raw | None, *, named_in_spec: bool) -> Iterator[str]
     adopts = RESOURCE_ID in (raw_at(new, "metadata.annotations") or {})
     if new.get("apiVersion") != API_VERSION or (adopts and old is None):
         return
-    who, name = f"{new['kind']} {new['metadata']['name']}", _name(new)
+    subject, name = f"{new['kind']} {new['metadata']['name']}", _name(new)
     if not (adopts or named_in_spec) and name != _name(old) and not NAME_PATTERN.fullmatch(name):
-        yield f"{who}: the name {name!a} {NAME_RULE}"
-    wrong = [tag for tag in _tags(new) if tag not in _tags(old) and not TAG_PATTERN.fullmatch(tag)]
-    if wrong:
-        yield f"{who}: spec.tags has {wrong[0]!a}, {TAG_RULE}"
+        yield f"{subject}: the name {name!a} {NAME_RULE}"
+    invalid = [tag for tag in _tags(new) if tag not in _tags(old) and not TAG_PATTERN.fullmatch(tag)]
+    if invalid:
+        yield f"{subject}: spec.tags has {invalid[0]!a}, {TAG_RULE}"
 
 
 def _name(item: Raw | None) -> str:

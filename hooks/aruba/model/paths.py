@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-LONGEST_ID = 256
+MAX_ID_LENGTH = 256
 _SEGMENT = re.compile(r"[A-Za-z0-9_~-][A-Za-z0-9._~-]*")
 
 
@@ -14,7 +14,7 @@ class InvalidPath(ValueError):
 
 def is_id(text: str) -> bool:
     """Whether a text that a user may have written can be the ID of a resource."""
-    return len(text) <= LONGEST_ID and _SEGMENT.fullmatch(text) is not None
+    return len(text) <= MAX_ID_LENGTH and _SEGMENT.fullmatch(text) is not None
 
 
 def segment(text: str) -> str:

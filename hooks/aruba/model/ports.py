@@ -6,23 +6,23 @@ from collections.abc import Awaitable, Callable
 from datetime import datetime
 from typing import NamedTuple, Protocol
 
-from hooks.aruba.model.asker import Asker
+from hooks.aruba.model.asker import Requester
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.runtime.ports import Clock, KubePort
+from hooks.runtime.ports import KubePort, PassClock
 
 
 class CloudPort(Protocol):
     """The Aruba Cloud API as the engine uses it. Errors are returned as a `Failure`, not raised."""
 
-    def begin_pass(self, asker: Asker) -> None:
+    def begin_pass(self, requester: Requester) -> None:
         """Says for whom the calling task makes its next requests."""
 
-    async def take_turn(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def admit_write(self, tenant: str, deadline: Deadline) -> Failure | None:
         """Asks for the turn to write. A failure is `BUSY` and says when to ask again."""
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
@@ -64,11 +64,11 @@ class SecretsPort(Protocol):
 
     async def create(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
 
-    async def set_data(self, seen: Raw, data: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+    async def set_data(self, live: Raw, data: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
 
-    async def set_owners(self, seen: Raw, owners: list[Raw], deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+    async def set_owners(self, live: Raw, owners: list[Raw], deadline: Deadline) -> Raw | Stale | KubeFailure: ...
 
-    async def delete(self, seen: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+    async def delete(self, live: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
 
 
 class Outputs(NamedTuple):
@@ -83,6 +83,6 @@ class Ports(NamedTuple):
 
     cloud: CloudPort
     kube: KubePort
-    clock: Clock
+    clock: PassClock
     outputs: Outputs | None = None
     """A plan has none, so it neither downloads nor writes a Secret."""

@@ -38,28 +38,28 @@ PUBLISHED = MappingProxyType(
 def unpublished(spec: Raw) -> Iterator[tuple[str, str]]:
     """Yields each field whose value is not in the catalog, with a sentence about it."""
     for field, (values, _, beside) in PUBLISHED.items():
-        given, spelt = str(spec.get(field) or ""), {one.lower(): one for one in values}
-        if given and given.lower() not in spelt and (not beside or beside in spec):
-            near = [spelt[one] for one in get_close_matches(given.lower(), spelt, n=1)]
-            yield field, f"spec.{field} {given[:80]!r} is not in the catalog, which has {_some(near, values)}"
+        given, by_lowercase = str(spec.get(field) or ""), {value.lower(): value for value in values}
+        if given and given.lower() not in by_lowercase and (not beside or beside in spec):
+            near = [by_lowercase[value] for value in get_close_matches(given.lower(), by_lowercase, n=1)]
+            yield field, f"spec.{field} {given[:80]!r} is not in the catalog, which has {_list_examples(near, values)}"
 
 
-def advice(spec: Raw, refusal: str) -> str:
+def correction_advice(spec: Raw, refusal: str) -> str:
     """Names the fields that the cloud's refusal is about."""
-    doubts = dict(unpublished(spec))
-    texts = [doubts.get(name, f"the cloud refuses spec.{name}") for name in _named(refusal) if name in spec]
+    unknown = dict(unpublished(spec))
+    texts = [unknown.get(name, f"the cloud refuses spec.{name}") for name in _refused_fields(refusal) if name in spec]
     return f"Correct the spec: {'; '.join(texts)}" if texts else ""
 
 
-def repeats(spec: Raw, refused: Raw, refusal: str) -> bool:
+def repeats_refused_value(spec: Raw, refused: Raw, refusal: str) -> bool:
     """Whether an edited spec still has an unknown value that the cloud has named in its refusal."""
-    return any(name in _named(refusal) and spec[name] == refused.get(name) for name, _ in unpublished(spec))
+    return any(name in _refused_fields(refusal) and spec[name] == refused.get(name) for name, _ in unpublished(spec))
 
 
-def _named(refusal: str) -> list[str]:
-    return [name for name, one in PUBLISHED.items() if re.search(one.refusal, refusal, re.IGNORECASE)]
+def _refused_fields(refusal: str) -> list[str]:
+    return [name for name, entry in PUBLISHED.items() if re.search(entry.refusal, refusal, re.IGNORECASE)]
 
 
-def _some(near: list[str], values: list[str]) -> str:
+def _list_examples(near: list[str], values: list[str]) -> str:
     shown = list(dict.fromkeys([*near, *values]))
     return ", ".join(shown[:3]) + " and others" * (len(shown) > 3)

@@ -15,9 +15,9 @@ from hooks.aruba.model.paths import is_id
 from hooks.meta.objects import ObjectMeta, Raw
 from hooks.meta.times import format_time, parse_time
 
-REMEMBERED = 8
+MAX_DELETED_IDS = 8
 """IDs of resources that are gone."""
-MOST = 50
+MAX_RECORDS = 50
 """Words that are read. A person can write the annotation too."""
 
 
@@ -41,22 +41,24 @@ class Replaced(NamedTuple):
 
 def read_replaced(meta: ObjectMeta, status: Raw) -> tuple[Replaced, ...]:
     """Combines the annotation with `status.replaces`, since either can be lost or old."""
-    listed, words = status.get("replaces"), (recorded_value(meta, REPLACED) or "").split()
-    if not listed and not words:
+    listed, entries = status.get("replaces"), (recorded_value(meta, REPLACED) or "").split()
+    if not listed and not entries:
         return ()
-    proven = {one.id: one._replace(proven=True) for one in _parsed(listed if isinstance(listed, list) else ())}
+    proven = {
+        record.id: record._replace(proven=True) for record in _parse_records(listed if isinstance(listed, list) else ())
+    }
     found = dict(proven)
-    for one in _parsed(words):
-        known = proven.get(one.id)
-        was_ours = one.path == known.path if known else one.id == str(status.get("resourceID")).lower()
-        found[one.id] = one._replace(proven=was_ours)
+    for record in _parse_records(entries):
+        known = proven.get(record.id)
+        was_ours = record.path == known.path if known else record.id == str(status.get("resourceID")).lower()
+        found[record.id] = record._replace(proven=was_ours)
     return tuple(found.values())
 
 
-def _parsed(words: Iterable[object]) -> list[Replaced]:
+def _parse_records(entries: Iterable[object]) -> list[Replaced]:
     found = []
-    for word in list(words)[-MOST:]:
-        path, _, time = str(word).partition("@")
+    for entry in list(entries)[-MAX_RECORDS:]:
+        path, _, time = str(entry).partition("@")
         collection, _, resource_id = path.rpartition("/")
         if is_id(resource_id):
             found.append(Replaced(resource_id.lower(), collection, parse_time(time)))
@@ -65,7 +67,7 @@ def _parsed(words: Iterable[object]) -> list[Replaced]:
 
 def mark_replaced(meta: ObjectMeta, records: Iterable[Replaced], changed: Replaced) -> dict[str, str | None]:
     """Returns the annotation with one new or changed record."""
-    merged = {one.id: one for one in (*records, changed)}.values()
-    gone = [one for one in merged if not one.collection][-REMEMBERED:]
-    words = " ".join(map(str, (*gone, *(one for one in merged if one.collection))))
-    return {REPLACED: f"{words} {meta.uid}"}
+    merged = {record.id: record for record in (*records, changed)}.values()
+    gone = [record for record in merged if not record.collection][-MAX_DELETED_IDS:]
+    entries = " ".join(map(str, (*gone, *(record for record in merged if record.collection))))
+    return {REPLACED: f"{entries} {meta.uid}"}

@@ -13,12 +13,12 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.model.annotations import ATTACHMENTS, recorded_value
 from hooks.aruba.model.live import Ids, Live, dig
-from hooks.aruba.model.long_form import LONGEST_LIST
+from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.paths import is_id
 from hooks.meta.objects import ObjectMeta
 
 
-class Sent(NamedTuple):
+class AttachmentRecord(NamedTuple):
     """The IDs of one field without and with the last request. They are the same once its result is known."""
 
     before: Ids
@@ -40,26 +40,28 @@ def stamp_of(live: Live) -> str:
     return str(dig(live.body, "status.creationDate") or "")[:40]
 
 
-def read_sent(meta: ObjectMeta) -> dict[str, Sent]:
+def read_attachments(meta: ObjectMeta) -> dict[str, AttachmentRecord]:
     """Reads the annotation, by field. An invalid value counts as missing."""
     with suppress(ValueError, TypeError, AttributeError, RecursionError):
-        return {name: _entry(one) for name, one in json.loads(recorded_value(meta, ATTACHMENTS) or "{}").items()}
+        return {
+            name: _parse_record(value) for name, value in json.loads(recorded_value(meta, ATTACHMENTS) or "{}").items()
+        }
     return {}
 
 
-def _entry(value: Any) -> Sent:
-    before, after, stamp = (value, value, "") if isinstance(value, list) else map(value.get, Sent._fields)
-    return Sent(_ids(before), _ids(after), str(stamp))
+def _parse_record(value: Any) -> AttachmentRecord:
+    before, after, stamp = (value, value, "") if isinstance(value, list) else map(value.get, AttachmentRecord._fields)
+    return AttachmentRecord(_parse_ids(before), _parse_ids(after), str(stamp))
 
 
-def _ids(value: Any) -> Ids:
-    if not isinstance(value, list) or len(value) > 2 * LONGEST_LIST or not all(map(is_id, value)):
+def _parse_ids(value: Any) -> Ids:
+    if not isinstance(value, list) or len(value) > 2 * MAX_LIST_LENGTH or not all(map(is_id, value)):
         raise ValueError("not a list of IDs")
-    return frozenset(one.lower() for one in value)
+    return frozenset(resource_id.lower() for resource_id in value)
 
 
-def mark_sent(meta: ObjectMeta, fields: Mapping[str, Sent]) -> dict[str, str | None]:
+def mark_attachments(meta: ObjectMeta, fields: Mapping[str, AttachmentRecord]) -> dict[str, str | None]:
     """Returns the annotation for these fields, or nothing if there are none."""
-    plain = {name: one._asdict() if one.unsure else one.after for name, one in fields.items()}
+    plain = {name: record._asdict() if record.unsure else record.after for name, record in fields.items()}
     text = json.dumps(plain, default=sorted, sort_keys=True, separators=(",", ":"))
     return {ATTACHMENTS: f"{text} {meta.uid}"} if fields else {}

@@ -53,20 +53,22 @@ class Listing(NamedTuple):
     finder: Callable[[set[str]], Iterable[Live]] | None = None
     """Gives at least the rows with one of the words, in their order. It saves reading all rows."""
 
-    def about(self, *words: str) -> list[Live]:
-        """Returns the rows that have one of these among their `words`."""
-        wanted = set(words)
-        return [row for row in (self.finder(wanted) if self.finder else self.rows) if not wanted.isdisjoint(row.words)]
+    def matching(self, *identifiers: str) -> list[Live]:
+        """Returns the rows that have one of these among their `identifiers`."""
+        wanted = set(identifiers)
+        return [
+            row for row in (self.finder(wanted) if self.finder else self.rows) if not wanted.isdisjoint(row.identifiers)
+        ]
 
 
 class Reading(NamedTuple):
     """The result of reading one resource; `live` is None if it was not found.
 
-    `namesakes` are other resources with the same name in the collection, or None if the read did not show them.
+    `name_conflicts` are other resources with the same name in the collection, or None if the read did not show them.
     """
 
     live: Live | None
     started: datetime
-    namesakes: tuple[Live, ...] | None = None
+    name_conflicts: tuple[Live, ...] | None = None
     account: str = ""
     """The account whose API key was used, as a digest."""

@@ -10,11 +10,11 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.meta.objects import Raw
 
-SECRET = "userData"  # noqa: S105 - the name of a field
+HIDDEN_FIELD = "userData"  # noqa: S105 - the name of a field
 """It often contains passwords, and plans are posted in pull requests."""
 
 
-class Value(NamedTuple):
+class FieldChange(NamedTuple):
     """One field of a spec. None stands for no value."""
 
     name: str
@@ -22,37 +22,37 @@ class Value(NamedTuple):
     new: Any
 
 
-def created_values(spec: Raw, prefix: str = "") -> Iterator[Value]:
+def created_values(spec: Raw, prefix: str = "") -> Iterator[FieldChange]:
     for name, value in spec.items():
-        if name == SECRET:
-            yield Value(prefix + name, None, "(hidden)")
+        if name == HIDDEN_FIELD:
+            yield FieldChange(prefix + name, None, "(hidden)")
         elif value and name.endswith(("Reference", "References")):
-            yield Value(prefix + name, None, _reference(value))
+            yield FieldChange(prefix + name, None, _format_reference(value))
         elif isinstance(value, dict):
             yield from created_values(value, f"{prefix}{name}.")
-        elif value and isinstance(value, list) and all(isinstance(one, dict) and "name" in one for one in value):
-            for one in value:
-                rest = {part: inner for part, inner in one.items() if part != "name"}
-                yield from created_values(rest, f"{prefix}{name}[{one['name']}].")
+        elif value and isinstance(value, list) and all(isinstance(item, dict) and "name" in item for item in value):
+            for item in value:
+                rest = {part: inner for part, inner in item.items() if part != "name"}
+                yield from created_values(rest, f"{prefix}{name}[{item['name']}].")
         elif value is not None:
-            yield Value(prefix + name, None, value)
+            yield FieldChange(prefix + name, None, value)
 
 
-def changed_values(kind: Kind, before: Live, after: Live, names: Mapping[str, str]) -> Iterator[Value]:
+def changed_values(kind: Kind, before: Live, after: Live, names: Mapping[str, str]) -> Iterator[FieldChange]:
     """Compares two states of a resource. `names` has the objects' names, which replace the IDs in references."""
     olds, news = actual_values(kind, before), actual_values(kind, after)
     for name in olds:
         field, pair = kind.by_name[name], [olds[name], news[name]]
         if field.to is not None:
-            pair = [sorted(names.get(one, one) for one in as_set(value)) for value in pair]
+            pair = [sorted(names.get(item, item) for item in as_set(value)) for value in pair]
             pair = pair if field.many else [", ".join(value) or None for value in pair]
         if field.keyed is not None:
-            yield from map(Value._make, value_pairs(field, *pair))
+            yield from map(FieldChange._make, value_pairs(field, *pair))
         elif name in kind.mutable and pair[0] != pair[1] and not (field.at_least and pair[1] is None):
-            yield Value(name, *(sorted(value) if isinstance(value, frozenset) else value for value in pair))
+            yield FieldChange(name, *(sorted(value) if isinstance(value, frozenset) else value for value in pair))
 
 
-def _reference(value: Any) -> Any:
+def _format_reference(value: Any) -> Any:
     if isinstance(value, list):
-        return [_reference(one) for one in value]
+        return [_format_reference(item) for item in value]
     return "/".join(str(value[part]) for part in ("namespace", "name") if value.get(part))

@@ -10,18 +10,18 @@ from collections.abc import Awaitable, Callable
 from functools import partial
 
 from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.page import meanwhile, serving
-from hooks.cli.shared.cluster import add_kubeconfig, connection
+from hooks.cli.dashboard.page import run_in_background, serve_dashboard
+from hooks.cli.shared.cluster import add_kubeconfig, open_client
 from hooks.clock import Clock, SystemClock
 from hooks.edge import CannotListen, stop_signal
 from hooks.http import AsyncClient, InvalidURL
-from hooks.kube import Unusable
+from hooks.kube import KubeconfigError
 
 EXAMPLES = """
 aruba-hooks dashboard
 aruba-hooks dashboard --context production -n shop --port 8090
 """
-RENEW = 10.0
+TOKEN_CHECK_INTERVAL = 10.0
 """Seconds between two checks for a refused token."""
 
 
@@ -40,39 +40,39 @@ def add_arguments(parser: ArgumentParser) -> None:
 def run(args: Namespace) -> int:
     """Returns 0 after a regular stop; 2, with one line on stderr, if it cannot start."""
     try:
-        asyncio.run(_stay_up(args))
-    except (Unusable, InvalidURL, CannotListen, ValueError) as fault:
-        print(f"dashboard: {fault}", file=sys.stderr)
+        asyncio.run(_serve_until_stopped(args))
+    except (KubeconfigError, InvalidURL, CannotListen, ValueError) as error:
+        print(f"dashboard: {error}", file=sys.stderr)
         return 2
     return 0
 
 
-async def _stay_up(args: Namespace) -> None:
+async def _serve_until_stopped(args: Namespace) -> None:
     if not 0 <= args.port < 1 << 16:
         raise ValueError(f"--port {args.port} is not between 0 and 65535")
-    kube, _ = connection(args)
+    kube, _ = open_client(args)
     async with kube, stop_signal() as stop:
         board = Board(kube, SystemClock(), args.namespace)
-        connect = partial(asyncio.to_thread, connection, args)
+        connect = partial(asyncio.to_thread, open_client, args)
         async with (
-            serving(board, args.simulator, args.port) as url,
-            meanwhile(renew(board, kube, connect, SystemClock())),
+            serve_dashboard(board, args.simulator, args.port) as url,
+            run_in_background(renew_token(board, kube, connect, SystemClock())),
         ):
             print(f"The live page for {board.source} is at {url}\nPress Ctrl-C to stop.", flush=True)
             await stop.wait()
 
 
-async def renew(
+async def renew_token(
     board: Board, kube: AsyncClient, connect: Callable[[], Awaitable[tuple[AsyncClient, str]]], clock: Clock
 ) -> None:
     """Replaces a refused token, because those of credential plugins expire within minutes."""
     while True:
-        await clock.sleep(RENEW)
-        if not board.unauthorized():
+        await clock.sleep(TOKEN_CHECK_INTERVAL)
+        if not board.is_unauthorized():
             continue
         try:
             async with (await connect())[0] as fresh:
                 if fresh.auth and fresh.base_url == kube.base_url:  # the current context may be another one by now
                     kube.auth = fresh.auth
-        except Unusable as fault:
-            print(f"dashboard: {fault}", file=sys.stderr)
+        except KubeconfigError as error:
+            print(f"dashboard: {error}", file=sys.stderr)

@@ -14,11 +14,11 @@ from typing import Any, NamedTuple
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
-from hooks.cli.dashboard.mirror import RETRY_REFUSED, Mirror
-from hooks.cli.shared.cluster import OURS, Cluster, at, meta
-from hooks.cli.shared.forest import Forest, Node
-from hooks.cli.shared.hierarchy import Member, component_member, member
-from hooks.cli.shared.inventory import Record, records
+from hooks.cli.dashboard.mirror import REFUSED_RETRY_DELAY, Informer
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, meta
+from hooks.cli.shared.forest import ObjectTree, TreeNode
+from hooks.cli.shared.hierarchy import ObjectView, parse_cloud_object, parse_component
+from hooks.cli.shared.inventory import InventoryEntry, inventory_of
 from hooks.clock import Clock
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
@@ -26,20 +26,20 @@ from hooks.http import AsyncClient
 from hooks.kube.wire import path_of
 from hooks.meta.objects import Raw
 
-NEWEST = 100
+MAX_EVENTS = 100
 """Number of Events, and of cloud calls, on the page."""
-MOST = 500
+MAX_ROWS = 500
 """Objects on the page. The filter finds the others."""
-TONES = MappingProxyType(
+STYLE_BY_PHASE = MappingProxyType(
     {"Failed": "bad", "Error": "bad", "Pending": "idle", "Active": "warn"}
     | dict.fromkeys(("Deleting", "Deleted", "DeletionPending"), "leaving")
 )
 """The style of an object that is not ready, by its phase."""
-COMPONENTS = f"{COMPONENT.group}/{COMPONENT.version}"
-NO_KINDS = "this cluster has the CRDs of neither operator: check the context, or install one"
+COMPONENT_API_VERSION = f"{COMPONENT.group}/{COMPONENT.version}"
+NO_CRDS_MESSAGE = "this cluster has the CRDs of neither operator: check the context, or install one"
 
 
-class Row(NamedTuple):
+class BoardRow(NamedTuple):
     """An object in the tree. It has nothing of the spec, which can contain secrets."""
 
     depth: int
@@ -51,13 +51,13 @@ class Row(NamedTuple):
     message: str
 
     @property
-    def tone(self) -> str:
-        return "good" if self.ready else TONES.get(self.phase, "busy")
+    def style(self) -> str:
+        return "good" if self.ready else STYLE_BY_PHASE.get(self.phase, "busy")
 
     @property
-    def words(self) -> str:
+    def readiness_note(self) -> str:
         """What the phase does not say."""
-        return "not ready" if self.tone == "warn" else ""
+        return "not ready" if self.style == "warn" else ""
 
 
 class Board:
@@ -70,118 +70,135 @@ class Board:
             raise ValueError(f"--namespace {namespace!r} is not a valid namespace name") from None
         self._clock = clock
         self._catalog = discover()
-        self._cluster = Cluster(kube, clock)
-        self._off: list[Mirror[Member]] = []
-        self._rows: list[Row] | None = None
-        self._views: dict[str, tuple[str, Raw]] = {}
+        self._cluster = ApiClient(kube, clock)
+        self._without_crd: list[Informer[ObjectView]] = []
+        self._rows: list[BoardRow] | None = None
+        self._cached_views: dict[str, tuple[str, Raw]] = {}
         """The parts of the last state that are still right, each with its filter."""
-        self._cloud = [
-            Mirror(kube, path_of(OURS, kind.names.plural, namespace), partial(_cloud_object, kind), self._stale)
+        self._cloud_informers = [
+            Informer(
+                kube,
+                path_of(ARUBA_API, kind.names.plural, namespace),
+                partial(_to_cloud_entry, kind),
+                self._invalidate_rows,
+            )
             for kind in self._catalog
         ]
-        components = path_of(f"/apis/{COMPONENTS}", COMPONENT.plural, namespace)
-        self._components = Mirror(kube, components, _component, self._stale)
-        self._events = [
-            Mirror(kube, events, _event, partial(self._forget, "events"), f"involvedObject.apiVersion={version}")
-            for version in (API_VERSION, COMPONENTS)
+        components = path_of(f"/apis/{COMPONENT_API_VERSION}", COMPONENT.plural, namespace)
+        self._component_informer = Informer(kube, components, _to_component_entry, self._invalidate_rows)
+        self._event_informers = [
+            Informer(
+                kube,
+                events,
+                _to_event_entry,
+                partial(self._invalidate_view, "events"),
+                f"involvedObject.apiVersion={version}",
+            )
+            for version in (API_VERSION, COMPONENT_API_VERSION)
         ]
-        self._mirrors: list[Mirror[Any]] = [*self._cloud, self._components, *self._events]
+        self._informers: list[Informer[Any]] = [
+            *self._cloud_informers,
+            self._component_informer,
+            *self._event_informers,
+        ]
         self.source = kube.base_url.netloc.decode() + (f", namespace {namespace}" if namespace else "")
 
-    async def follow(self) -> None:
+    async def run(self) -> None:
         """Runs until it is cancelled."""
-        await asyncio.gather(self._follow_groups(), *(mirror.follow(self._clock) for mirror in self._mirrors))
+        await asyncio.gather(self._poll_missing_crds(), *(informer.run(self._clock) for informer in self._informers))
 
-    async def _follow_groups(self) -> None:
+    async def _poll_missing_crds(self) -> None:
         """Finds the kinds without a CRD, whose lists the API server refuses to most users."""
         while True:
-            served = await self._cluster.served(self._catalog)
-            kinds = zip(self._catalog, self._cloud, strict=True)
-            self._off = [mirror for kind, mirror in kinds if served.get(str(kind)) is None]
-            await self._clock.sleep(RETRY_REFUSED)
+            served = await self._cluster.served_kinds(self._catalog)
+            kinds = zip(self._catalog, self._cloud_informers, strict=True)
+            self._without_crd = [informer for kind, informer in kinds if served.get(str(kind)) is None]
+            await self._clock.sleep(REFUSED_RETRY_DELAY)
 
-    def unauthorized(self) -> bool:
-        return any(mirror.status == 401 for mirror in self._mirrors)
+    def is_unauthorized(self) -> bool:
+        return any(informer.status == 401 for informer in self._informers)
 
-    def _stale(self) -> None:
+    def _invalidate_rows(self) -> None:
         self._rows = None
-        self._forget("objects")
+        self._invalidate_view("objects")
 
-    def _forget(self, part: str) -> None:
-        self._views.pop(part, None)
+    def _invalidate_view(self, part: str) -> None:
+        self._cached_views.pop(part, None)
 
-    def rows(self) -> list[Row]:
+    def rows(self) -> list[BoardRow]:
         """Returns all objects, each owner before its dependents."""
         if self._rows is None:
-            components = self._components.items.values()
-            inventories = {one.key: inventory for one, inventory in components}
-            members = [one for one, _ in components] + [one for mirror in self._cloud for one in mirror.items.values()]
-            self._rows = list(map(_row, Forest(members, lambda one: inventories[one.key]).walk()))
+            components = self._component_informer.items.values()
+            inventories = {item.key: inventory for item, inventory in components}
+            members = [item for item, _ in components] + [
+                item for informer in self._cloud_informers for item in informer.items.values()
+            ]
+            self._rows = list(map(_to_row, ObjectTree(members, lambda item: inventories[item.key]).walk()))
         return self._rows
 
-    def state(self, wanted: str = "") -> Raw:
-        """Returns the JSON for the page, with the objects and Events that have each word of `wanted`."""
-        loading = any(mirror.status is None for mirror in self._mirrors)
-        state = {"source": self.source, "loading": loading, "problems": self._problems()}
-        for part, view in (("objects", self._objects), ("events", self._newest)):
-            if part not in self._views or self._views[part][0] != wanted:
-                self._views[part] = wanted, view(wanted.lower().split())
-            state |= self._views[part][1]
+    def build_state(self, query: str = "") -> Raw:
+        """Returns the JSON for the page, with the objects and Events that have each word of `query`."""
+        loading = any(informer.status is None for informer in self._informers)
+        state = {"source": self.source, "loading": loading, "problems": self._list_problems()}
+        for part, view in (("objects", self._objects_view), ("events", self._events_view)):
+            if part not in self._cached_views or self._cached_views[part][0] != query:
+                self._cached_views[part] = query, view(query.lower().split())
+            state |= self._cached_views[part][1]
         return state
 
-    def _objects(self, words: list[str]) -> Raw:
+    def _objects_view(self, terms: list[str]) -> Raw:
         rows = self.rows()
-        found = [row for row in rows if _matches(words, (*row[1:], row.words))] if words else rows
+        found = [row for row in rows if _matches(terms, (*row[1:], row.readiness_note))] if terms else rows
         return {
-            "objects": [row._asdict() | {"tone": row.tone, "words": row.words} for row in found[:MOST]],
+            "objects": [row._asdict() | {"tone": row.style, "words": row.readiness_note} for row in found[:MAX_ROWS]],
             "found": len(found),
-            "tones": Counter(row.tone for row in rows),
+            "tones": Counter(row.style for row in rows),
             "namespaces": len({row.namespace for row in rows} - {""}),
         }
 
-    def _newest(self, words: list[str]) -> Raw:
-        events = (one for mirror in self._events for one in mirror.items.values())
-        found = (one for one in events if not words or _matches(words, one[1].values()))
-        return {"events": [event for _, event in heapq.nlargest(NEWEST, found, key=itemgetter(0))]}
+    def _events_view(self, terms: list[str]) -> Raw:
+        events = (entry for informer in self._event_informers for entry in informer.items.values())
+        found = (entry for entry in events if not terms or _matches(terms, entry[1].values()))
+        return {"events": [event for _, event in heapq.nlargest(MAX_EVENTS, found, key=itemgetter(0))]}
 
-    def _problems(self) -> list[str]:
+    def _list_problems(self) -> list[str]:
         """Returns what cannot be read. Users of one operator need no rights for the other."""
-        operators: tuple[list[Mirror[Any]], ...] = (self._cloud, [self._components])
-        used = [one for mirrors in operators if any(m.status not in (403, 404) for m in mirrors) for one in mirrors]
-        shown = (*(used or self._mirrors), *self._events)
-        found = [mirror.problem for mirror in shown if mirror.problem and mirror not in self._off]
-        return list(dict.fromkeys(found)) if found or used else [NO_KINDS]
+        operators: tuple[list[Informer[Any]], ...] = (self._cloud_informers, [self._component_informer])
+        used = [item for group in operators if any(m.status not in (403, 404) for m in group) for item in group]
+        relevant = (*(used or self._informers), *self._event_informers)
+        found = [informer.problem for informer in relevant if informer.problem and informer not in self._without_crd]
+        return list(dict.fromkeys(found)) if found or used else [NO_CRDS_MESSAGE]
 
 
-def _matches(words: list[str], values: Iterable[object]) -> bool:
+def _matches(terms: list[str], values: Iterable[object]) -> bool:
     text = " ".join(map(str, values)).lower()
-    return all(word in text for word in words)
+    return all(term in text for term in terms)
 
 
-def _row(node: Node) -> Row:
-    one = node.one
-    return Row(node.depth, *one.key[:3], one.phase, one.ready, one.message)
+def _to_row(node: TreeNode) -> BoardRow:
+    obj = node.item
+    return BoardRow(node.depth, *obj.key[:3], obj.phase, obj.ready, obj.message)
 
 
-def _cloud_object(kind: Kind, raw: Raw) -> Member:
-    one = member(kind, raw)
-    return _light(one._replace(message=one.message or at(raw, "status", "address") or ""))
+def _to_cloud_entry(kind: Kind, raw: Raw) -> ObjectView:
+    obj = parse_cloud_object(kind, raw)
+    return _strip_object(obj._replace(message=obj.message or dig(raw, "status", "address") or ""))
 
 
-def _component(raw: Raw) -> tuple[Member, list[Record]]:
-    one = component_member(raw)
-    return _light(one), records(one)
+def _to_component_entry(raw: Raw) -> tuple[ObjectView, list[InventoryEntry]]:
+    obj = parse_component(raw)
+    return _strip_object(obj), inventory_of(obj)
 
 
-def _light(one: Member) -> Member:
-    """Keeps only what a `Forest` reads."""
-    annotations = {OWNER_ID: one.annotations.get(OWNER_ID, "")}
-    return one._replace(references=(), raw={"metadata": {"annotations": annotations}})
+def _strip_object(obj: ObjectView) -> ObjectView:
+    """Keeps only what a `ObjectTree` reads."""
+    annotations = {OWNER_ID: obj.annotations.get(OWNER_ID, "")}
+    return obj._replace(references=(), raw={"metadata": {"annotations": annotations}})
 
 
-def _event(event: Raw) -> tuple[str, Raw]:
+def _to_event_entry(event: Raw) -> tuple[str, Raw]:
     """Returns a text to sort by, and what the page shows. The version orders the Events of one second."""
     time = str(event.get("lastTimestamp") or meta(event)["creationTimestamp"])
-    about = {part: at(event, "involvedObject", part) or "" for part in ("kind", "namespace", "name")}
-    shown = about | {part: event.get(part, "") for part in ("type", "reason", "message")} | {"time": time}
-    return time + meta(event)["resourceVersion"].zfill(20), shown
+    involved = {part: dig(event, "involvedObject", part) or "" for part in ("kind", "namespace", "name")}
+    fields = involved | {part: event.get(part, "") for part in ("type", "reason", "message")} | {"time": time}
+    return time + meta(event)["resourceVersion"].zfill(20), fields

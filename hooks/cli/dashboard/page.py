@@ -15,13 +15,17 @@ from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
 from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.calls import Calls
+from hooks.cli.dashboard.calls import CallLogReader
 from hooks.edge import Server
 from hooks.http import AsyncClient
 
-HOSTS = ("127.0.0.1", "localhost")
+ALLOWED_HOSTS = ("127.0.0.1", "localhost")
 """Another site can point its own name at 127.0.0.1 (DNS rebinding), but the browser then sends that name."""
-FILES = (("", "index.html", "text/html"), ("style", "page.css", "text/css"), ("script", "page.js", "text/javascript"))
+STATIC_FILES = (
+    ("", "index.html", "text/html"),
+    ("style", "page.css", "text/css"),
+    ("script", "page.js", "text/javascript"),
+)
 HEADERS = MappingProxyType(
     {
         "Content-Security-Policy": "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
@@ -34,16 +38,16 @@ HEADERS = MappingProxyType(
 )
 
 
-def app(board: Board, calls: Calls | None) -> Starlette:
-    files = {path: (Path(__file__).with_name(name).read_bytes(), media) for path, name, media in FILES}
+def create_app(board: Board, calls: CallLogReader | None) -> Starlette:
+    files = {path: (Path(__file__).with_name(name).read_bytes(), media) for path, name, media in STATIC_FILES}
 
-    async def answer(request: Request) -> Response:
-        if request.headers.get("host", "").partition(":")[0] not in HOSTS:
+    async def handle(request: Request) -> Response:
+        if request.headers.get("host", "").partition(":")[0] not in ALLOWED_HOSTS:
             return PlainTextResponse("Open this page at 127.0.0.1 or localhost.", 403, HEADERS)
         path = request.path_params["path"]
         if path == "state":
-            state = board.state(request.query_params.get("filter", "")) | {
-                "calls": await calls.newest() if calls else None
+            state = board.build_state(request.query_params.get("filter", "")) | {
+                "calls": await calls.fetch_newest() if calls else None
             }
             if calls and state["calls"] is None:
                 state["problems"].append("the simulated cloud does not answer: check --simulator or SIMULATOR_ADMIN")
@@ -53,26 +57,26 @@ def app(board: Board, calls: Calls | None) -> Starlette:
         content, media = files[path]
         return Response(content, 200, HEADERS, media)
 
-    return Starlette(routes=[Route("/{path:path}", answer)])
+    return Starlette(routes=[Route("/{path:path}", handle)])
 
 
 @asynccontextmanager
-async def serving(board: Board, simulator: str, port: int = 0) -> AsyncIterator[str]:
+async def serve_dashboard(board: Board, simulator: str, port: int = 0) -> AsyncIterator[str]:
     """Follows the cluster and yields the URL of the page. Raises `CannotListen`."""
     async with AsyncClient(timeout=10, trust_env=False) as http:
-        server = Server(app(board, Calls(http, simulator) if simulator else None), port=port)
+        server = Server(create_app(board, CallLogReader(http, simulator) if simulator else None), port=port)
         try:
             await server.start()
-            async with meanwhile(board.follow()):
+            async with run_in_background(board.run()):
                 yield server.url
         finally:
             await server.stop()
 
 
 @asynccontextmanager
-async def meanwhile(work: Coroutine[None, None, None]) -> AsyncIterator[None]:
-    """Runs `work` until the block ends."""
-    task = asyncio.create_task(work)
+async def run_in_background(coroutine: Coroutine[None, None, None]) -> AsyncIterator[None]:
+    """Runs `coroutine` until the block ends."""
+    task = asyncio.create_task(coroutine)
     try:
         yield
     finally:

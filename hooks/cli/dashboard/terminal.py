@@ -8,38 +8,42 @@ from rich.console import Console
 from rich.live import Live
 from rich.text import Text
 
-from hooks.cli.dashboard.board import Row
-from hooks.cli.demo.view import COLOURS, EVERY, GONE, WIDTH
+from hooks.cli.dashboard.board import BoardRow
+from hooks.cli.demo.view import COLOURS, GONE, NAME_WIDTH, REFRESH_INTERVAL
 from hooks.clock import Clock
 
 
-async def show(rows: Callable[[], list[Row]], clock: Clock, console: Console | None = None) -> None:
+async def show_phases(rows: Callable[[], list[BoardRow]], clock: Clock, console: Console | None = None) -> None:
     """Runs until it is cancelled."""
     console = console or Console()
-    before: list[Row] = []
+    previous: list[BoardRow] = []
     with Live(console=console, auto_refresh=False, redirect_stderr=False) as live:
         while True:
-            now = rows()
-            if now != before and console.is_interactive:
-                live.update(_tree(now[: console.height + 1]), refresh=True)
-            elif now != before:
-                for row in _changes(before, now):
-                    console.print(_line(f"{row.kind} {row.namespace}/{row.name}", row), soft_wrap=True)
-            before = now
-            await clock.sleep(EVERY)
+            current = rows()
+            if current != previous and console.is_interactive:
+                live.update(_format_tree(current[: console.height + 1]), refresh=True)
+            elif current != previous:
+                for row in _changed_rows(previous, current):
+                    console.print(_format_line(f"{row.kind} {row.namespace}/{row.name}", row), soft_wrap=True)
+            previous = current
+            await clock.sleep(REFRESH_INTERVAL)
 
 
-def _changes(before: list[Row], now: list[Row]) -> list[Row]:
-    old, new = ({(row.kind, row.namespace, row.name): row._replace(depth=0) for row in rows} for rows in (before, now))
-    gone = [row._replace(phase=GONE, message="") for key, row in old.items() if key not in new]
-    return gone + [row for key, row in new.items() if row != old.get(key)]
+def _changed_rows(previous: list[BoardRow], current: list[BoardRow]) -> list[BoardRow]:
+    old, new = (
+        {(row.kind, row.namespace, row.name): row._replace(depth=0) for row in rows} for rows in (previous, current)
+    )
+    deleted = [row._replace(phase=GONE, message="") for key, row in old.items() if key not in new]
+    return deleted + [row for key, row in new.items() if row != old.get(key)]
 
 
-def _tree(rows: list[Row]) -> Text:
-    lines = [_line(f"{'  ' * row.depth}{row.kind} {row.name}", row) for row in rows]
+def _format_tree(rows: list[BoardRow]) -> Text:
+    lines = [_format_line(f"{'  ' * row.depth}{row.kind} {row.name}", row) for row in rows]
     return Text("\n", no_wrap=True, overflow="ellipsis").join(lines)
 
 
-def _line(name: str, row: Row) -> Text:
+def _format_line(name: str, row: BoardRow) -> Text:
     message = "".join(letter if letter.isprintable() else " " for letter in row.message)
-    return Text.assemble(f"  {name:<{WIDTH}} ", (f"{row.phase:<17}", COLOURS.get(row.phase, "cyan")), (message, "dim"))
+    return Text.assemble(
+        f"  {name:<{NAME_WIDTH}} ", (f"{row.phase:<17}", COLOURS.get(row.phase, "cyan")), (message, "dim")
+    )

@@ -15,8 +15,8 @@ from pathlib import Path
 
 from hooks.cli.demo import tenants
 from hooks.cli.demo.world import DemoFailed
-from hooks.cli.shared.operators import BOTH, add_operator, missing
-from hooks.clock import SystemClock, unpredictable
+from hooks.cli.shared.operators import BOTH, add_operator, check_installed
+from hooks.clock import SystemClock, system_random
 
 EXAMPLES = """
 %(prog)s
@@ -27,8 +27,8 @@ EXAMPLES = """
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_operator(parser, BOTH)
-    story = parser.add_mutually_exclusive_group()
-    story.add_argument(
+    scenario = parser.add_mutually_exclusive_group()
+    scenario.add_argument(
         "--platform",
         action="store_true",
         help="both operators: a cluster, a database, and the application in that cluster",
@@ -38,23 +38,23 @@ def add_arguments(parser: ArgumentParser) -> None:
         default="fast",
         help="speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)",
     )
-    story.add_argument("--tenants", choices=("vault",), help="use two tenants with API keys in a real OpenBao")
+    scenario.add_argument("--tenants", choices=("vault",), help="use two tenants with API keys in a real OpenBao")
     parser.add_argument("--seed", type=int, help="seed for the order of manifests and the IDs (default: random)")
 
 
 def run(args: Namespace) -> int:
     """Returns 0 if everything went as expected, 1 if not, and 2 if a package is missing."""
-    if lacking := missing(BOTH if args.platform else args.operator):
-        sys.stderr.write(f"demo: {lacking}\n")
+    if problem := check_installed(BOTH if args.platform else args.operator):
+        sys.stderr.write(f"demo: {problem}\n")
         return 2
-    seed = unpredictable().randrange(10_000) if args.seed is None else args.seed
+    seed = system_random().randrange(10_000) if args.seed is None else args.seed
     with tempfile.TemporaryDirectory(prefix="hooks-demo-") as folder:
         try:
             if args.tenants:
-                return asyncio.run(tenants.play(Path(folder), args.timings, seed, SystemClock(), unpredictable()))
-            story = import_module(f"{__name__}.{'platform' if args.platform else args.operator}")
-            return int(asyncio.run(story.play(Path(folder), args.timings, seed, SystemClock())))
-        except DemoFailed as fault:
+                return asyncio.run(tenants.run_demo(Path(folder), args.timings, seed, SystemClock(), system_random()))
+            scenario = import_module(f"{__name__}.{'platform' if args.platform else args.operator}")
+            return int(asyncio.run(scenario.play(Path(folder), args.timings, seed, SystemClock())))
+        except DemoFailed as error:
             sys.stdout.flush()
-            sys.stderr.write(f"demo: {fault}\n")
+            sys.stderr.write(f"demo: {error}\n")
             return 1

@@ -6,116 +6,116 @@ from pathlib import Path
 
 import yaml
 
-from hooks.cli.demo.view import Condition, Row, View
-from hooks.cli.demo.world import DemoFailed, Endpoints, Figures, Kubectl, figures, local_stack
-from hooks.clock import Clock, seeded
+from hooks.cli.demo.view import DemoRow, DemoView, Predicate
+from hooks.cli.demo.world import DemoFailed, Kubectl, RunStatistics, StackEndpoints, fetch_statistics, run_local_stack
+from hooks.clock import Clock, seeded_random
 from hooks.http import AsyncClient
 from hooks.meta.objects import Raw
 
 MANIFESTS = Path(__file__).parent / "shop.yaml"
 
 
-async def play(folder: Path, timings: str, seed: int, clock: Clock) -> int:
+async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
     """Returns 0. Raises `DemoFailed` at the first unexpected result."""
-    view = View(clock, rows)
-    view.say(f"Starting a small Kubernetes API, the webhooks and a simulated Aruba Cloud (seed {seed})")
-    async with local_stack(folder, clock, "--timings", timings, "--seed", str(seed)) as endpoints:
+    view = DemoView(clock, to_rows)
+    view.print_heading(f"Starting a small Kubernetes API, the webhooks and a simulated Aruba Cloud (seed {seed})")
+    async with run_local_stack(folder, clock, "--timings", timings, "--seed", str(seed)) as endpoints:
         kubectl = Kubectl(endpoints.kubeconfig)
-        file = shuffled(folder, seed)
-        view.say(f"kubectl apply -f {MANIFESTS} (one apply, random order)")
-        began = clock.monotonic()
-        view.quote(await kubectl("apply", "-f", str(file)))
-        active = await view.until(kubectl, all_active(_count()), began, "not all objects became Active")
-        view.values(ids(active))
-        to_active = clock.monotonic() - began
+        file = write_shuffled(folder, seed)
+        view.print_heading(f"kubectl apply -f {MANIFESTS} (one apply, random order)")
+        start = clock.monotonic()
+        view.print_output(await kubectl("apply", "-f", str(file)))
+        active = await view.wait_until(kubectl, all_active(_count_manifests()), start, "not all objects became Active")
+        view.print_values(resource_ids(active))
+        to_active = clock.monotonic() - start
 
-        view.say("kubectl delete projects.arubacloud.com shop (deletes everything that belongs to it)")
-        began = clock.monotonic()
-        view.quote(await kubectl("delete", "projects.arubacloud.com", "shop", "--wait=false"))
-        await view.until(kubectl, nothing(endpoints), began, "not everything was deleted")
-        to_gone = clock.monotonic() - began
-        seen = await figures(endpoints)
-        view.say("Summary")
-        view.values(summary(to_active, to_gone, seen), width=18)
-    check(seen, _count())
-    view.say("demo: everything went as expected, and no process is left running")
+        view.print_heading("kubectl delete projects.arubacloud.com shop (deletes everything that belongs to it)")
+        start = clock.monotonic()
+        view.print_output(await kubectl("delete", "projects.arubacloud.com", "shop", "--wait=false"))
+        await view.wait_until(kubectl, all_deleted(endpoints), start, "not everything was deleted")
+        to_deleted = clock.monotonic() - start
+        stats = await fetch_statistics(endpoints)
+        view.print_heading("Summary")
+        view.print_values(format_summary(to_active, to_deleted, stats), width=18)
+    check_statistics(stats, _count_manifests())
+    view.print_heading("demo: everything went as expected, and no process is left running")
     return 0
 
 
-def shuffled(folder: Path, seed: int) -> Path:
+def write_shuffled(folder: Path, seed: int) -> Path:
     """Writes the manifests to one file, in an order that depends on the seed."""
     documents = list(yaml.safe_load_all(MANIFESTS.read_text()))
-    seeded(seed).shuffle(documents)
+    seeded_random(seed).shuffle(documents)
     file = folder / "shop.yaml"
     file.write_text(yaml.safe_dump_all(documents, sort_keys=False))
     return file
 
 
-def rows(objects: list[Raw]) -> list[Row]:
+def to_rows(objects: list[Raw]) -> list[DemoRow]:
     """Returns what the view shows of each object."""
-    statuses = ((_name(item), item.get("status", {})) for item in objects)
-    return [Row(name, status.get("phase") or "Pending", status.get("message") or "") for name, status in statuses]
+    statuses = ((_display_name(item), item.get("status", {})) for item in objects)
+    return [DemoRow(name, status.get("phase") or "Pending", status.get("message") or "") for name, status in statuses]
 
 
-def ids(objects: list[Raw]) -> dict[str, str]:
+def resource_ids(objects: list[Raw]) -> dict[str, str]:
     """Returns each object's ID in the cloud, and its address if it has one."""
     found = {}
     for item in objects:
         status = item["status"]
-        found[_name(item)] = f"{status['resourceID']}  {status.get('address') or status.get('addresses') or ''}"
+        found[_display_name(item)] = f"{status['resourceID']}  {status.get('address') or status.get('addresses') or ''}"
     return found
 
 
-def summary(to_active: float, to_gone: float, seen: Figures) -> dict[str, str]:
-    methods = ", ".join(f"{method} {count}" for method, count in sorted(seen.methods.items()))
+def format_summary(to_active: float, to_deleted: float, stats: RunStatistics) -> dict[str, str]:
+    methods = ", ".join(f"{method} {count}" for method, count in sorted(stats.methods.items()))
     return {
         "all Active after": f"{to_active:.1f} s",
-        "all gone after": f"{to_gone:.1f} s",
-        "cloud calls": f"{sum(seen.methods.values())} ({methods}), refused {seen.refused}",
-        "hook calls": str(seen.hook_calls),
-        "resources made": str(seen.made),
-        "duplicates": str(seen.duplicates),
-        "leftovers": str(seen.leftovers),
+        "all gone after": f"{to_deleted:.1f} s",
+        "cloud calls": f"{sum(stats.methods.values())} ({methods}), refused {stats.refused}",
+        "hook calls": str(stats.webhook_calls),
+        "resources made": str(stats.created),
+        "duplicates": str(stats.duplicates),
+        "leftovers": str(stats.leftovers),
     }
 
 
-def _name(item: Raw) -> str:
-    space, name = item["metadata"]["namespace"], item["metadata"]["name"]
-    return f"{item['kind']} {name}" if space == "default" else f"{item['kind']} {space}/{name}"
+def _display_name(item: Raw) -> str:
+    namespace, name = item["metadata"]["namespace"], item["metadata"]["name"]
+    return f"{item['kind']} {name}" if namespace == "default" else f"{item['kind']} {namespace}/{name}"
 
 
-def all_active(count: int) -> Condition:
+def all_active(count: int) -> Predicate:
     """Holds once there are this many objects and all are Active."""
 
-    async def active(objects: list[Raw]) -> bool:
-        return len(objects) == count and all(o.get("status", {}).get("phase") == "Active" for o in objects)
+    async def is_met(objects: list[Raw]) -> bool:
+        return len(objects) == count and all(obj.get("status", {}).get("phase") == "Active" for obj in objects)
 
-    return active
+    return is_met
 
 
-def _count() -> int:
+def _count_manifests() -> int:
     return len(list(yaml.safe_load_all(MANIFESTS.read_text())))
 
 
-def nothing(endpoints: Endpoints) -> Condition:
+def all_deleted(endpoints: StackEndpoints) -> Predicate:
     """Holds once neither objects nor cloud resources are left."""
 
-    async def gone(objects: list[Raw]) -> bool:
+    async def is_met(objects: list[Raw]) -> bool:
         if objects:
             return False
         async with AsyncClient(timeout=30, trust_env=False) as http:
             return not (await http.get(f"{endpoints.admin}/state")).json()["resources"]
 
-    return gone
+    return is_met
 
 
-def check(seen: Figures, count: int) -> None:
+def check_statistics(stats: RunStatistics, count: int) -> None:
     """Raises `DemoFailed` unless `count` resources were created, each once, and all are gone."""
-    faults = {
-        f"{seen.made} resources were created instead of {count}": seen.made != count,
-        f"{seen.duplicates} pairs of resources existed at the same time for one object": seen.duplicates > 0,
-        f"{seen.leftovers} resources are left in the cloud": seen.leftovers > 0,
+    problems = {
+        f"{stats.created} resources were created instead of {count}": stats.created != count,
+        f"{stats.duplicates} pairs of resources existed at the same time for one object": stats.duplicates > 0,
+        f"{stats.leftovers} resources are left in the cloud": stats.leftovers > 0,
     }
-    found = [text for text, is_true in faults.items() if is_true]
+    found = [text for text, is_true in problems.items() if is_true]
     if found:
         raise DemoFailed("; ".join(found))

@@ -6,8 +6,8 @@ import json
 from collections.abc import Iterable
 from pathlib import Path
 
-from hooks.cli.demo.view import Condition, Row, View
-from hooks.cli.demo.world import DemoFailed, Kubectl, local_stack, requests
+from hooks.cli.demo.view import DemoRow, DemoView, Predicate
+from hooks.cli.demo.world import DemoFailed, Kubectl, run_local_stack, sum_metrics
 from hooks.clock import Clock
 from hooks.meta.objects import Raw
 
@@ -15,57 +15,59 @@ MANIFESTS = Path(__file__).parent / "component.yaml"
 CHART = Path(__file__).parent / "chart"
 DISHES = "risotto tiramisu"
 """The value in the Secret. The chart has another default."""
-WRITES = 'component_kubernetes_request_duration_seconds_count(?=.*verb="(POST|PUT|PATCH|DELETE)").*'
-DONE = ("Ready", "Completed")
-SHORT = {"CustomResourceDefinition": "CRD"}
-PHASES = {"ScheduledForApplication": "waiting", "ScheduledForDeletion": "waiting"}
+WRITES_METRIC = 'component_kubernetes_request_duration_seconds_count(?=.*verb="(POST|PUT|PATCH|DELETE)").*'
+FINISHED_PHASES = ("Ready", "Completed")
+SHORT_KINDS = {"CustomResourceDefinition": "CRD"}
+PHASE_LABELS = {"ScheduledForApplication": "waiting", "ScheduledForDeletion": "waiting"}
 
 
-async def play(folder: Path, _timings: str, _seed: int, clock: Clock) -> int:
+async def run_demo(folder: Path, _timings: str, _seed: int, clock: Clock) -> int:
     """Returns 0. Raises `DemoFailed` at the first unexpected result."""
-    view = View(clock, rows, message)
-    view.say("Starting a small Kubernetes API, a small Metacontroller and the webhooks")
-    async with local_stack(folder, clock, "--operator", "component") as endpoints:
+    view = DemoView(clock, to_rows, status_message)
+    view.print_heading("Starting a small Kubernetes API, a small Metacontroller and the webhooks")
+    async with run_local_stack(folder, clock, "--operator", "component") as endpoints:
         kubectl = Kubectl(endpoints.kubeconfig, "components")
-        before = await _objects(kubectl)
+        before = await _list_all_objects(kubectl)
         seconds = {}
 
-        view.say("kubectl apply -f blueprint.json -f component.yaml (a Helm chart, a Secret with values, a Component)")
-        began = clock.monotonic()
-        view.quote(await kubectl("apply", "-f", _blueprint(folder, 1), "-f", str(MANIFESTS)))
-        await view.until(kubectl, _ready(1), began, "the Component did not become Ready")
-        seconds["ready after"] = clock.monotonic() - began
-        view.quote(await _check_cluster(kubectl, 1))
-
-        view.say("kubectl apply -f blueprint.json (now with appVersion 2 in Chart.yaml)")
-        began = clock.monotonic()
-        view.quote(await kubectl("apply", "-f", _blueprint(folder, 2)))
-        await view.until(kubectl, _ready(2), began, "the new version did not become Ready")
-        seconds["new version ready after"] = clock.monotonic() - began
-        view.quote(await _check_cluster(kubectl, 2))
-
-        view.say("kubectl delete component shop (and then the Blueprint and the Secret)")
-        began = clock.monotonic()
-        view.quote(await kubectl("delete", "component", "shop", "--wait=false"))
-        await view.until(kubectl, _gone, began, "the Component was not deleted")
-        view.quote(await kubectl("delete", "blueprint/shop", "secret/shop-values"))
-        seconds["all gone after"] = clock.monotonic() - began
-
-        writes = await requests(endpoints, f'{WRITES}resource="(?!events)')
-        events = await requests(endpoints, f'{WRITES}resource="events')
-        left = sorted(await _objects(kubectl) - before)
-        view.say("Summary")
-        times = {name: f"{value:.1f} s" for name, value in seconds.items()}
-        view.values(
-            {**times, "writes to the cluster": f"{writes}, and {events} Events", "leftovers": str(len(left))}, 24
+        view.print_heading(
+            "kubectl apply -f blueprint.json -f component.yaml (a Helm chart, a Secret with values, a Component)"
         )
-    if left:
-        raise DemoFailed(f"these objects are left in the cluster: {', '.join(left)}")
-    view.say("demo: everything went as expected, and no process is left running")
+        start = clock.monotonic()
+        view.print_output(await kubectl("apply", "-f", _write_blueprint(folder, 1), "-f", str(MANIFESTS)))
+        await view.wait_until(kubectl, _ready_at_revision(1), start, "the Component did not become Ready")
+        seconds["ready after"] = clock.monotonic() - start
+        view.print_output(await _check_cluster(kubectl, 1))
+
+        view.print_heading("kubectl apply -f blueprint.json (now with appVersion 2 in Chart.yaml)")
+        start = clock.monotonic()
+        view.print_output(await kubectl("apply", "-f", _write_blueprint(folder, 2)))
+        await view.wait_until(kubectl, _ready_at_revision(2), start, "the new version did not become Ready")
+        seconds["new version ready after"] = clock.monotonic() - start
+        view.print_output(await _check_cluster(kubectl, 2))
+
+        view.print_heading("kubectl delete component shop (and then the Blueprint and the Secret)")
+        start = clock.monotonic()
+        view.print_output(await kubectl("delete", "component", "shop", "--wait=false"))
+        await view.wait_until(kubectl, _is_deleted, start, "the Component was not deleted")
+        view.print_output(await kubectl("delete", "blueprint/shop", "secret/shop-values"))
+        seconds["all gone after"] = clock.monotonic() - start
+
+        writes = await sum_metrics(endpoints, f'{WRITES_METRIC}resource="(?!events)')
+        events = await sum_metrics(endpoints, f'{WRITES_METRIC}resource="events')
+        leftovers = sorted(await _list_all_objects(kubectl) - before)
+        view.print_heading("Summary")
+        times = {name: f"{value:.1f} s" for name, value in seconds.items()}
+        view.print_values(
+            {**times, "writes to the cluster": f"{writes}, and {events} Events", "leftovers": str(len(leftovers))}, 24
+        )
+    if leftovers:
+        raise DemoFailed(f"these objects are left in the cluster: {', '.join(leftovers)}")
+    view.print_heading("demo: everything went as expected, and no process is left running")
     return 0
 
 
-def _blueprint(folder: Path, version: int) -> str:
+def _write_blueprint(folder: Path, version: int) -> str:
     """Writes a Blueprint with the files of the chart, and returns its path."""
     files = {path.relative_to(CHART).as_posix(): path.read_text() for path in CHART.rglob("*") if path.is_file()}
     files["Chart.yaml"] = files["Chart.yaml"].replace('appVersion: "1"', f'appVersion: "{version}"')
@@ -77,46 +79,46 @@ def _blueprint(folder: Path, version: int) -> str:
     return str(file)
 
 
-def rows(components: list[Raw]) -> list[Row]:
+def to_rows(components: list[Raw]) -> list[DemoRow]:
     """Returns what the view shows: each Component, and its objects in the order in which they are applied."""
     found = []
     for component in components:
         status = component.get("status", {})
-        found.append(Row("Component shop", status.get("state") or "Pending"))
+        found.append(DemoRow("Component shop", status.get("state") or "Pending"))
         for item in sorted(status.get("inventory", ()), key=lambda item: item["applyOrder"]):
-            phase = PHASES.get(item["phase"], item["phase"])
-            kind = SHORT.get(item["kind"], item["kind"])
-            found.append(Row(f"  wave {item['applyOrder']:4}: {kind} {item['name']}", phase))
+            phase = PHASE_LABELS.get(item["phase"], item["phase"])
+            kind = SHORT_KINDS.get(item["kind"], item["kind"])
+            found.append(DemoRow(f"  wave {item['applyOrder']:4}: {kind} {item['name']}", phase))
     return found
 
 
-def message(components: list[Raw]) -> str:
+def status_message(components: list[Raw]) -> str:
     """Returns what the Component says about its progress."""
-    conditions = (condition for one in components for condition in one.get("status", {}).get("conditions", ()))
+    conditions = (condition for obj in components for condition in obj.get("status", {}).get("conditions", ()))
     return next((str(condition["message"]) for condition in conditions), "")
 
 
-def _ready(revision: int) -> Condition:
+def _ready_at_revision(revision: int) -> Predicate:
     """Holds once the Component is Ready with this revision of the Blueprint. Checks the order of waves until then."""
 
-    async def ready(components: list[Raw]) -> bool:
+    async def is_met(components: list[Raw]) -> bool:
         status = components[0].get("status", {})
         _check_waves(status.get("inventory", ()))
         return bool(status.get("state") == "Ready" and status["lastAppliedRevision"] == f"generation:{revision}")
 
-    return ready
+    return is_met
 
 
 def _check_waves(inventory: Iterable[Raw]) -> None:
     """Checks that no object is written before all objects of earlier waves are ready."""
     items = list(inventory)
-    unfinished = min((item["applyOrder"] for item in items if item["phase"] not in DONE), default=0)
+    unfinished = min((item["applyOrder"] for item in items if item["phase"] not in FINISHED_PHASES), default=0)
     for item in items:
         if item["phase"] in ("Creating", "Updating") and item["applyOrder"] > unfinished:
             raise DemoFailed(f"{item['kind']} {item['name']} was written before wave {unfinished} was ready")
 
 
-async def _gone(components: list[Raw]) -> bool:
+async def _is_deleted(components: list[Raw]) -> bool:
     return not components
 
 
@@ -140,7 +142,7 @@ async def _check_cluster(kubectl: Kubectl, version: int) -> str:
     return f"checked: image {image}; dishes from the Secret ({dishes}); the hook Job ran and is gone"
 
 
-async def _objects(kubectl: Kubectl) -> set[str]:
+async def _list_all_objects(kubectl: Kubectl) -> set[str]:
     """Returns all objects in the cluster, except for Events."""
     kinds = (await kubectl("api-resources", "--verbs=list", "-o", "name")).split()
     listed = ",".join(kind for kind in kinds if not kind.startswith("events"))

@@ -27,17 +27,17 @@ COLOURS = {
     "waiting": "dim",
 }
 GONE = "gone"
-WIDTH = 40
+NAME_WIDTH = 40
 """Width of the name column."""
-PATIENCE = 300.0
+WAIT_TIMEOUT = 300.0
 """Seconds to wait for a state. The slowest takes about a minute, with `realistic` timings of the cloud."""
-EVERY = 0.4
+REFRESH_INTERVAL = 0.4
 
 
-Condition = Callable[[list[Raw]], Awaitable[bool]]
+Predicate = Callable[[list[Raw]], Awaitable[bool]]
 
 
-class Row(NamedTuple):
+class DemoRow(NamedTuple):
     """What the view shows of an object."""
 
     name: str
@@ -45,7 +45,7 @@ class Row(NamedTuple):
     message: str = ""
 
 
-class View:
+class DemoView:
     """Prints the progress to stdout.
 
     `rows` says what to show of the objects that kubectl returns, and `headline` what to say above them.
@@ -54,11 +54,11 @@ class View:
     def __init__(
         self,
         clock: Clock,
-        rows: Callable[[list[Raw]], list[Row]],
+        rows: Callable[[list[Raw]], list[DemoRow]],
         headline: Callable[[list[Raw]], str] = lambda _: "",
-        patience: float = PATIENCE,
+        timeout: float = WAIT_TIMEOUT,
     ) -> None:
-        self._patience = patience
+        self._timeout = timeout
         self._clock = clock
         self._rows = rows
         self._headline = headline
@@ -66,33 +66,33 @@ class View:
         self._phases: dict[str, str] = {}
         self._live: Live | None = None
 
-    def say(self, text: str) -> None:
+    def print_heading(self, text: str) -> None:
         self._console.print(Text(f"\n{text}", style="bold"))
 
-    def quote(self, text: str) -> None:
+    def print_output(self, text: str) -> None:
         """Prints the output of a command, indented."""
         self._console.print(Text("\n".join(f"  {line}" for line in text.strip().splitlines()), style="dim"))
 
-    def values(self, values: Mapping[str, str], width: int = WIDTH) -> None:
+    def print_values(self, values: Mapping[str, str], width: int = NAME_WIDTH) -> None:
         """Prints one line for each name and its value."""
         for name, value in values.items():
             self._console.print(Text(f"  {name:<{width}} {value}".rstrip()))
 
-    async def until(self, kubectl: Kubectl, condition: Condition, began: float, failure: str) -> list[Raw]:
+    async def wait_until(self, kubectl: Kubectl, predicate: Predicate, start: float, failure: str) -> list[Raw]:
         """Shows the phases until the condition holds, and returns the objects."""
-        with self._redrawn():
+        with self._live_table():
             while True:
-                objects = await kubectl.objects()
-                elapsed = self._clock.monotonic() - began
+                objects = await kubectl.list_objects()
+                elapsed = self._clock.monotonic() - start
                 self._show(self._rows(objects), elapsed, self._headline(objects))
-                if await condition(objects):
+                if await predicate(objects):
                     return objects
-                if elapsed > self._patience:
-                    raise DemoFailed(f"{failure} within {self._patience:.0f} s:\n{await kubectl.listing()}")
-                await self._clock.sleep(EVERY)
+                if elapsed > self._timeout:
+                    raise DemoFailed(f"{failure} within {self._timeout:.0f} s:\n{await kubectl.get_table()}")
+                await self._clock.sleep(REFRESH_INTERVAL)
 
     @contextmanager
-    def _redrawn(self) -> Iterator[None]:
+    def _live_table(self) -> Iterator[None]:
         """On a terminal, redraws one table while the block runs."""
         if not self._console.is_terminal:
             yield
@@ -101,20 +101,20 @@ class View:
             yield
         self._live = None
 
-    def _show(self, rows: list[Row], elapsed: float, headline: str) -> None:
+    def _show(self, rows: list[DemoRow], elapsed: float, headline: str) -> None:
         """Shows the phases. Objects that no longer exist are shown as gone, at their former place."""
-        now = {**dict.fromkeys(self._phases, GONE), **{row.name: row.phase for row in rows}}
+        phases = {**dict.fromkeys(self._phases, GONE), **{row.name: row.phase for row in rows}}
         if self._live is not None:
             line = Text(f"{elapsed:.1f} s  {headline}", no_wrap=True, overflow="ellipsis")
-            self._live.update(Group(line, _table(rows, now)))
+            self._live.update(Group(line, _build_table(rows, phases)))
         else:
-            for name, phase in now.items():
+            for name, phase in phases.items():
                 if self._phases.get(name) != phase:
-                    self._console.print(Text(f"  {elapsed:5.1f} s  {name:<{WIDTH}} {phase}"))
-        self._phases = now
+                    self._console.print(Text(f"  {elapsed:5.1f} s  {name:<{NAME_WIDTH}} {phase}"))
+        self._phases = phases
 
 
-def _table(rows: list[Row], phases: dict[str, str]) -> Table:
+def _build_table(rows: list[DemoRow], phases: dict[str, str]) -> Table:
     """Returns the table; it has messages only if there are any."""
     messages = {row.name: row.message for row in rows if row.message}
     table = Table()

@@ -12,22 +12,22 @@ from functools import partial
 from pathlib import Path
 from shlex import quote
 
-from hooks.cli.deploy.bundle import Bundle, bundle
+from hooks.cli.deploy.bundle import Bundle, build_bundle
 from hooks.cli.deploy.secret_scan import find_secrets, has_private_key
-from hooks.cli.deploy.sending import Refused, has_secret_files, send
-from hooks.cli.deploy.values import given_values, large_numbers
-from hooks.cli.deploy.verdict import longest_wait
-from hooks.cli.deploy.waves import follow
+from hooks.cli.deploy.sending import DeployError, apply_bundle, has_secret_files
+from hooks.cli.deploy.values import merge_values, note_large_numbers
+from hooks.cli.deploy.verdict import default_timeout
+from hooks.cli.deploy.waves import wait_for_component
 from hooks.cli.render import as_yaml
-from hooks.cli.shared.cluster import Cluster, add_kubeconfig, with_cluster
-from hooks.cli.shared.operators import missing
+from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, with_cluster
+from hooks.cli.shared.operators import check_installed
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.render.fault import BadInput
 from hooks.component.sources.secret_files import secret_name
 from hooks.meta.objects import Raw
 from hooks.meta.text import one_line
 from hooks.meta.times import format_duration, parse_duration
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 
 EXAMPLES = """
 %(prog)s web ./chart --values production.yaml --set image.tag=1.4
@@ -39,17 +39,19 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("name", type=_name, metavar="NAME", help="of the Component, its Blueprint and the release")
+    parser.add_argument(
+        "name", type=_parse_name, metavar="NAME", help="of the Component, its Blueprint and the release"
+    )
     parser.add_argument(
         "folder", type=Path, metavar="FOLDER", help="a chart, also as .tgz, a kustomization, or plain manifests"
     )
-    for flags, form, text in (
+    for flags, metavar, text in (
         (("-f", "--values"), "FILE", "values as YAML; - is stdin"),
         (("--set",), "KEY=VALUE", "values as in Helm: a.b=1,c[0]=x,d={y,z}"),
         (("--set-string",), "KEY=VALUE", "as --set, but each value is a text"),
         (("--set-file",), "KEY=FILE", "as --set, but each value is the content of a file"),
     ):
-        parser.add_argument(*flags, action="append", default=[], metavar=form, help=f"{text}; repeatable")
+        parser.add_argument(*flags, action="append", default=[], metavar=metavar, help=f"{text}; repeatable")
     parser.add_argument(
         "--templates",
         action=BooleanOptionalAction,
@@ -75,7 +77,7 @@ def add_arguments(parser: ArgumentParser) -> None:
         help="objects that are not ready by then have failed (spec.timeout, at first 10m); later runs keep this",
     )
     parser.add_argument("-o", "--output", choices=("yaml",), help="print the objects, and use no cluster")
-    parser.add_argument("-n", "--namespace", type=_name, help="namespace (default: that of the context)")
+    parser.add_argument("-n", "--namespace", type=_parse_name, help="namespace (default: that of the context)")
     add_kubeconfig(parser)
     parser.add_argument(
         "--timeout",
@@ -86,82 +88,87 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Returns 0 if the Component is Ready, 1 if it fails, 2 if the input is wrong, and 3 after the timeout."""
-    if lacking := missing("component"):
-        _say(lacking)
+    if problem := check_installed("component"):
+        _print_stderr(problem)
         return 2
-    from hooks.cli.deploy.packing import pack  # noqa: PLC0415 - it needs the extra
+    from hooks.cli.deploy.packing import pack_files  # noqa: PLC0415 - it needs the extra
 
     try:
-        values = given_values(args.values, args.set, args.set_string, args.set_file)
-        source = pack(args.folder, args.templates, [Path(name) for name in args.values])
-        _say(*(f"note: {note}" for note in (*source.notes, *large_numbers(args.set))))
+        values = merge_values(args.values, args.set, args.set_string, args.set_file)
+        source = pack_files(args.folder, args.templates, [Path(name) for name in args.values])
+        _print_stderr(*(f"note: {note}" for note in (*source.notes, *note_large_numbers(args.set))))
         secrets = find_secrets(source.files, templates=not source.literal)
-        make = partial(bundle, args.name, source, values, _fields(args))
-        made = make(secrets if args.secret_files else ())
-    except (BadInput, Unreadable) as fault:
-        _say(*fault.args)
+        build = partial(build_bundle, args.name, source, values, _spec_fields(args))
+        built = build(secrets if args.secret_files else ())
+    except (BadInput, InvalidFileError) as error:
+        _print_stderr(*error.args)
         return 2
     if has_private_key(json.dumps(values, default=str)):
-        _say("warning: the values have a private key, which readers of the Component can see: use spec.valuesFrom")
+        _print_stderr(
+            "warning: the values have a private key, which readers of the Component can see: use spec.valuesFrom"
+        )
     if args.output:
-        _report_secrets(secrets, made)
-        secret = made.secret(args.namespace)
+        _report_secrets(secrets, built)
+        secret = built.secret(args.namespace)
         if secret:
-            _say("warning: the output has this Secret unencrypted: apply it, but do not commit it")
-        sys.stdout.buffer.write(as_yaml([*filter(None, [secret]), *made.objects(args.namespace)]).encode())
+            _print_stderr("warning: the output has this Secret unencrypted: apply it, but do not commit it")
+        sys.stdout.buffer.write(as_yaml([*filter(None, [secret]), *built.objects(args.namespace)]).encode())
         return 0
     try:
-        return with_cluster("deploy", args, partial(_deploy, made, make, secrets, args))
+        return with_cluster("deploy", args, partial(_deploy, built, build, secrets, args))
     except KeyboardInterrupt:
-        _say("interrupted. The operator goes on with what it has received; run the command again to follow it")
+        _print_stderr("interrupted. The operator goes on with what it has received; run the command again to follow it")
         return 130
 
 
 async def _deploy(
-    made: Bundle,
-    make: Callable[[Collection[str]], Bundle],
+    built: Bundle,
+    build: Callable[[Collection[str]], Bundle],
     secrets: Mapping[str, str],
     args: Namespace,
-    cluster: Cluster,
+    cluster: ApiClient,
 ) -> int:
-    """`make` returns the bundle with the given files in the Secret."""
+    """`build` returns the bundle with the given files in the Secret."""
     namespace = args.namespace or cluster.namespace
-    print(one_line(f"Component {namespace}/{made.name} at {cluster.server}: {made.summary}"), flush=True)
+    print(one_line(f"Component {namespace}/{built.name} at {cluster.server}: {built.summary}"), flush=True)
     try:
-        if secrets and args.secret_files is None and await has_secret_files(made.name, namespace, cluster):
-            made = make(secrets)
-        _report_secrets(secrets, made)
-        component = await send(made, namespace, cluster, args.templates is not None, _say)
-    except Refused as fault:
-        _say(str(fault))
+        if secrets and args.secret_files is None and await has_secret_files(built.name, namespace, cluster):
+            built = build(secrets)
+        _report_secrets(secrets, built)
+        component = await apply_bundle(built, namespace, cluster, args.templates is not None, _print_stderr)
+    except DeployError as error:
+        _print_stderr(str(error))
         return 1
-    except BadInput as fault:
-        _say(*fault.args)
+    except BadInput as error:
+        _print_stderr(*error.args)
         return 2
     if args.timeout == timedelta(0):
         return 0
-    code, text = await follow(component, cluster, args.timeout or longest_wait(component))
+    code, text = await wait_for_component(component, cluster, args.timeout or default_timeout(component))
     if code:
-        _say(text, f"for the cause, run: {args.program} why component/{made.name} -n {namespace}{_connection(args)}")
+        _print_stderr(
+            text,
+            f"for the cause, run: {args.program} why component/{built.name} -n {namespace}{_connection_flags(args)}",
+        )
     else:
         print(one_line(text))
     return code
 
 
-def _report_secrets(secrets: Mapping[str, str], made: Bundle) -> None:
+def _report_secrets(secrets: Mapping[str, str], built: Bundle) -> None:
     """Names each file with a secret, and says where it is stored."""
-    if made.secret_files:
-        _say(f"note: kept in the Secret {secret_name(made.name)}: {', '.join(secrets)}")
+    if built.secret_files:
+        _print_stderr(f"note: kept in the Secret {secret_name(built.name)}: {', '.join(secrets)}")
     elif secrets:
-        ignore_file = ".helmignore" if "Chart.yaml" in made.blueprint.get("files", ()) else ".component-ignore"
-        _say(
-            *(f"warning: {path} {what}" for path, what in secrets.items()),
+        ignore_file = ".helmignore" if "Chart.yaml" in built.blueprint.get("files", ()) else ".component-ignore"
+        _print_stderr(
+            *(f"warning: {path} {finding}" for path, finding in secrets.items()),
             "warning: all readers of the Blueprint can read these files. Add --secret-files to keep them in a Secret "
             f"instead, encrypt them with SOPS, or list those that are not needed in {ignore_file}",
         )
 
 
-def _fields(args: Namespace) -> Raw:
+def _spec_fields(args: Namespace) -> Raw:
     return {
         "serviceAccountName": args.service_account,
         "rollback": args.history and {"history": args.history},
@@ -169,20 +176,20 @@ def _fields(args: Namespace) -> Raw:
     }
 
 
-def _connection(args: Namespace) -> str:
+def _connection_flags(args: Namespace) -> str:
     """Returns the options with which another command reaches the same cluster."""
-    given = {"--kubeconfig": args.kubeconfig, "--context": args.context}
+    options = {"--kubeconfig": args.kubeconfig, "--context": args.context}
     return " --local" * bool(args.local) + "".join(
-        f" {flag} {quote(str(value))}" for flag, value in given.items() if value
+        f" {flag} {quote(str(value))}" for flag, value in options.items() if value
     )
 
 
-def _say(*lines: str) -> None:
+def _print_stderr(*lines: str) -> None:
     for line in lines:
         print(f"deploy: {one_line(line, 4096)}", file=sys.stderr)
 
 
-def _name(text: str) -> str:
+def _parse_name(text: str) -> str:
     if not OBJECT_NAME.fullmatch(text) or re.search(r"\.[-.]|-\.", text):
         raise ArgumentTypeError(f"{text!r} is no valid name: use lower-case letters, digits and hyphens")
     return text

@@ -6,23 +6,23 @@ import os
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from hooks.cli.deploy.bundle import too_large
+from hooks.cli.deploy.bundle import too_large_message
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text
-from hooks.reading.text import wrongly_encoded
+from hooks.reading.text import find_bad_encoding
 
-MOST_BYTES = 64 << 20
+MAX_READ_BYTES = 64 << 20
 """More is not even read."""
 
 
-class Disk:
-    """Names files by their path below `top`. Follows links, as Helm and kubectl do, but never into `.git`."""
+class FolderReader:
+    """Names files by their path below `root`. Follows links, as Helm and kubectl do, but never into `.git`."""
 
-    def __init__(self, top: Path) -> None:
-        self.top = top
-        self._left = MOST_BYTES
+    def __init__(self, root: Path) -> None:
+        self.root = root
+        self._bytes_left = MAX_READ_BYTES
 
-    def names(self, folder: str = "", parents: tuple[str, ...] = ()) -> Iterator[str]:
+    def walk(self, folder: str = "", parents: tuple[str, ...] = ()) -> Iterator[str]:
         """Yields a folder that cannot be listed with a slash at its end. That is a fault only if it is needed."""
         real = os.path.realpath(self.path(folder))
         try:
@@ -33,44 +33,44 @@ class Disk:
             yield f"{folder}/"
         for entry in entries or ():
             name = f"{folder}/{as_text(os.fsencode(entry.name))}".removeprefix("/")
-            if self.in_git(name):
+            if self.is_in_git(name):
                 continue
             if os.path.isdir(entry):  # noqa: PTH112 - Path.is_dir raises without the right to look
-                yield from self.names(name, (*parents, real))
+                yield from self.walk(name, (*parents, real))
             else:
                 yield name
 
     def path(self, name: str) -> Path:
         """Names are UTF-8, whatever the locale is."""
-        return self.top / os.fsdecode(as_bytes(name))
+        return self.root / os.fsdecode(as_bytes(name))
 
-    def shown(self, name: str) -> str:
+    def display_path(self, name: str) -> str:
         return os.path.relpath(self.path(name))
 
-    def in_git(self, name: str) -> bool:
-        real = Path(os.path.relpath(os.path.realpath(self.path(name)), self.top))
+    def is_in_git(self, name: str) -> bool:
+        real = Path(os.path.relpath(os.path.realpath(self.path(name)), self.root))
         return ".git" in (*real.parts, *name.split("/"))
 
-    def has(self, name: str) -> bool:
+    def has_file(self, name: str) -> bool:
         """A broken link counts, so that it is reported and not taken for a file that was removed."""
         path = self.path(name)
-        return os.path.lexists(path) and not os.path.isdir(path) and not self.in_git(name)  # noqa: PTH112 - as above
+        return os.path.lexists(path) and not os.path.isdir(path) and not self.is_in_git(name)  # noqa: PTH112 - as above
 
     def read(self, names: Iterable[str]) -> dict[str, bytes]:
         """Raises BadInput with all files that cannot be read. Without them, the operator would delete their objects."""
-        files, faults = {}, []
+        files, problems = {}, []
         for name in names:
             try:
-                files[name] = self._read(name)
-            except OSError as fault:
-                faults.append(
-                    f"cannot read {self.shown(name)}: {fault.strerror}. Mend that, or put it in an ignore file"
+                files[name] = self._read_file(name)
+            except OSError as error:
+                problems.append(
+                    f"cannot read {self.display_path(name)}: {error.strerror}. Mend that, or put it in an ignore file"
                 )
-        if faults:
-            raise BadInput(*faults)
+        if problems:
+            raise BadInput(*problems)
         return files
 
-    def _read(self, name: str) -> bytes:
+    def _read_file(self, name: str) -> bytes:
         path = self.path(name)
         size = path.stat().st_size
         if name.endswith("/"):
@@ -78,9 +78,9 @@ class Disk:
             raise OSError(0, "it is a link to a folder that contains it")
         if not path.is_file():
             raise OSError(0, "it is a pipe, a socket or a device")
-        if wrongly_encoded(name):
+        if find_bad_encoding(name):
             raise OSError(0, "its name is not UTF-8")
-        self._left -= size
-        if self._left < 0:
-            raise BadInput(too_large(f"more than {MOST_BYTES >> 20} MiB", self.shown(name)))
+        self._bytes_left -= size
+        if self._bytes_left < 0:
+            raise BadInput(too_large_message(f"more than {MAX_READ_BYTES >> 20} MiB", self.display_path(name)))
         return path.read_bytes()

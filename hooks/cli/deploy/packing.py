@@ -7,179 +7,203 @@ import posixpath
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 
-from hooks.cli.deploy.bundle import Source
-from hooks.cli.deploy.disk import Disk
+from hooks.cli.deploy.bundle import PackedFiles
+from hooks.cli.deploy.disk import FolderReader
 from hooks.component.archive import unpack
 from hooks.component.render import kustomize
-from hooks.component.render.documents import read, read_map
+from hooks.component.render.documents import find_objects, read_map
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes, as_text, below, contains, not_ignored, resolved
+from hooks.component.render.files import apply_ignore_file, as_bytes, as_text, files_below, is_inside, resolve_path
 from hooks.component.render.helm import ignore
-from hooks.component.render.helm.charts import CHART
-from hooks.component.render.kustomize_paths import NAMES, Outside, kustomization_in
-from hooks.component.render.selection import ENDINGS, manifests, wrong_folder
-from hooks.component.render.templates import CONFIG, IGNORE
-from hooks.meta.text import some_of
+from hooks.component.render.helm.charts import CHART_FILE
+from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, OutsideSourceError, kustomization_in
+from hooks.component.render.selection import MANIFEST_SUFFIXES, find_manifests, suggest_folder
+from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
+from hooks.meta.text import list_first
 from hooks.reading.files import read_file
 
 
-def pack(given: Path, templates: bool | None, values_files: Collection[Path] = ()) -> Source:
+def pack_files(location: Path, templates: bool | None, values_files: Collection[Path] = ()) -> PackedFiles:
     """Returns the files, and notes on those that are left out. Raises BadInput or `Unreadable`."""
-    if not os.path.isdir(given):  # noqa: PTH112 - Path.is_dir raises without the right to look
-        return _from_file(given, bool(templates))
-    disk = Disk(given.resolve())
-    names = list(disk.names())
+    if not os.path.isdir(location):  # noqa: PTH112 - Path.is_dir raises without the right to look
+        return _pack_single_file(location, bool(templates))
+    reader = FolderReader(location.resolve())
+    names = list(reader.walk())
     if names == ["/"]:
-        disk.read(names)
-    kept = _not_ignored(disk, names)
-    notes = _left_out(f"by {IGNORE}", names, kept)
-    if CHART in names:
-        rules = disk.read({ignore.FILE} & set(names))
-        loaded = ignore.not_helmignored(dict.fromkeys(kept, b"") | rules).keys() & kept
-        notes += _left_out(f"by {ignore.FILE}", kept, loaded)
-        source = Source("a chart", disk.read(sorted(loaded | {CHART})))
-    elif templates or (templates is None and CONFIG in names):
+        reader.read(names)
+    kept = _filter_ignored(reader, names)
+    notes = _note_omitted(f"by {IGNORE_FILE}", names, kept)
+    if CHART_FILE in names:
+        rules = reader.read({ignore.HELMIGNORE} & set(names))
+        loaded = ignore.apply_helmignore(dict.fromkeys(kept, b"") | rules).keys() & kept
+        notes += _note_omitted(f"by {ignore.HELMIGNORE}", kept, loaded)
+        source = PackedFiles("a chart", reader.read(sorted(loaded | {CHART_FILE})))
+    elif templates or (templates is None and CONFIG_FILE in names):
         values = {os.path.realpath(file) for file in values_files}
-        used = [name for name in kept if os.path.realpath(disk.path(name)) not in values]
-        source = _with_bases(disk.top, used, _templates(disk, names, used))
-        notes = _left_out(f"by {IGNORE} or as values", names, below(source.files, source.path))
+        used = [name for name in kept if os.path.realpath(reader.path(name)) not in values]
+        source = _pack_with_bases(reader.root, used, _read_templates(reader, names, used))
+        notes = _note_omitted(f"by {IGNORE_FILE} or as values", names, files_below(source.files, source.path))
     else:
-        is_built = any(name in kept for name in NAMES)
-        source = _with_bases(disk.top, kept) if is_built else _plain(given, disk.read(_candidates(kept)))
-        why = "because no kustomization names them" if is_built else "because they are no manifests"
-        notes += _left_out(why, [name for name in kept if name != IGNORE], below(source.files, source.path))
-    return source._replace(notes=notes + _from_outside(disk, source))
+        is_kustomization = any(name in kept for name in KUSTOMIZATION_FILES)
+        source = (
+            _pack_with_bases(reader.root, kept)
+            if is_kustomization
+            else _pack_manifests(location, reader.read(_manifest_candidates(kept)))
+        )
+        reason = "because no kustomization names them" if is_kustomization else "because they are no manifests"
+        notes += _note_omitted(
+            reason, [name for name in kept if name != IGNORE_FILE], files_below(source.files, source.path)
+        )
+    return source._replace(notes=notes + _note_outside_files(reader, source))
 
 
-def _from_file(file: Path, templates: bool) -> Source:
+def _pack_single_file(file: Path, templates: bool) -> PackedFiles:
     content = read_file(file)
     if not content.startswith(b"\x1f\x8b"):
-        if file.name in (CHART, *NAMES):
+        if file.name in (CHART_FILE, *KUSTOMIZATION_FILES):
             raise BadInput(f"{file} is only one file of several: name its folder, {file.parent}")
         files = {"manifests.yaml": content}
-        return Source("templates", files) if templates else _plain(file, files)
+        return PackedFiles("templates", files) if templates else _pack_manifests(file, files)
     unpacked = unpack(content)
     if isinstance(unpacked, str):
         raise BadInput(f"{file}: {unpacked}")
     tops = {name.partition("/")[0] for name in unpacked}
-    inner = below(unpacked, tops.pop()) if len(tops) == 1 else {}
-    if CHART not in inner:
+    inner = files_below(unpacked, tops.pop()) if len(tops) == 1 else {}
+    if CHART_FILE not in inner:
         raise BadInput(f"{file} is no packed chart: unpack it, and name the folder with the manifests")
     # Helm does not apply .helmignore to an archive, but the operator would apply it to these files.
-    return Source(
-        "a chart", {name: inner[name] for name in inner if name != ignore.FILE and ".git" not in name.split("/")}
+    return PackedFiles(
+        "a chart", {name: inner[name] for name in inner if name != ignore.HELMIGNORE and ".git" not in name.split("/")}
     )
 
 
-def _not_ignored(disk: Disk, names: Sequence[str]) -> list[str]:
-    return list(not_ignored(dict.fromkeys(names, b"") | disk.read({IGNORE} & set(names)), IGNORE))
+def _filter_ignored(reader: FolderReader, names: Sequence[str]) -> list[str]:
+    return list(apply_ignore_file(dict.fromkeys(names, b"") | reader.read({IGNORE_FILE} & set(names)), IGNORE_FILE))
 
 
-def _candidates(names: Iterable[str]) -> list[str]:
+def _manifest_candidates(names: Iterable[str]) -> list[str]:
     """A folder that cannot be listed may contain manifests."""
-    return [name for name in names if name.lower().endswith((*ENDINGS, "/")) or posixpath.basename(name) in NAMES]
+    return [
+        name
+        for name in names
+        if name.lower().endswith((*MANIFEST_SUFFIXES, "/")) or posixpath.basename(name) in KUSTOMIZATION_FILES
+    ]
 
 
-def _plain(given: Path, files: Mapping[str, bytes]) -> Source:
-    if advice := wrong_folder(files, str(given)):
+def _pack_manifests(location: Path, files: Mapping[str, bytes]) -> PackedFiles:
+    if advice := suggest_folder(files, str(location)):
         raise BadInput(advice.replace("set spec.path to", "deploy"))
-    chosen = {name: files[name] for name in manifests(files)}
-    shown = {str(given / name if given.is_dir() else given): content for name, content in chosen.items()}
-    objects, faults = read(shown)
-    if faults:
-        hint = ["if these files are templates, add --templates"] * any(b"{{" in one for one in chosen.values())
-        if hint and (given.absolute().parent / CHART).is_file():
-            raise BadInput(f"{given} is a part of a chart: deploy {given.absolute().parent}")
-        raise BadInput(*faults, *hint)
+    selected = {name: files[name] for name in find_manifests(files)}
+    by_display_path = {
+        str(location / name if location.is_dir() else location): content for name, content in selected.items()
+    }
+    objects, errors = find_objects(by_display_path)
+    if errors:
+        hint = ["if these files are templates, add --templates"] * any(b"{{" in data for data in selected.values())
+        if hint and (location.absolute().parent / CHART_FILE).is_file():
+            raise BadInput(f"{location} is a part of a chart: deploy {location.absolute().parent}")
+        raise BadInput(*errors, *hint)
     if not objects:
-        raise BadInput(f"{given} has no {CHART}, no {NAMES[0]} and no Kubernetes objects: name another folder")
-    return Source("plain manifests", chosen, literal=True)
+        raise BadInput(
+            f"{location} has no {CHART_FILE}, no {KUSTOMIZATION_FILES[0]} and no Kubernetes objects: name another folder"
+        )
+    return PackedFiles("plain manifests", selected, literal=True)
 
 
-def _templates(disk: Disk, names: Sequence[str], used: Sequence[str]) -> dict[str, bytes]:
+def _read_templates(reader: FolderReader, names: Sequence[str], used: Sequence[str]) -> dict[str, bytes]:
     """Adds the ignored files that a template names: they are ignored so that only `readFile` reads them."""
-    files = disk.read(used)
-    readers = b"\n".join(content for content in files.values() if b"readFile" in content)
-    wanted = (name for name in names if name in (CONFIG, IGNORE) or b'"%b"' % as_bytes(name) in readers)
-    return files | disk.read(name for name in wanted if name not in files)
+    files = reader.read(used)
+    calling_read_file = b"\n".join(content for content in files.values() if b"readFile" in content)
+    needed = (
+        name for name in names if name in (CONFIG_FILE, IGNORE_FILE) or b'"%b"' % as_bytes(name) in calling_read_file
+    )
+    return files | reader.read(name for name in needed if name not in files)
 
 
-def _with_bases(folder: Path, kept: Sequence[str], templates: Mapping[str, bytes] | None = None) -> Source:
+def _pack_with_bases(folder: Path, kept: Sequence[str], templates: Mapping[str, bytes] | None = None) -> PackedFiles:
     """Takes the nearest folder above as the top that contains all bases. They must be in the same repository."""
-    above = [folder, *folder.parents]
-    last = max((level for level, top in enumerate(above) if os.path.lexists(top / ".git")), default=len(above))
-    faults = []
-    for top in above[: last + 1]:
-        disk, path = Disk(top), resolved("", as_text(os.fsencode(folder.relative_to(top)))) or ""
+    ancestors = [folder, *folder.parents]
+    last = max(
+        (level for level, root in enumerate(ancestors) if os.path.lexists(root / ".git")), default=len(ancestors)
+    )
+    errors = []
+    for root in ancestors[: last + 1]:
+        reader, path = FolderReader(root), resolve_path("", as_text(os.fsencode(folder.relative_to(root)))) or ""
         try:
             if templates is None:
-                return Source("a kustomization", _named(disk, path, kept, {}), path=path, literal=True)
-            return Source("templates", _included(disk, path, kept, templates), path=path)
-        except Outside as fault:
-            faults.append(fault)
-    cause = str(faults[min(last, len(faults) - 1) if last < len(above) else 0]).partition(" is outside")[0]
+                return PackedFiles(
+                    "a kustomization", _read_kustomization(reader, path, kept, {}), path=path, literal=True
+                )
+            return PackedFiles("templates", _add_includes(reader, path, kept, templates), path=path)
+        except OutsideSourceError as error:
+            errors.append(error)
+    cause = str(errors[min(last, len(errors) - 1) if last < len(ancestors) else 0]).partition(" is outside")[0]
     raise BadInput(f"{cause} is an absolute path, or outside the git repository: use a relative path inside it")
 
 
-def _named(disk: Disk, path: str, kept: Sequence[str], files: dict[str, bytes]) -> dict[str, bytes]:
+def _read_kustomization(
+    reader: FolderReader, path: str, kept: Sequence[str], files: dict[str, bytes]
+) -> dict[str, bytes]:
     """Builds the kustomization, and adds what that has read to `files`."""
     inside = {posixpath.join(path, name) for name in kept}
 
     def load(names: Sequence[str]) -> dict[str, bytes]:
-        there = (name for name in names if (name in inside if contains(path, name) else disk.has(name)))
-        files.update(found := disk.read(there))
+        existing = (name for name in names if (name in inside if is_inside(path, name) else reader.has_file(name)))
+        files.update(found := reader.read(existing))
         return found
 
-    load([posixpath.join(path, name) for name in NAMES])
+    load([posixpath.join(path, name) for name in KUSTOMIZATION_FILES])
     kustomize.build(dict(files), path, load, False)
     return files
 
 
-def _included(disk: Disk, path: str, kept: Sequence[str], own: Mapping[str, bytes]) -> dict[str, bytes]:
+def _add_includes(
+    reader: FolderReader, path: str, kept: Sequence[str], templates: Mapping[str, bytes]
+) -> dict[str, bytes]:
     """Adds to templates what their settings include, and the bases that can be found without rendering."""
-    files = {posixpath.join(path, name): content for name, content in own.items()}
+    files = {posixpath.join(path, name): content for name, content in templates.items()}
     folders = [path]
     for folder in folders:
-        where = posixpath.join(folder, CONFIG)
-        config = read_map(where, files.get(where, b""))
+        config_path = posixpath.join(folder, CONFIG_FILE)
+        config = read_map(config_path, files.get(config_path, b""))
         for field in ("includedFiles", "includedKustomizations"):
             for entry in config[field] if isinstance(config.get(field), list) else ():
-                target = resolved(folder, str(entry))
+                target = resolve_path(folder, str(entry))
                 if target is None:
-                    raise Outside(f'{where}: "{entry}" in {field} is outside the source')
-                files |= _folder_or_file(disk, target, rendered=field != "includedFiles")
+                    raise OutsideSourceError(f'{config_path}: "{entry}" in {field} is outside the source')
+                files |= _read_include(reader, target, rendered=field != "includedFiles")
                 folders += [target] * (field != "includedFiles" and target not in folders)
     for folder in (folder for folder in folders if kustomization_in(files, folder)):
         try:
-            _named(disk, folder, kept if folder == path else list(below(files, folder)), files)
-        except Outside:
+            _read_kustomization(reader, folder, kept if folder == path else list(files_below(files, folder)), files)
+        except OutsideSourceError:
             raise
         except BadInput:  # templates need not be valid before they are rendered
             continue
     return files
 
 
-def _folder_or_file(disk: Disk, target: str, rendered: bool) -> dict[str, bytes]:
-    if not disk.path(target).is_dir() or disk.in_git(target):
-        return disk.read([target] * (not disk.in_git(target)))
-    inner = Disk(disk.path(target))
-    names = list(inner.names())
-    files = _templates(inner, names, _not_ignored(inner, names)) if rendered else inner.read(names)
+def _read_include(reader: FolderReader, target: str, rendered: bool) -> dict[str, bytes]:
+    if not reader.path(target).is_dir() or reader.is_in_git(target):
+        return reader.read([target] * (not reader.is_in_git(target)))
+    inner = FolderReader(reader.path(target))
+    names = list(inner.walk())
+    files = _read_templates(inner, names, _filter_ignored(inner, names)) if rendered else inner.read(names)
     return {posixpath.join(target, name): content for name, content in files.items()}
 
 
-def _left_out(why: str, names: Iterable[str], kept: Collection[str]) -> list[str]:
+def _note_omitted(reason: str, names: Iterable[str], kept: Collection[str]) -> list[str]:
     """Names a whole folder once."""
-    staying = set(kept)
-    used = {name.partition("/")[0] for name in staying}
-    gone = (name.partition("/") for name in names if name not in staying)
-    shown = list(dict.fromkeys(top + slash + rest * (top in used) for top, slash, rest in gone))
-    return [f"left out {why}: {some_of(shown)}"] if shown else []
+    kept_names = set(kept)
+    used = {name.partition("/")[0] for name in kept_names}
+    omitted = (name.partition("/") for name in names if name not in kept_names)
+    entries = list(dict.fromkeys(root + slash + rest * (root in used) for root, slash, rest in omitted))
+    return [f"left out {reason}: {list_first(entries)}"] if entries else []
 
 
-def _from_outside(disk: Disk, source: Source) -> list[str]:
+def _note_outside_files(reader: FolderReader, source: PackedFiles) -> list[str]:
     """Whoever may read the Blueprint can read these files, so the user must know that bases and links bring them."""
-    top = Disk(disk.top.parents[source.path.count("/")] if source.path else disk.top)
-    real = (Path(os.path.realpath(top.path(name))) for name in source.files)
-    outside = [os.path.relpath(file) for file in real if not file.is_relative_to(disk.top)]
+    root = FolderReader(reader.root.parents[source.path.count("/")] if source.path else reader.root)
+    real = (Path(os.path.realpath(root.path(name))) for name in source.files)
+    outside = [os.path.relpath(file) for file in real if not file.is_relative_to(reader.root)]
     return [f"packed from outside the folder: {', '.join(outside)}"] if outside else []

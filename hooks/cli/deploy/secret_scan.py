@@ -8,10 +8,10 @@ from base64 import b64decode
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 
-from hooks.cli.deploy.yaml_leaves import COMPUTED, Leaf, below, documents, masked
+from hooks.cli.deploy.yaml_leaves import PLACEHOLDER, Leaf, leaves_below, mask_actions, parse_leaves
 from hooks.component.archive import unpack
-from hooks.component.render.files import resolved
-from hooks.reading.text import plain
+from hooks.component.render.files import resolve_path
+from hooks.reading.text import normalize_text
 
 SECRET_MANIFEST = "has a Secret with unencrypted data"  # noqa: S105 - a message
 SECRET_PATCH = "patches a Secret with unencrypted data"  # noqa: S105 - a message
@@ -21,7 +21,7 @@ PRIVATE_KEY = "has a private key"
 KEY_FILE = "has the name of a private key"
 KUBECONFIG = "has a kubeconfig with credentials"
 ENV_FILE = "is an .env file"
-NESTING = 3
+MAX_NESTING = 3
 """Levels of archives in archives, and of documents in values, that are searched."""
 
 _PEM_BEGIN = r"-{4,5} ?BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY(?: BLOCK)? ?-{4,5}"
@@ -34,16 +34,16 @@ _BINARY_KEY = re.compile(
 )
 """The start of a key in DER, of a PKCS #12 file, and of a Java key store whose first entry is a key."""
 _KEY_NAME = re.compile(r".*\.key|id_(rsa|dsa|ecdsa|ed25519)")
-_PUBLIC = re.compile(r"\s*-----BEGIN [A-Z ]*(PUBLIC KEY|CERTIFICATE)")
+_PUBLIC_PEM = re.compile(r"\s*-----BEGIN [A-Z ]*(PUBLIC KEY|CERTIFICATE)")
 _ENV_NAME = re.compile(r"(.*\.env|\.env\..*|\.envrc)(?<!\.example)(?<!\.sample)(?<!\.template)(?<!\.dist)")
 _ENV_VALUE = re.compile(r"(?m)^[ \t]*(?:export[ \t]+)?[\w.-]+[ \t]*[=:](.*)")
 _SOPS_MAC = re.compile(r"mac\W{1,8}ENC\[AES256_GCM,")
-_NO_LITERAL = re.compile(r"""["']?(ENC\[AES256_GCM,.*|\$\{\w+\})?["']?""", re.DOTALL)
+_NON_LITERAL = re.compile(r"""["']?(ENC\[AES256_GCM,.*|\$\{\w+\})?["']?""", re.DOTALL)
 """An empty value, ciphertext, or a variable for `spec.postBuild`."""
 _PASSWORD = re.compile(
-    rf"""(?ix) ://[^\s:/@]{{0,200}}:[^\s@/${COMPUTED}]{{1,200}}@
+    rf"""(?ix) ://[^\s:/@]{{0,200}}:[^\s@/${PLACEHOLDER}]{{1,200}}@
        | (password|passwd|secret|token|(api|secret|access)[_-]?key)["']?[ \t]*[:=][ \t]*["']?
-         (?!true|false|null|none)[^\s"'$/<%{{(\[`{COMPUTED}][^\s"'{COMPUTED}]{{3,200}}(?![^\s"'])"""
+         (?!true|false|null|none)[^\s"'$/<%{{(\[`{PLACEHOLDER}][^\s"'{PLACEHOLDER}]{{3,200}}(?![^\s"'])"""
 )
 """A literal password in a URL or in a configuration file."""
 _HARMLESS_KEY = re.compile(
@@ -57,16 +57,16 @@ _DATA_FIELDS = ("data", "stringData")
 _WORTH_PARSING = re.compile(r"""(?i)kind["']?\s*:\s*["']?Secret|(secret|configMap)Generator|\busers["']?\s*:""")
 
 
-def find_secrets(files: Mapping[str, bytes], templates: bool, levels: int = NESTING) -> dict[str, str]:
+def find_secrets(files: Mapping[str, bytes], templates: bool, levels: int = MAX_NESTING) -> dict[str, str]:
     """Returns for each file with a secret what it contains. `templates`: the files can have Go template actions."""
-    scan = _Scan({path: plain(content) for path, content in files.items()}, templates)
-    for path, text in scan.texts.items():
+    scanner = _Scanner({path: normalize_text(content) for path, content in files.items()}, templates)
+    for path, text in scanner.texts.items():
         if not path.lower().endswith(".md"):  # a README has examples
-            scan.read_yaml(path, text)
-    found = scan.found
+            scanner.scan_yaml(path, text)
+    found = scanner.findings
     for path, content in files.items():
-        if path not in found and (what := _in_archive(content, levels) or scan.classify(path, content)):
-            found[path] = what
+        if path not in found and (finding := _scan_archive(content, levels) or scanner.classify(path, content)):
+            found[path] = finding
     return dict(sorted(found.items()))
 
 
@@ -83,80 +83,80 @@ def has_private_key(text: str) -> bool:
 def _decoded_pems(text: str) -> Iterator[str]:
     for encoded in _BASE64_PEM.findall(text):
         with suppress(ValueError):
-            if "-END " in (pem := plain(b64decode(f"{encoded}=="))):
+            if "-END " in (pem := normalize_text(b64decode(f"{encoded}=="))):
                 yield pem
 
 
-def _in_archive(content: bytes, levels: int) -> str | None:
+def _scan_archive(content: bytes, levels: int) -> str | None:
     """Searches a packed subchart."""
     files = unpack(content) if levels and content.startswith(b"\x1f\x8b") else ""
     found = {} if isinstance(files, str) else find_secrets(files, True, levels - 1)
-    return next((f"contains {path}, which {what}" for path, what in found.items()), None)
+    return next((f"contains {path}, which {finding}" for path, finding in found.items()), None)
 
 
-class _Scan:
+class _Scanner:
     """Collects the results, because a kustomization decides about other files than itself."""
 
     def __init__(self, texts: Mapping[str, str], templates: bool) -> None:
         self.texts = texts
-        self.found: dict[str, str] = {}
+        self.findings: dict[str, str] = {}
         self._templates = templates
         self._config_map_inputs: set[str] = set()
 
-    def read_yaml(self, path: str, text: str, levels: int = NESTING) -> None:
+    def scan_yaml(self, path: str, text: str, levels: int = MAX_NESTING) -> None:
         """Searches the documents in a text, and those in their values, such as inline patches."""
         if not levels or not _WORTH_PARSING.search(text):
             return
-        rendered = masked(text) if self._templates else text
-        for leaves in documents(rendered):
-            if what := _in_document(leaves, is_template=rendered != text):
-                self.found.setdefault(path, what)
-            self._read_generators(path, leaves)
-            self._read_patches(path, leaves)
+        rendered = mask_actions(text) if self._templates else text
+        for leaves in parse_leaves(rendered):
+            if finding := _scan_document(leaves, is_template=rendered != text):
+                self.findings.setdefault(path, finding)
+            self._scan_generators(path, leaves)
+            self._scan_patches(path, leaves)
             for _, value in leaves:
-                self.read_yaml(path, value, levels - 1)
+                self.scan_yaml(path, value, levels - 1)
 
     def classify(self, path: str, content: bytes) -> str | None:
         """Recognises keys and .env files."""
         name, text = posixpath.basename(path).lower(), self.texts[path]
         if has_private_key(text) or (_BINARY_KEY.match(content) and "trust" not in name):
             return PRIVATE_KEY
-        if not self._is_plain(path):
+        if not self._is_unencrypted(path):
             return None
-        if _KEY_NAME.fullmatch(name) and not _PUBLIC.match(text):
+        if _KEY_NAME.fullmatch(name) and not _PUBLIC_PEM.match(text):
             return KEY_FILE
         if not _ENV_NAME.fullmatch(name):
             return None
         if path in self._config_map_inputs and name != ".env":  # the usual way to pass parameters to kustomize
             return ENV_FILE if _PASSWORD.search(text) else None
-        values = _ENV_VALUE.findall(masked(text) if self._templates else text)
+        values = _ENV_VALUE.findall(mask_actions(text) if self._templates else text)
         return ENV_FILE if any(map(_is_literal, values)) else None
 
-    def _read_generators(self, path: str, leaves: Sequence[Leaf]) -> None:
+    def _scan_generators(self, path: str, leaves: Sequence[Leaf]) -> None:
         for kind in ("secretgenerator", "configmapgenerator"):
             listed = (leaf.path[:2] for leaf in leaves if str(leaf.path[0]).lower() == kind)
             plugins = (leaf.path[:-1] for leaf in leaves if leaf.path[-1] == "kind" and leaf.value.lower() == kind)
-            for place in {*listed, *plugins}:
-                for field, value in ((str(leaf.path[0]).lower(), leaf.value) for leaf in below(leaves, place)):
-                    file = self._named_file(path, value.split("=", 1)[-1] if field == "files" else value)
+            for prefix in {*listed, *plugins}:
+                for field, value in ((str(leaf.path[0]).lower(), leaf.value) for leaf in leaves_below(leaves, prefix)):
+                    file = self._resolve_file(path, value.split("=", 1)[-1] if field == "files" else value)
                     if field in ("files", "envs", "env") and file:
                         if kind == "configmapgenerator":
                             self._config_map_inputs.add(file)
-                        elif self._is_plain(file):
-                            self.found.setdefault(file, GENERATOR_INPUT)
+                        elif self._is_unencrypted(file):
+                            self.findings.setdefault(file, GENERATOR_INPUT)
                     elif field == "literals" and kind == "secretgenerator" and _is_literal(value.partition("=")[2]):
-                        self.found.setdefault(path, GENERATOR_LITERALS)
+                        self.findings.setdefault(path, GENERATOR_LITERALS)
 
-    def _read_patches(self, path: str, leaves: Sequence[Leaf]) -> None:
+    def _scan_patches(self, path: str, leaves: Sequence[Leaf]) -> None:
         """Finds patches that do not name the kind Secret themselves, but have it as their target."""
         for target in (leaf for leaf in leaves if leaf.path[-2:] == ("target", "kind") and leaf.value == "Secret"):
-            for field, value in below(leaves, target.path[:-2]):
-                file = path if field == ("patch",) else field == ("path",) and self._named_file(path, value)
+            for field, value in leaves_below(leaves, target.path[:-2]):
+                file = path if field == ("patch",) else field == ("path",) and self._resolve_file(path, value)
                 if file and self._sets_data(value if field == ("patch",) else self.texts[file]):
-                    self.found.setdefault(file, SECRET_PATCH)
+                    self.findings.setdefault(file, SECRET_PATCH)
 
     def _sets_data(self, patch: str) -> bool:
-        for leaves in documents(masked(patch) if self._templates else patch):
+        for leaves in parse_leaves(mask_actions(patch) if self._templates else patch):
             pointers = (leaf for leaf in leaves if leaf.path[1:] == ("path",))
             operations = {leaf.path[0] for leaf in pointers if leaf.value.strip("/").split("/")[0] in _DATA_FIELDS}
             for path, value in leaves:
@@ -165,17 +165,17 @@ class _Scan:
                     return True
         return False
 
-    def _named_file(self, naming: str, entry: str) -> str | None:
-        path = resolved(posixpath.dirname(naming), entry)
+    def _resolve_file(self, referrer: str, entry: str) -> str | None:
+        path = resolve_path(posixpath.dirname(referrer), entry)
         return path if path in self.texts else None
 
-    def _is_plain(self, path: str) -> bool:
+    def _is_unencrypted(self, path: str) -> bool:
         """Says whether a file has content that SOPS has not encrypted."""
         text = self.texts[path]
         return bool(text.strip()) and not ("lastmodified" in text and _SOPS_MAC.search(text))
 
 
-def _in_document(leaves: Sequence[Leaf], is_template: bool) -> str | None:
+def _scan_document(leaves: Sequence[Leaf], is_template: bool) -> str | None:
     """Finds a Secret or a kubeconfig at any depth, so also in a List or in the values of a chart."""
     kinds = {(leaf.path[:-1], leaf.value) for leaf in leaves if leaf.path[-1] == "kind"}
     for path, value in leaves:
@@ -196,10 +196,10 @@ def _is_secret_value(key: str, value: str, is_template: bool) -> bool:
     """Judges a value in a Secret. In a template, constants such as the type of a database stand beside the values."""
     if not is_template:
         return _is_literal(value)
-    if COMPUTED in value or "\n" in value.strip() or _HARMLESS_KEY.fullmatch(key):
+    if PLACEHOLDER in value or "\n" in value.strip() or _HARMLESS_KEY.fullmatch(key):
         return bool(_PASSWORD.search(value))
     return _is_literal(value) and value.strip() not in _ORDINARY_VALUES
 
 
 def _is_literal(value: str) -> bool:
-    return COMPUTED not in value and not _NO_LITERAL.fullmatch(value.strip())
+    return PLACEHOLDER not in value and not _NON_LITERAL.fullmatch(value.strip())

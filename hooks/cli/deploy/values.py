@@ -10,136 +10,144 @@ from typing import Any
 
 from hooks.meta.objects import Raw
 from hooks.reading.documents import read_values
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 from hooks.reading.files import read_file, read_files
-from hooks.reading.text import decoded, wrongly_encoded
+from hooks.reading.text import decode_text, find_bad_encoding
 
-LARGEST_INDEX = 65536
-DEEPEST = 30
+MAX_INDEX = 65536
+MAX_DEPTH = 30
 """Both as in Helm."""
 
 _KEY = re.compile(r"((?:\\.|[^\\=\[,.])+)((?:\[[^\]]*\])*)([.=])", re.DOTALL)
 """A name, its indexes, and what follows them."""
 _TEXT = re.compile(r"((?:\\.|[^\\,])*)\\?,?", re.DOTALL)
 _ITEM = re.compile(r"((?:\\.|[^\\,}])*)(,|\},?)", re.DOTALL)
-_WORDS = (("true", True), ("false", False), ("null", None), ("0", 0))
+_LITERALS = (("true", True), ("false", False), ("null", None), ("0", 0))
 
-Steps = list[str | int]
+KeyPath = list[str | int]
 
 
-def given_values(files: Sequence[str], typed: Sequence[str], texts: Sequence[str], contents: Sequence[str]) -> Raw:
-    """Later arguments win, in whatever order the options stand on the command line. Raises `Unreadable`."""
+def merge_values(
+    files: Sequence[str], set_args: Sequence[str], set_string_args: Sequence[str], set_file_args: Sequence[str]
+) -> Raw:
+    """Later arguments win, in whatever order the options stand on the command line. Raises `InvalidFileError`."""
     names = [part for name in files for part in ([name] if Path(name).exists() else name.split(","))]
     values = read_values(read_files(names))
     for flag, lines, convert in (
-        ("--set", typed, _typed),
-        ("--set-string", texts, str),
-        ("--set-file", contents, _file),
+        ("--set", set_args, _parse_scalar),
+        ("--set-string", set_string_args, str),
+        ("--set-file", set_file_args, _read_text_file),
     ):
         for line in lines:
             try:
-                for steps, value in _assignments(_checked(line), convert):
+                for steps, value in _parse_assignments(_decode_argument(line), convert):
                     _assign(values, steps, value)
-            except ValueError as fault:
-                raise Unreadable(f"{flag}: {fault}") from None
+            except ValueError as error:
+                raise InvalidFileError(f"{flag}: {error}") from None
     return values
 
 
-def large_numbers(lines: Sequence[str]) -> Iterator[str]:
+def note_large_numbers(lines: Sequence[str]) -> Iterator[str]:
     """Yields notes. Helm's `--set` makes integers, but the values of a Component reach templates as floats."""
-    for steps, value in (one for line in lines for one in _assignments(_checked(line), _typed)):
-        if any(isinstance(one, int) and abs(one) >= 10**6 for one in (value if isinstance(value, list) else [value])):
-            yield f"a template may print the number in {_path(steps)} like 1e+06. For a tag or an ID, use --set-string"
+    for steps, value in (item for line in lines for item in _parse_assignments(_decode_argument(line), _parse_scalar)):
+        if any(
+            isinstance(item, int) and abs(item) >= 10**6 for item in (value if isinstance(value, list) else [value])
+        ):
+            yield f"a template may print the number in {_format_path(steps)} like 1e+06. For a tag or an ID, use --set-string"
 
 
-def _assignments(line: str, convert: Callable[[str], Any]) -> Iterator[tuple[Steps, Any]]:
-    at = 0
-    while at < len(line):
-        steps, at = _key(line, at)
-        if line.startswith("{", at):
-            items, at = _items(line, at + 1, steps)
+def _parse_assignments(line: str, convert: Callable[[str], Any]) -> Iterator[tuple[KeyPath, Any]]:
+    position = 0
+    while position < len(line):
+        steps, position = _parse_key(line, position)
+        if line.startswith("{", position):
+            items, position = _parse_list(line, position + 1, steps)
             yield steps, [convert(item) for item in items]
         else:
-            found = _TEXT.match(line, at)
+            found = _TEXT.match(line, position)
             assert found is not None, "it matches the empty text"
             # Helm does not convert the empty text at the end of a line.
-            yield steps, convert(_unescaped(found[1])) if found[0] else ""
-            at = found.end()
+            yield steps, convert(_unescape(found[1])) if found[0] else ""
+            position = found.end()
 
 
-def _key(line: str, at: int) -> tuple[Steps, int]:
-    steps: Steps = []
-    while found := _KEY.match(line, at):
-        steps += [_unescaped(found[1]), *map(_index, re.findall(r"\[([^\]]*)\]", found[2]))]
-        if sum(isinstance(step, str) for step in steps) > DEEPEST + 1:
-            raise ValueError(f"a key has more than {DEEPEST} levels: use --values")
-        at = found.end()
+def _parse_key(line: str, position: int) -> tuple[KeyPath, int]:
+    steps: KeyPath = []
+    while found := _KEY.match(line, position):
+        steps += [_unescape(found[1]), *map(_parse_index, re.findall(r"\[([^\]]*)\]", found[2]))]
+        if sum(isinstance(step, str) for step in steps) > MAX_DEPTH + 1:
+            raise ValueError(f"a key has more than {MAX_DEPTH} levels: use --values")
+        position = found.end()
         if found[3] == "=":
-            return steps, at
+            return steps, position
     # The rest is not quoted: after a comma, it is often a part of a password.
-    raise ValueError(f"there is no KEY=VALUE at character {at + 1}: write a.b[0]=c, and \\, for a comma in a value")
+    raise ValueError(
+        f"there is no KEY=VALUE at character {position + 1}: write a.b[0]=c, and \\, for a comma in a value"
+    )
 
 
-def _index(text: str) -> int:
-    if not re.fullmatch(r"\+?[0-9]{1,18}|-0+", text) or int(text) > LARGEST_INDEX:
-        raise ValueError(f"[{text}] is no index: write a number from 0 to {LARGEST_INDEX}")
+def _parse_index(text: str) -> int:
+    if not re.fullmatch(r"\+?[0-9]{1,18}|-0+", text) or int(text) > MAX_INDEX:
+        raise ValueError(f"[{text}] is no index: write a number from 0 to {MAX_INDEX}")
     return int(text)
 
 
-def _items(line: str, at: int, steps: Steps) -> tuple[list[str], int]:
+def _parse_list(line: str, position: int, steps: KeyPath) -> tuple[list[str], int]:
     items = []
-    while found := _ITEM.match(line, at):
-        items.append(_unescaped(found[1]))
-        at = found.end()
+    while found := _ITEM.match(line, position):
+        items.append(_unescape(found[1]))
+        position = found.end()
         if found[2] != ",":
-            return items, at
-    raise ValueError(f"the list for {_path(steps)} does not end: add }}, or write \\{{ for a text")
+            return items, position
+    raise ValueError(f"the list for {_format_path(steps)} does not end: add }}, or write \\{{ for a text")
 
 
-def _assign(values: Raw, steps: Steps, value: Any) -> None:
-    place: Any = values
+def _assign(values: Raw, steps: KeyPath, value: Any) -> None:
+    container: Any = values
     for number, step in enumerate(steps, 1):
         if isinstance(step, int):
-            place += [None] * (step + 1 - len(place))
+            container += [None] * (step + 1 - len(container))
         if number == len(steps):
-            place[step] = value
+            container[step] = value
             return
         needed = list if isinstance(steps[number], int) else dict
         if isinstance(step, str):
-            place.setdefault(step, needed())
-        elif place[step] is None or (needed is dict and not isinstance(place[step], dict)):
-            place[step] = needed()
-        place = place[step]
-        if not isinstance(place, needed):
-            what = "a list" if needed is list else "an object"
-            raise ValueError(f"{_path(steps[:number])} already has a value that is not {what}: remove one of the two")
+            container.setdefault(step, needed())
+        elif container[step] is None or (needed is dict and not isinstance(container[step], dict)):
+            container[step] = needed()
+        container = container[step]
+        if not isinstance(container, needed):
+            expected = "a list" if needed is list else "an object"
+            raise ValueError(
+                f"{_format_path(steps[:number])} already has a value that is not {expected}: remove one of the two"
+            )
 
 
-def _path(steps: Steps) -> str:
+def _format_path(steps: KeyPath) -> str:
     return "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in steps)[1:]
 
 
-def _unescaped(text: str) -> str:
+def _unescape(text: str) -> str:
     return re.sub(r"(?s)\\(.)", r"\1", text)
 
 
-def _typed(text: str) -> Any:
+def _parse_scalar(text: str) -> Any:
     """Fractions, and numbers with a leading zero, stay texts."""
     if re.fullmatch(r"[-+][0-9]+|[1-9][0-9]*", text) and len(text) < 100 and -(2**63) <= int(text) < 2**63:
         return int(text)
-    return dict(_WORDS).get(text.lower(), text)
+    return dict(_LITERALS).get(text.lower(), text)
 
 
-def _file(name: str) -> str:
-    text = decoded(read_file(name))
-    if wrongly_encoded(text):
+def _read_text_file(name: str) -> str:
+    text = decode_text(read_file(name))
+    if find_bad_encoding(text):
         raise ValueError(f"{name} is no text in UTF-8: encode it, for example with base64")
     return text
 
 
-def _checked(line: str) -> str:
+def _decode_argument(line: str) -> str:
     """Reads an argument as UTF-8, whatever the locale is."""
-    text = decoded(os.fsencode(line))
-    if wrongly_encoded(text):
+    text = decode_text(os.fsencode(line))
+    if find_bad_encoding(text):
         raise ValueError("a value is no text in UTF-8: put it into a file for --values")
     return text

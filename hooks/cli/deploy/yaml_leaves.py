@@ -8,50 +8,50 @@ from typing import NamedTuple
 
 import yaml
 
-from hooks.reading.splitting import split
+from hooks.reading.splitting import split_documents
 
-COMPUTED = "\ue000"
+PLACEHOLDER = "\ue000"
 """Stands for the output of a template action."""
-DROPPED_LINES = 200
+MAX_SKIPPED_LINES = 200
 """Invalid lines of one document that are skipped before the rest of it is given up."""
-DEEPEST = 100
+MAX_DEPTH = 100
 
 _ACTION = re.compile(r"\{\{-?\s*(/\*.*?(?:\*/|\Z)|.*?)\s*-?(?:\}\}|\Z)", re.DOTALL)
 _CONTROL = re.compile(r"/\*|(if|else|end|range|with|define)\b|\$\w*\s*:?=")
 _FILTERS = r"(?:[\s|()]|b64enc|s?quote|print|toString|trim)*"
 _CONSTANT = re.compile(rf'{_FILTERS}(?:"((?:[^"\\]|\\.)*)"|`([^`]*)`){_FILTERS}')
-_COMPUTED_LINE = re.compile(rf"(?m)^[ \t{COMPUTED}]+$")
+_COMPUTED_LINE = re.compile(rf"(?m)^[ \t{PLACEHOLDER}]+$")
 _JSON_COMMENT = re.compile(r"(?m)^//.*")
 _UNPRINTABLE = re.compile("[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]")
 
-Place = tuple[str | int, ...]
+LeafPath = tuple[str | int, ...]
 
 
 class Leaf(NamedTuple):
-    path: Place
+    path: LeafPath
     """The keys and indexes that lead to the value. It is never empty."""
     value: str
 
 
-def masked(template: str) -> str:
+def mask_actions(template: str) -> str:
     """Replaces the actions of a Go template. A constant stays, and the text of all branches is kept."""
 
-    def output(action: re.Match[str]) -> str:
+    def replace_action(action: re.Match[str]) -> str:
         if constant := _CONSTANT.fullmatch(action[1]):
             text = constant[1] or constant[2] or ""
-            return COMPUTED if "{{" in text else re.sub(r"[^\w.=/+-]", "_", text)
-        return "" if _CONTROL.match(action[1]) else COMPUTED
+            return PLACEHOLDER if "{{" in text else re.sub(r"[^\w.=/+-]", "_", text)
+        return "" if _CONTROL.match(action[1]) else PLACEHOLDER
 
-    return _COMPUTED_LINE.sub("", _ACTION.sub(output, template)) if "{{" in template else template
+    return _COMPUTED_LINE.sub("", _ACTION.sub(replace_action, template)) if "{{" in template else template
 
 
-def documents(text: str) -> Iterator[list[Leaf]]:
+def parse_leaves(text: str) -> Iterator[list[Leaf]]:
     """Yields the leaves of each YAML or JSON document."""
-    for _, document in split(_UNPRINTABLE.sub("?", _JSON_COMMENT.sub("", text)).replace("\xa0", " ")):
+    for _, document in split_documents(_UNPRINTABLE.sub("?", _JSON_COMMENT.sub("", text)).replace("\xa0", " ")):
         lines, leaves = document.split("\n"), list[Leaf]()
-        for _ in range(DROPPED_LINES):
+        for _ in range(MAX_SKIPPED_LINES):
             attempt: list[Leaf] = []
-            invalid = _collect("\n".join(lines), attempt)
+            invalid = _collect_leaves("\n".join(lines), attempt)
             leaves = max(attempt, leaves, key=len)
             if invalid is None or invalid >= len(lines):
                 break
@@ -59,13 +59,13 @@ def documents(text: str) -> Iterator[list[Leaf]]:
         yield leaves
 
 
-def below(leaves: Sequence[Leaf], place: Place) -> Iterator[Leaf]:
+def leaves_below(leaves: Sequence[Leaf], prefix: LeafPath) -> Iterator[Leaf]:
     """Yields the leaves inside a map or a list, with paths relative to it."""
-    size = len(place)
-    return (Leaf(path[size:], value) for path, value in leaves if len(path) > size and path[:size] == place)
+    size = len(prefix)
+    return (Leaf(path[size:], value) for path, value in leaves if len(path) > size and path[:size] == prefix)
 
 
-def _collect(document: str, leaves: list[Leaf]) -> int | None:
+def _collect_leaves(document: str, leaves: list[Leaf]) -> int | None:
     """Appends the leaves up to the first error, and returns the index of its line."""
     path: list[str | int | None] = []  # None: the map expects its next key
     anchors: dict[str | None, str] = {}
@@ -73,12 +73,12 @@ def _collect(document: str, leaves: list[Leaf]) -> int | None:
         for event in yaml.parse(document, yaml.CSafeLoader):
             if isinstance(event, yaml.CollectionStartEvent):
                 path.append(0 if isinstance(event, yaml.SequenceStartEvent) else None)
-                if len(path) > DEEPEST:
+                if len(path) > MAX_DEPTH:
                     break
                 continue
             if isinstance(event, yaml.CollectionEndEvent):
                 path.pop()
-            value = _value(event, anchors)
+            value = _scalar_text(event, anchors)
             if not path:
                 continue
             if path[-1] is None:
@@ -95,7 +95,7 @@ def _collect(document: str, leaves: list[Leaf]) -> int | None:
     return None
 
 
-def _value(event: yaml.Event, anchors: dict[str | None, str]) -> str:
+def _scalar_text(event: yaml.Event, anchors: dict[str | None, str]) -> str:
     """Returns the text of a scalar or an alias. It is empty for null and for all other events."""
     if isinstance(event, yaml.ScalarEvent):
         anchors[event.anchor] = "" if not event.style and event.value in ("null", "~") else event.value

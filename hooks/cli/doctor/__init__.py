@@ -18,26 +18,26 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.names import operator_names
 from hooks.cli.doctor import component
-from hooks.cli.doctor.config import config
-from hooks.cli.doctor.expected import Expected
+from hooks.cli.doctor.config import check_aruba_settings
+from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, Level, skip, warn
-from hooks.cli.doctor.groups import enabled, groups
-from hooks.cli.doctor.installation import installation
-from hooks.cli.doctor.objects import go_operator, objects
-from hooks.cli.doctor.rights import needed
-from hooks.cli.doctor.way_back import has_crd, way_back
-from hooks.cli.shared.cluster import CONTROLLERS, OURS, Cluster, add_kubeconfig, at, with_cluster
-from hooks.cli.shared.inputs import named_files
+from hooks.cli.doctor.groups import check_kind_groups, find_enabled_kinds
+from hooks.cli.doctor.installation import check_installation
+from hooks.cli.doctor.objects import check_go_operator, check_objects
+from hooks.cli.doctor.rights import permissions_in
+from hooks.cli.doctor.way_back import check_downgrade, has_crd
+from hooks.cli.shared.cluster import ARUBA_API, METACONTROLLER_API, ApiClient, add_kubeconfig, dig, with_cluster
+from hooks.cli.shared.inputs import read_named_files
 from hooks.cli.shared.operators import OPERATORS
 from hooks.component.manifests.kinds import crds as component_crds
 from hooks.component.model.names import API_VERSION, GROUP
 from hooks.http import AsyncClient
 from hooks.kube.wire import path_of
-from hooks.manifests import hooks_rbac, metacontroller_rbac
+from hooks.manifests import metacontroller_rbac, webhooks_rbac
 from hooks.meta.objects import Raw
 from hooks.reading.documents import read_objects
-from hooks.reading.fault import Unreadable
-from hooks.stack import pool
+from hooks.reading.fault import InvalidFileError
+from hooks.stack import outbound_client
 
 EXAMPLES = """
 %(prog)s
@@ -61,19 +61,19 @@ def add_arguments(parser: ArgumentParser) -> None:
 def run(args: Namespace) -> int:
     """Returns 0 if no check failed, 1 if one did, 2 for invalid arguments or an unusable kubeconfig."""
 
-    async def work(cluster: Cluster) -> int:
+    async def report(cluster: ApiClient) -> int:
         checks = []
         as_text = args.output == "text"
-        chosen = [args.operator] if args.operator else await installed(cluster)
-        async with pool(timeout=10.0) as direct:
-            for name in chosen:
-                if as_text and len(chosen) > 1:
+        operators = [args.operator] if args.operator else await find_installed_operators(cluster)
+        async with outbound_client(timeout=10.0) as direct:
+            for name in operators:
+                if as_text and len(operators) > 1:
                     print(f"--operator {name}")
-                async for finding in _checks(name, chosen, cluster, direct, args, older):
+                async for finding in _run_checks(name, operators, cluster, direct, args, older_crds):
                     checks.append({"operator": name, **finding._asdict()})
                     if as_text:
                         print(finding, flush=True)
-        counts = Counter(one["level"] for one in checks)
+        counts = Counter(check["level"] for check in checks)
         if as_text:
             print("Summary:", ", ".join(f"{counts[level]} {level}" for level in reversed(Level) if counts[level]))
         else:
@@ -81,81 +81,89 @@ def run(args: Namespace) -> int:
         return int(Level.FAIL in counts)
 
     try:
-        path_of(OURS, "projects", args.namespace)
+        path_of(ARUBA_API, "projects", args.namespace)
     except ValueError:
         print(f"doctor: --namespace {args.namespace!r} is not a valid namespace name", file=sys.stderr)
         return 2
     try:
-        older = _definitions(args.back_to) if args.back_to else []
-    except Unreadable as fault:
-        print(f"doctor: --back-to: {fault}", file=sys.stderr)
+        older_crds = _read_older_crds(args.back_to) if args.back_to else []
+    except InvalidFileError as error:
+        print(f"doctor: --back-to: {error}", file=sys.stderr)
         return 2
-    return with_cluster("doctor", args, work)
+    return with_cluster("doctor", args, report)
 
 
-def _definitions(name: str) -> list[Raw]:
+def _read_older_crds(name: str) -> list[Raw]:
     """Reads the CRDs of both operators in a checkout, or else those at the path. Other files may lie beside them."""
-    left_out: list[str] = []
-    tops = [str(Path(name, folder)) for folder in CRD_FOLDERS if Path(name, folder).is_dir()] or [name]
-    folders = [*tops, *(str(Path(top, group)) for top in tops for group in GROUPS if Path(top, group).is_dir())]
-    return [item for _, item in read_objects(named_files(folders, left_out.append), left_out.append)]
+    skipped: list[str] = []
+    roots = [str(Path(name, folder)) for folder in CRD_FOLDERS if Path(name, folder).is_dir()] or [name]
+    folders = [*roots, *(str(Path(root, group)) for root in roots for group in GROUPS if Path(root, group).is_dir())]
+    return [item for _, item in read_objects(read_named_files(folders, skipped.append), skipped.append)]
 
 
-def _checks(
-    operator: str, chosen: list[str], cluster: Cluster, direct: AsyncClient, args: Namespace, older: list[Raw]
+def _run_checks(
+    operator: str, operators: list[str], cluster: ApiClient, direct: AsyncClient, args: Namespace, older_crds: list[Raw]
 ) -> AsyncIterator[Finding]:
     if args.back_to:
-        return _way_back(operator, chosen, cluster, older)
+        return _check_operator_downgrade(operator, operators, cluster, older_crds)
     if operator == "aruba":
-        return examine(cluster, direct, discover(), args.namespace)
-    return component.examine(cluster, direct, args.namespace)
+        return check_aruba(cluster, direct, discover(), args.namespace)
+    return component.check_component_operator(cluster, direct, args.namespace)
 
 
-async def _way_back(operator: str, chosen: list[str], cluster: Cluster, older: list[Raw]) -> AsyncIterator[Finding]:
+async def _check_operator_downgrade(
+    operator: str, operators: list[str], cluster: ApiClient, older_crds: list[Raw]
+) -> AsyncIterator[Finding]:
     """A path with the CRDs of only one of two installed operators is no failure: they can go back separately."""
-    present = {name: crds(discover()) if name == "aruba" else component_crds() for name in chosen}
-    if not has_crd(present[operator], older) and any(has_crd(others, older) for others in present.values()):
+    current = {name: crds(discover()) if name == "aruba" else component_crds() for name in operators}
+    if not has_crd(current[operator], older_crds) and any(has_crd(others, older_crds) for others in current.values()):
         fix = "if it goes back too, name the whole checkout of the older version"
         yield warn(f"--operator {operator} not checked: --back-to has only the CRDs of the other operator", fix)
         return
-    async for finding in way_back(cluster, present[operator], older):
+    async for finding in check_downgrade(cluster, current[operator], older_crds):
         yield finding
 
 
-async def installed(cluster: Cluster) -> list[str]:
+async def find_installed_operators(cluster: ApiClient) -> list[str]:
     """Returns the operators whose kinds the cluster serves, or else the Aruba operator."""
     found = []
-    for name, path, kind in (("aruba", OURS, ""), ("component", f"/apis/{API_VERSION}", "Component")):
+    for name, path, kind in (("aruba", ARUBA_API, ""), ("component", f"/apis/{API_VERSION}", "Component")):
         # Other operators of SAP have kinds in the same group.
-        if any(kind in ("", at(one, "kind")) for one in at(await cluster.get(path), "resources") or ()):
+        if any(kind in ("", dig(resource, "kind")) for resource in dig(await cluster.get(path), "resources") or ()):
             found.append(name)
-    if len(found) > 1 and await cluster.get(f"{CONTROLLERS}/compositecontrollers/components.{GROUP}") is None:
+    if len(found) > 1 and await cluster.get(f"{METACONTROLLER_API}/compositecontrollers/components.{GROUP}") is None:
         return ["aruba"]  # the Components are those of SAP's operator, or only their CRDs are left
     return found or ["aruba"]
 
 
-async def examine(
-    cluster: Cluster, direct: AsyncClient, catalog: Catalog, namespace: str = ""
+async def check_aruba(
+    cluster: ApiClient, direct: AsyncClient, catalog: Catalog, namespace: str = ""
 ) -> AsyncIterator[Finding]:
     """Runs all checks of the Aruba operator. `direct` sends requests to URLs outside the cluster's API."""
-    known, catalog = catalog, await enabled(cluster, catalog)
+    all_kinds, catalog = catalog, await find_enabled_kinds(cluster, catalog)
     names = operator_names(catalog)
-    expected = Expected(names, crds(catalog), groups=catalog.groups)
-    findings, found = await installation(cluster, direct, expected, namespace)
+    expected = ExpectedManifests(names, crds(catalog), groups=catalog.groups)
+    findings, installed = await check_installation(cluster, direct, expected, namespace)
     for finding in findings:
         yield finding
-    if found is None:
+    if installed is None:
         return
-    for finding in await found.check_rights(cluster, needed(hooks_rbac(names)), needed(metacontroller_rbac(names))):
+    for finding in await installed.check_rbac(
+        cluster, permissions_in(webhooks_rbac(names)), permissions_in(metacontroller_rbac(names))
+    ):
         yield finding
-    async for finding in groups(cluster, known, catalog.groups, found):
+    async for finding in check_kind_groups(cluster, all_kinds, catalog.groups, installed):
         yield finding
-    if found.local and found.workload is None:
+    if installed.local and installed.workload is None:
         yield skip("settings not checked: local mode has its own")
     else:
-        for finding in await config(cluster, direct, found.namespace, found.workload, found.peers):
+        for finding in await check_aruba_settings(
+            cluster, direct, installed.namespace, installed.workload, installed.peers
+        ):
             yield finding
-    seen = await objects(cluster, catalog)
-    earlier = go_operator(found.workloads, seen.held, found.called.bases)
-    for finding in (*earlier, *seen.findings, *found.check_pace(seen.counts)):
+    object_report = await check_objects(cluster, catalog)
+    go_findings = check_go_operator(
+        installed.workloads, object_report.with_go_finalizer, installed.controllers.base_urls
+    )
+    for finding in (*go_findings, *object_report.findings, *installed.check_rate_limits(object_report.counts)):
         yield finding

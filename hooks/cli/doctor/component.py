@@ -5,106 +5,127 @@ from __future__ import annotations
 from base64 import b64decode
 from collections.abc import AsyncIterator, Iterator
 
-from hooks.cli.doctor.component_objects import components, sap_operator
+from hooks.cli.doctor.component_objects import check_components, check_sap_operator
 from hooks.cli.doctor.component_settings import check_settings
-from hooks.cli.doctor.expected import Expected
+from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
-from hooks.cli.doctor.installation import Installation, installation
-from hooks.cli.doctor.rights import Right, needed, review, rights
-from hooks.cli.shared.cluster import Cluster, at, meta, path_name
-from hooks.component.engine.observe.requests import side_by_side
+from hooks.cli.doctor.installation import InstalledOperator, check_installation
+from hooks.cli.doctor.rights import Permission, check_permissions, permissions_in, review_access
+from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.component.engine.observe.requests import run_concurrently
 from hooks.component.manifests import crds
-from hooks.component.manifests.rights import metacontroller_rights, narrow_rules
+from hooks.component.manifests.rights import narrow_rules, watch_rbac
 from hooks.component.model.names import API_VERSION, OBJECT_NAME
 from hooks.component.names import KEY_SECRET, operator_names
 from hooks.component.settings import Settings
 from hooks.http import AsyncClient
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 
-async def examine(cluster: Cluster, direct: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]:
+async def check_component_operator(
+    cluster: ApiClient, direct: AsyncClient, namespace: str = ""
+) -> AsyncIterator[Finding]:
     """Runs all checks. `direct` sends requests to URLs outside the cluster's API."""
-    expected = Expected(operator_names(), crds(), "component-operator/")
-    findings, found = await installation(cluster, direct, expected, namespace)
+    expected = ExpectedManifests(operator_names(), crds(), "component-operator/")
+    findings, installed = await check_installation(cluster, direct, expected, namespace)
     for finding in findings:
         yield finding
-    if found is None:
+    if installed is None:
         return
-    known, findings = await check_settings(cluster, found.workload)
-    settings = known or Settings(namespace=found.namespace)
-    with cluster.progress.shown():
-        listed = await cluster.items(f"/apis/{API_VERSION}/components", slim=True)
+    loaded, findings = await check_settings(cluster, installed.workload)
+    settings = loaded or Settings(namespace=installed.namespace)
+    with cluster.progress.display():
+        listed = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
     items = listed if isinstance(listed, list) else []
-    findings += await _own_rights(cluster, found, settings)
-    if found.account:
-        findings += await _impersonation(cluster, found.account, items, settings.default_service_account)
+    findings += await _check_own_permissions(cluster, installed, settings)
+    if installed.account:
+        findings += await _check_impersonation(cluster, installed.account, items, settings.default_service_account)
         findings += (
-            await _without_account(cluster, found.account, items) if known and not known.default_service_account else ()
+            await _check_without_default_account(cluster, installed.account, items)
+            if loaded and not loaded.default_service_account
+            else ()
         )
-    findings.append(await _key(cluster, settings.namespace))
-    findings += sap_operator(found.workloads, items, bool(found.called.bases) and settings.mode == "manage")
-    findings += (
-        [not_checked("Components", listed)] if isinstance(listed, KubeFailure) else components(items, cluster.now())
+    findings.append(await _check_random_key(cluster, settings.namespace))
+    findings += check_sap_operator(
+        installed.workloads, items, bool(installed.controllers.base_urls) and settings.mode == "manage"
     )
-    for finding in (*findings, *found.check_pace({"Component": len(items)})):
+    findings += (
+        [not_checked("Components", listed)]
+        if isinstance(listed, KubeFailure)
+        else check_components(items, cluster.now())
+    )
+    for finding in (*findings, *installed.check_rate_limits({"Component": len(items)})):
         yield finding
 
 
-async def _own_rights(cluster: Cluster, found: Installation, settings: Settings) -> list[Finding]:
+async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperator, settings: Settings) -> list[Finding]:
     """Checks the least that the hooks need, and that Metacontroller may watch what they ask it to."""
-    names = found.expected.names
+    names = installed.expected.names
     rules = narrow_rules(names)
     roles: list[Raw] = [
         {"rules": rules["cluster"]},
         {"rules": rules["key"], "metadata": {"namespace": settings.namespace}},
     ]
-    findings = await found.check_rights(cluster, needed(roles), needed(metacontroller_rights(names)))
-    if found.engine and settings.watched:
-        account, who = (found.engine.namespace, found.engine.account), "Metacontroller, for the setting watched,"
+    findings = await installed.check_rbac(cluster, permissions_in(roles), permissions_in(watch_rbac(names)))
+    if installed.metacontroller and settings.watched:
+        account, subject = (
+            (installed.metacontroller.namespace, installed.metacontroller.account),
+            "Metacontroller, for the setting watched,",
+        )
         fix = "add them to its ClusterRole, or shorten the setting: until then, no Component is reconciled"
-        findings += await rights(cluster, who, account, list(_to_watch(settings)), fix)
+        findings += await check_permissions(cluster, subject, account, list(_watch_permissions(settings)), fix)
     return findings
 
 
-def _to_watch(settings: Settings) -> Iterator[Right]:
+def _watch_permissions(settings: Settings) -> Iterator[Permission]:
     for name in settings.watched:
         plural, _, group = name.partition(".")
-        yield from (Right(group, plural, verb) for verb in ("list", "watch"))
+        yield from (Permission(group, plural, verb) for verb in ("list", "watch"))
 
 
-async def _impersonation(cluster: Cluster, hooks: tuple[str, str], items: list[Raw], default: str) -> list[Finding]:
+async def _check_impersonation(
+    cluster: ApiClient, account: tuple[str, str], items: list[Raw], default: str
+) -> list[Finding]:
     """Checks the ServiceAccounts that Components use in this cluster."""
-    local = [one for one in items if not at(one, "spec", "kubeConfig")]
-    named = {(meta(one)["namespace"], at(one, "spec", "serviceAccountName") or default) for one in local}
-    accounts = sorted(one for one in named if OBJECT_NAME.fullmatch(one[1]))
+    local = [item for item in items if not dig(item, "spec", "kubeConfig")]
+    used = {(meta(item)["namespace"], dig(item, "spec", "serviceAccountName") or default) for item in local}
+    accounts = sorted(item for item in used if OBJECT_NAME.fullmatch(item[1]))
     if not accounts:
         return []
-    wanted = [Right("", "serviceaccounts", "impersonate", name, namespace) for namespace, name in accounts]
+    required = [Permission("", "serviceaccounts", "impersonate", name, namespace) for namespace, name in accounts]
     fix = "add these Namespaces to rbac.namespaces of the chart (docs/how-to/component-rights.md)"
-    findings = await rights(cluster, "the hooks, to act for Components,", hooks, wanted, fix)
-    live = await side_by_side(cluster.get("/api/v1/namespaces/{}/serviceaccounts/{}".format(*one)) for one in accounts)
-    if absent := ["/".join(one) for one, raw in zip(accounts, live, strict=True) if raw is None]:
-        what = f"Components use ServiceAccounts that do not exist: {some_of(absent)}"
-        findings.append(warn(what, "create them with their roles, or correct spec.serviceAccountName"))
+    findings = await check_permissions(cluster, "the hooks, to act for Components,", account, required, fix)
+    live = await run_concurrently(
+        cluster.get("/api/v1/namespaces/{}/serviceaccounts/{}".format(*item)) for item in accounts
+    )
+    if absent := ["/".join(item) for item, raw in zip(accounts, live, strict=True) if raw is None]:
+        message = f"Components use ServiceAccounts that do not exist: {list_first(absent)}"
+        findings.append(warn(message, "create them with their roles, or correct spec.serviceAccountName"))
     return findings
 
 
-async def _without_account(cluster: Cluster, hooks: tuple[str, str], items: list[Raw]) -> list[Finding]:
+async def _check_without_default_account(
+    cluster: ApiClient, account: tuple[str, str], items: list[Raw]
+) -> list[Finding]:
     """Checks an installation without a default account, in which Components can use the rights of the hooks."""
     fix = "set default-service-account (docs/how-to/component-rights.md)"
-    almighty = await review(cluster, hooks, Right("*", "*", "*"))
-    if almighty is True:
+    is_admin = await review_access(cluster, account, Permission("*", "*", "*"))
+    if is_admin is True:
         return [warn("everybody who may create a Component has all rights in the cluster", fix)]
-    bare = [
-        path_name(one) for one in items if not any(at(one, "spec", f) for f in ("serviceAccountName", "kubeConfig"))
+    without_account = [
+        path_name(item)
+        for item in items
+        if not any(dig(item, "spec", field) for field in ("serviceAccountName", "kubeConfig"))
     ]
-    what = f"Components without a ServiceAccount have only the limited rights of the hooks: {some_of(bare)}"
-    return [warn(what, fix)] if bare and almighty is False else []
+    message = (
+        f"Components without a ServiceAccount have only the limited rights of the hooks: {list_first(without_account)}"
+    )
+    return [warn(message, fix)] if without_account and is_admin is False else []
 
 
-async def _key(cluster: Cluster, namespace: str) -> Finding:
+async def _check_random_key(cluster: ApiClient, namespace: str) -> Finding:
     name = f"Secret {namespace}/{KEY_SECRET}"
     raw = await cluster.get(f"/api/v1/namespaces/{namespace}/secrets/{KEY_SECRET}")
     if isinstance(raw, KubeFailure):
@@ -112,6 +133,6 @@ async def _key(cluster: Cluster, namespace: str) -> Finding:
     if raw is None:
         fix = "nothing to do if no template has used one yet; otherwise restore it, or their Components stop"
         return warn(f"{name} with the key for random functions does not exist", fix)
-    if len(b64decode(at(raw, "data", "key") or "")) < 32:
+    if len(b64decode(dig(raw, "data", "key") or "")) < 32:
         return fail(f"{name} has less than 32 bytes in its key `key`", "restore it from a backup")
     return ok(f"{name} has the key for random functions")

@@ -6,61 +6,66 @@ import re
 from datetime import datetime, timedelta
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
-from hooks.cli.shared.cluster import at, meta, path_name
+from hooks.cli.shared.cluster import dig, meta, path_name
 from hooks.cli.shared.workloads import Workload
 from hooks.component.engine.read.sap_status import is_from_sap
 from hooks.component.model.status import Reason, State
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import NAMED, one_line, some_of
+from hooks.meta.text import MAX_LISTED, list_first, one_line
 from hooks.meta.times import parse_time
 
-UNSEEN = timedelta(minutes=1)
+MAX_OBSERVE_DELAY = timedelta(minutes=1)
 """Time after which the operator must have noticed an edit."""
-LONG = timedelta(minutes=10)
+STUCK_AFTER = timedelta(minutes=10)
 _SAP_IMAGE = re.compile(r"(^|/)sap/component-operator($|[:@])")
 
 
-def components(items: list[Raw], now: datetime) -> list[Finding]:
+def check_components(items: list[Raw], now: datetime) -> list[Finding]:
     """Reports the first stuck Components one by one, and counts the rest."""
-    stuck = [finding for item in items if (finding := _stuck(item, now))]
-    if len(stuck) > NAMED:
-        return [*stuck[:NAMED], warn(f"{len(stuck) - NAMED} more Components are stuck", "kubectl get components -A")]
+    stuck = [finding for item in items if (finding := _check_stuck(item, now))]
+    if len(stuck) > MAX_LISTED:
+        return [
+            *stuck[:MAX_LISTED],
+            warn(f"{len(stuck) - MAX_LISTED} more Components are stuck", "kubectl get components -A"),
+        ]
     return stuck or [ok(f"Components: {len(items)}, none stuck")]
 
 
-def _stuck(item: Raw, now: datetime) -> Finding | None:
-    name, state = f"Component {path_name(item)}", at(item, "status", "state")
-    ready = by_type(at(item, "status", "conditions")).get("Ready", {})
+def _check_stuck(item: Raw, now: datetime) -> Finding | None:
+    name, state = f"Component {path_name(item)}", dig(item, "status", "state")
+    ready = conditions_by_type(dig(item, "status", "conditions")).get("Ready", {})
     deleted = parse_time(meta(item).get("deletionTimestamp"))
-    if at(item, "status", "observedGeneration") != meta(item).get("generation"):
-        edits = [one.get("time") for one in meta(item).get("managedFields") or () if not one.get("subresource")]
+    if dig(item, "status", "observedGeneration") != meta(item).get("generation"):
+        edits = [entry.get("time") for entry in meta(item).get("managedFields") or () if not entry.get("subresource")]
         times = filter(None, map(parse_time, (*edits, meta(item).get("creationTimestamp"))))
-        late = now - (deleted or max(times, default=now)) > UNSEEN
-        what = f"{name} was edited, but its status does not follow"
-        return warn(what, "see the logs of Metacontroller and of the hooks") if late else None
+        late = now - (deleted or max(times, default=now)) > MAX_OBSERVE_DELAY
+        message = f"{name} was edited, but its status does not follow"
+        return warn(message, "see the logs of Metacontroller and of the hooks") if late else None
     if state == State.READY or ready.get("reason") == Reason.SUSPENDED:
         return None
-    lasting = now - (deleted or parse_time(ready.get("lastTransitionTime")) or now)
-    if state != State.ERROR and lasting < LONG:
+    duration = now - (deleted or parse_time(ready.get("lastTransitionTime")) or now)
+    if state != State.ERROR and duration < STUCK_AFTER:
         return None
-    what = f"{name} is {state} for {lasting // timedelta(minutes=1)} min: {one_line(ready.get('message') or '', 200)}"
-    return warn(what, f"kubectl -n {meta(item).get('namespace')} describe component {meta(item).get('name')}")
+    message = (
+        f"{name} is {state} for {duration // timedelta(minutes=1)} min: {one_line(ready.get('message') or '', 200)}"
+    )
+    return warn(message, f"kubectl -n {meta(item).get('namespace')} describe component {meta(item).get('name')}")
 
 
-def sap_operator(found: list[Workload] | KubeFailure | None, items: list[Raw], active: bool) -> list[Finding]:
+def check_sap_operator(workloads: list[Workload] | KubeFailure | None, items: list[Raw], active: bool) -> list[Finding]:
     """Reports SAP's operator by its image, or else by its status. `active`: this operator writes dependents."""
-    if not isinstance(found, list):
-        return [not_checked("SAP's operator", found)]
+    if not isinstance(workloads, list):
+        return [not_checked("SAP's operator", workloads)]
     findings = []
-    for one in found:
-        if (one.wanted or one.ready) and any(map(_SAP_IMAGE.search, one.images)):
-            what, stop = f"SAP's operator runs ({one})", f"{one.scale_command}0"
-            both = fail(f"{what}, and this operator is active too: both act on every Component", stop)
-            findings.append(both if active else warn(what, f"before you activate this operator: {stop}"))
-    held = [path_name(one) for one in items if is_from_sap(one)]
-    if held and not findings:
+    for workload in workloads:
+        if (workload.replicas or workload.ready_replicas) and any(map(_SAP_IMAGE.search, workload.images)):
+            message, stop = f"SAP's operator runs ({workload})", f"{workload.scale_command}0"
+            conflict = fail(f"{message}, and this operator is active too: both act on every Component", stop)
+            findings.append(conflict if active else warn(message, f"before you activate this operator: {stop}"))
+    written_by_sap = [path_name(item) for item in items if is_from_sap(item)]
+    if written_by_sap and not findings:
         fix = "make sure that it is stopped, also under another image name (docs/how-to/component-migrate.md)"
-        return [warn(f"SAP's operator wrote the present status of {some_of(held)}", fix)]
+        return [warn(f"SAP's operator wrote the present status of {list_first(written_by_sap)}", fix)]
     return findings or [ok("SAP's operator does not run")]

@@ -4,22 +4,24 @@ from __future__ import annotations
 
 from hooks.cli.doctor.finding import Finding, fail, ok, warn
 from hooks.cli.doctor.settings_sources import read_sources
-from hooks.cli.shared.cluster import Cluster
-from hooks.cli.shared.workloads import Workload, workloads
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.workloads import Workload, list_workloads
 from hooks.component.names import NAMESPACE
 from hooks.component.settings import Settings
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 
-async def check_settings(cluster: Cluster, workload: Workload | None) -> tuple[Settings | None, list[Finding]]:
+async def check_settings(cluster: ApiClient, workload: Workload | None) -> tuple[Settings | None, list[Finding]]:
     """Returns the settings of the hooks if they are known and valid."""
     if workload is None:
         return None, [warn("settings not checked: the Deployment of the hooks was not found", "see above")]
-    found, findings = await read_sources(cluster, workload.namespace, workload, Settings.PREFIX, ())
-    assert found is not None, "a workload without settings has the defaults"
+    sources, findings = await read_sources(cluster, workload.namespace, workload, Settings.PREFIX, ())
+    assert sources is not None, "a workload without settings has the defaults"
     # A mounted file such as ca.crt is no setting.
-    config, secret = ({key: one[key] for key in one if "." not in key} for one in (found.config, found.secret))
-    loaded = Settings.load(config, secret, found.environ)
+    config, secret = (
+        {key: values[key] for key in values if "." not in key} for values in (sources.config, sources.secret)
+    )
+    loaded = Settings.load(config, secret, sources.environ)
     findings += [fail(f"settings of {workload}: {text}", "correct it") for text in loaded.faults]
     findings += [warn(f"settings of {workload}: {text}", "remove it or correct its name") for text in loaded.warnings]
     if loaded.settings and loaded.settings.mode == "observe":
@@ -27,25 +29,34 @@ async def check_settings(cluster: Cluster, workload: Workload | None) -> tuple[S
     return loaded.settings, findings or [ok(f"settings of {workload} are valid")]
 
 
-async def installed_settings(cluster: Cluster) -> tuple[dict[str, str], list[str]]:
+async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], list[str]]:
     """Returns the settings as environment variables, and notes about those that stay unknown."""
-    running = await workloads(cluster)
+    running = await list_workloads(cluster)
     if not isinstance(running, list):
-        usual = await cluster.items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
-        running = [Workload("Deployment", one) for one in usual] if isinstance(usual, list) else []
-    hooks = [one for one in running if _serves_components(one)]
+        deployments = await cluster.list_items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
+        running = [Workload("Deployment", item) for item in deployments] if isinstance(deployments, list) else []
+    servers = [workload for workload in running if _serves_components(workload)]
     advice = "Name them in variables such as COMPONENT_DEFAULT_SERVICE_ACCOUNT, or the defaults count"
-    if len(hooks) != 1:
-        return {}, [f"the operator's settings are unknown: you see {len(hooks) or 'no'} Deployments of it. {advice}"]
-    found, findings = await read_sources(cluster, hooks[0].namespace, hooks[0], Settings.PREFIX, ())
-    assert found is not None, "a workload without settings has the defaults"
-    files = {Settings.variable(key.removeprefix(Settings.PREFIX)): text for key, text in found.config.items() if text}
-    unread = [one.what for one in findings if one.what.startswith("ConfigMap")]
-    unread += [one.name for one in Settings.all_fields() if one.repr and one.name.replace("_", "-") in found.hidden]
-    notes = [f"some settings of the operator are unknown: {some_of(unread)}. {advice}"] if unread else []
-    return {**found.environ, **files}, notes
+    if len(servers) != 1:
+        return {}, [f"the operator's settings are unknown: you see {len(servers) or 'no'} Deployments of it. {advice}"]
+    sources, findings = await read_sources(cluster, servers[0].namespace, servers[0], Settings.PREFIX, ())
+    assert sources is not None, "a workload without settings has the defaults"
+    files = {Settings.variable(key.removeprefix(Settings.PREFIX)): text for key, text in sources.config.items() if text}
+    unread = [finding.what for finding in findings if finding.what.startswith("ConfigMap")]
+    unread += [
+        field.name
+        for field in Settings.all_fields()
+        if field.repr and field.name.replace("_", "-") in sources.unreadable
+    ]
+    notes = [f"some settings of the operator are unknown: {list_first(unread)}. {advice}"] if unread else []
+    return {**sources.environ, **files}, notes
 
 
 def _serves_components(workload: Workload) -> bool:
-    words = (str(word) for one in workload.containers for part in ("command", "args") for word in one.get(part) or ())
-    return "--operator component" in " ".join(words).replace("=", " ")
+    args = (
+        str(arg)
+        for container in workload.containers
+        for part in ("command", "args")
+        for arg in container.get(part) or ()
+    )
+    return "--operator component" in " ".join(args).replace("=", " ")

@@ -8,7 +8,7 @@ from hooks.manifests import OperatorNames
 from hooks.meta.objects import Raw
 
 
-class Expected(NamedTuple):
+class ExpectedManifests(NamedTuple):
     """The manifests of an operator in this version. `folder` has its crds/ and metacontroller/ in a checkout."""
 
     names: OperatorNames
@@ -19,10 +19,10 @@ class Expected(NamedTuple):
     @property
     def kinds(self) -> dict[str, str]:
         """The kinds that have a controller, by plural."""
-        known = {crd["spec"]["names"]["plural"]: crd["spec"]["names"]["kind"] for crd in self.crds}
-        return {plural: known[plural] for plural in self.names.plurals}
+        by_plural = {crd["spec"]["names"]["plural"]: crd["spec"]["names"]["kind"] for crd in self.crds}
+        return {plural: by_plural[plural] for plural in self.names.plurals}
 
-    def apply(self, part: str = "metacontroller") -> str:
+    def apply_command(self, part: str = "metacontroller") -> str:
         """Returns the command that installs a part."""
-        more = "".join(f", and -k {self.folder}{part}/{group}" for group in self.groups)
-        return f"kubectl apply -k {self.folder}{part}{more} (of this version)"
+        group_flags = "".join(f", and -k {self.folder}{part}/{group}" for group in self.groups)
+        return f"kubectl apply -k {self.folder}{part}{group_flags} (of this version)"

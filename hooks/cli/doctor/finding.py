@@ -31,25 +31,25 @@ class Finding(NamedTuple):
         return f"{line}  — {one_line(self.fix)}" if self.fix else line
 
 
-def ok(what: str) -> Finding:
-    return Finding(Level.OK, what)
+def ok(message: str) -> Finding:
+    return Finding(Level.OK, message)
 
 
-def skip(what: str) -> Finding:
+def skip(message: str) -> Finding:
     """Reports a check that does not apply here."""
-    return Finding(Level.SKIP, what)
+    return Finding(Level.SKIP, message)
 
 
-def warn(what: str, fix: str) -> Finding:
-    return Finding(Level.WARN, what, fix)
+def warn(message: str, fix: str) -> Finding:
+    return Finding(Level.WARN, message, fix)
 
 
-def fail(what: str, fix: str) -> Finding:
-    return Finding(Level.FAIL, what, fix)
+def fail(message: str, fix: str) -> Finding:
+    return Finding(Level.FAIL, message, fix)
 
 
-def not_checked(what: str, why: KubeFailure | None) -> Finding:
+def not_checked(subject: str, failure: KubeFailure | None) -> Finding:
     """Reports that a check was not possible, which is no proof of a problem."""
-    if why is None:
-        return skip(f"{what} not checked: the API server does not serve this resource")
-    return warn(f"{what} not checked: {why.text}", "check that your account may read it")
+    if failure is None:
+        return skip(f"{subject} not checked: the API server does not serve this resource")
+    return warn(f"{subject} not checked: {failure.text}", "check that your account may read it")

@@ -10,62 +10,64 @@ from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
-from hooks.cli.doctor.installation import Installation
+from hooks.cli.doctor.installation import InstalledOperator
 from hooks.cli.doctor.settings_sources import read_sources
-from hooks.cli.shared.cluster import CONTROLLERS, Cluster, at
+from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, dig
 from hooks.meta.outcomes import KubeFailure
 
-ENABLE = "see docs/how-to/install.md#groups-of-kinds"
-SECRETS = (
+ENABLE_HINT = "see docs/how-to/install.md#groups-of-kinds"
+SECRET_ACCESS_OBJECTS = (
     ("ClusterRole", "rbac.authorization.k8s.io/v1/clusterroles", SECRETS_ROLE),
     ("admission policy", "admissionregistration.k8s.io/v1/validatingadmissionpolicies", POLICY),
     ("admission policy binding", "admissionregistration.k8s.io/v1/validatingadmissionpolicybindings", POLICY),
 )
 
 
-async def enabled(cluster: Cluster, catalog: Catalog) -> Catalog:
+async def find_enabled_kinds(cluster: ApiClient, catalog: Catalog) -> Catalog:
     """Returns the kinds of the groups that have a CompositeController or, if none can be listed, a CRD."""
-    found = await cluster.items(f"{CONTROLLERS}/compositecontrollers")
+    found = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
     if not isinstance(found, list):
-        return await cluster.served(catalog)
-    called = {at(item, "metadata", "name") for item in found}
-    return catalog.only({kind.group for kind in catalog if f"{kind.names.plural}.{GROUP}" in called})
+        return await cluster.served_kinds(catalog)
+    controller_names = {dig(item, "metadata", "name") for item in found}
+    return catalog.only({kind.group for kind in catalog if f"{kind.names.plural}.{GROUP}" in controller_names})
 
 
-async def groups(
-    cluster: Cluster, catalog: Catalog, on: tuple[str, ...], found: Installation
+async def check_kind_groups(
+    cluster: ApiClient, catalog: Catalog, enabled_groups: tuple[str, ...], installed: InstalledOperator
 ) -> AsyncIterator[Finding]:
-    """Reports on the groups that are enabled in only some places. `on` are those with CompositeControllers."""
-    setting = await _setting(cluster, found)
-    left = [kind for kind in await cluster.served(catalog) if kind.group and kind.group not in on]
-    used = {catalog[kind].group for kind, items in (await cluster.objects(left)).items() if at(items, 0)}
+    """Reports on the groups that are enabled in only some places. `enabled_groups` are those with CompositeControllers."""
+    setting = await _read_groups_setting(cluster, installed)
+    disabled_kinds = [
+        kind for kind in await cluster.served_kinds(catalog) if kind.group and kind.group not in enabled_groups
+    ]
+    used = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled_kinds)).items() if dig(items, 0)}
     for group in catalog.groups:
-        if group in on and setting is not None and group not in setting:
-            what = f"the group {group} has CompositeControllers, but the hooks do not serve it"
-            yield fail(what, f"add it to the setting kind-groups, and restart the hooks: {ENABLE}")
-        elif group not in on and group in (setting or ()):
-            what = f"the setting kind-groups names {group}, but the group has no CompositeControllers"
-            yield fail(what, f"install its CRDs, rights and controllers, or remove it from the setting: {ENABLE}")
+        if group in enabled_groups and setting is not None and group not in setting:
+            text = f"the group {group} has CompositeControllers, but the hooks do not serve it"
+            yield fail(text, f"add it to the setting kind-groups, and restart the hooks: {ENABLE_HINT}")
+        elif group not in enabled_groups and group in (setting or ()):
+            text = f"the setting kind-groups names {group}, but the group has no CompositeControllers"
+            yield fail(text, f"install its CRDs, rights and controllers, or remove it from the setting: {ENABLE_HINT}")
         elif group in used:
-            yield fail(f"the group {group} is off, so its objects are not reconciled", f"enable it: {ENABLE}")
-        elif group in on:
+            yield fail(f"the group {group} is off, so its objects are not reconciled", f"enable it: {ENABLE_HINT}")
+        elif group in enabled_groups:
             yield ok(f"the group {group} is on")
-    for what, path, name in SECRETS if on and found.workload is not None else ():
+    for text, path, name in SECRET_ACCESS_OBJECTS if enabled_groups and installed.workload is not None else ():
         live = await cluster.get(f"/apis/{path}/{name}")
         if isinstance(live, KubeFailure):
-            yield not_checked(f"{what} {name}", live)
+            yield not_checked(f"{text} {name}", live)
         elif live is None:
             yield warn(
-                f"the {what} {name} for connection Secrets is missing", "kubectl apply -k metacontroller/secrets"
+                f"the {text} {name} for connection Secrets is missing", "kubectl apply -k metacontroller/secrets"
             )
 
 
-async def _setting(cluster: Cluster, found: Installation) -> tuple[str, ...] | None:
+async def _read_groups_setting(cluster: ApiClient, installed: InstalledOperator) -> tuple[str, ...] | None:
     """Returns None if the setting is unknown. The check of the settings says why."""
-    if found.workload is None:
+    if installed.workload is None:
         return None
-    sources, unread = await read_sources(cluster, found.namespace, found.workload)
-    if sources is None or "kind-groups" in sources.hidden or (unread and not sources.value("kind-groups")):
+    sources, unread = await read_sources(cluster, installed.namespace, installed.workload)
+    if sources is None or "kind-groups" in sources.unreadable or (unread and not sources.value("kind-groups")):
         return None
     try:
         return parse_groups(sources.value("kind-groups"))

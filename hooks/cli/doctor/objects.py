@@ -8,28 +8,28 @@ from typing import NamedTuple
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
-from hooks.cli.shared.cluster import Cluster, at, meta, path_name
-from hooks.cli.shared.workloads import Workload, go_operators
-from hooks.meta.conditions import by_type
+from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.workloads import Workload, find_go_operators
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.outcomes import KubeFailure
 
-NAMED = 3
+MAX_NAMED = 3
 
 
-class Objects(NamedTuple):
-    """Findings, objects with the Go operator's finalizer (`held`), and the number of objects of each readable kind."""
+class ObjectReport(NamedTuple):
+    """Findings, objects with the Go operator's finalizer (`with_go_finalizer`), and the number of objects of each readable kind."""
 
     findings: list[Finding]
-    held: list[str]
+    with_go_finalizer: list[str]
     counts: Mapping[str, int]
 
 
-async def objects(cluster: Cluster, catalog: Catalog) -> Objects:
+async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
     """Lists all objects and reports those that need attention."""
     findings: list[Finding] = []
-    held, stalled, refused, counts = [], [], [], {}
-    with cluster.progress.shown():
-        listed = await cluster.objects(catalog, slim=True)
+    with_go_finalizer, stalled, refused, counts = [], [], [], {}
+    with cluster.progress.display():
+        listed = await cluster.list_kinds(catalog, slim=True)
     for kind, items in listed.items():
         if isinstance(items, KubeFailure):
             findings.append(not_checked(f"{kind} objects", items))
@@ -38,44 +38,52 @@ async def objects(cluster: Cluster, catalog: Catalog) -> Objects:
         finalizer = f"{catalog[kind].names.singular}.{GROUP}/finalizer"
         for item in items if isinstance(items, list) else ():
             name = f"{kind} {path_name(item)}"
-            conditions = by_type(at(item, "status", "conditions"))
-            held += [name] if finalizer in (meta(item).get("finalizers") or ()) else []
-            stalled += [name] if at(conditions, "Stalled", "status") == "True" else []
-            refused += [name] if at(conditions, "Ready", "reason") == "CredentialsUnavailable" else []
-    findings += _summary(sum(counts.values()), stalled, refused)
-    return Objects(findings, held, counts)
+            conditions = conditions_by_type(dig(item, "status", "conditions"))
+            with_go_finalizer += [name] if finalizer in (meta(item).get("finalizers") or ()) else []
+            stalled += [name] if dig(conditions, "Stalled", "status") == "True" else []
+            refused += [name] if dig(conditions, "Ready", "reason") == "CredentialsUnavailable" else []
+    findings += _summarize(sum(counts.values()), stalled, refused)
+    return ObjectReport(findings, with_go_finalizer, counts)
 
 
-def _summary(count: int, stalled: list[str], refused: list[str]) -> list[Finding]:
+def _summarize(count: int, stalled: list[str], refused: list[str]) -> list[Finding]:
     findings = []
     if refused:
         fix = "check client-id, client-secret and realm-api; the objects' status.message quotes the response"
-        findings.append(fail(f"credentials are refused or missing for {_some(refused)}", fix))
+        findings.append(fail(f"credentials are refused or missing for {_format_names(refused)}", fix))
     if stalled:
-        findings.append(warn(f"stalled: {_some(stalled)}", "kubectl aruba why NAME shows what each object needs"))
+        findings.append(
+            warn(f"stalled: {_format_names(stalled)}", "kubectl aruba why NAME shows what each object needs")
+        )
     return findings or [ok(f"objects: {count}, none stalled")]
 
 
-def go_operator(found: list[Workload] | KubeFailure | None, held: list[str], bases: Iterable[str]) -> list[Finding]:
+def check_go_operator(
+    workloads: list[Workload] | KubeFailure | None, with_go_finalizer: list[str], base_urls: Iterable[str]
+) -> list[Finding]:
     """Reports a running Go operator. With two active operators, both create and delete resources."""
     findings = []
-    running = [w for w in go_operators(found) if w.wanted] if isinstance(found, list) else []
+    running = (
+        [candidate for candidate in find_go_operators(workloads) if candidate.replicas]
+        if isinstance(workloads, list)
+        else []
+    )
     for workload in running:
-        what = f"the Go operator runs ({workload})"
-        if any(bases):
-            what = f"{what}, and this operator is active too: both act on every object"
-            findings.append(fail(what, workload.stop_command))
+        message = f"the Go operator runs ({workload})"
+        if any(base_urls):
+            message = f"{message}, and this operator is active too: both act on every object"
+            findings.append(fail(message, workload.stop_command))
         else:
-            findings.append(warn(what, f"before you activate this operator: {workload.stop_command}"))
-    if held and not running:
-        what = f"the Go operator's finalizer is on {_some(held)}"
+            findings.append(warn(message, f"before you activate this operator: {workload.stop_command}"))
+    if with_go_finalizer and not running:
+        message = f"the Go operator's finalizer is on {_format_names(with_go_finalizer)}"
         fix = "make sure that the Go operator is scaled to 0, also outside this cluster, before you activate this one"
-        findings.append(warn(what, fix))
-    if not findings and isinstance(found, list):
+        findings.append(warn(message, fix))
+    if not findings and isinstance(workloads, list):
         return [ok("no Go operator runs")]
-    return findings or [not_checked("Go operator", found if isinstance(found, KubeFailure) else None)]
+    return findings or [not_checked("Go operator", workloads if isinstance(workloads, KubeFailure) else None)]
 
 
-def _some(names: list[str]) -> str:
-    more = f" and {len(names) - NAMED} more" if len(names) > NAMED else ""
-    return ", ".join(names[:NAMED]) + more
+def _format_names(names: list[str]) -> str:
+    more = f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else ""
+    return ", ".join(names[:MAX_NAMED]) + more

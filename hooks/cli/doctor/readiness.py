@@ -7,39 +7,39 @@ from typing import Any
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, skip, warn
 from hooks.http import AsyncClient, HTTPError, InvalidURL, Response
-from hooks.kube.answers import body, trouble
+from hooks.kube.answers import json_body, to_failure
 from hooks.meta.outcomes import KubeFailure
 
 
-async def fetch(direct: AsyncClient, url: str) -> Response | KubeFailure:
+async def fetch_url(direct: AsyncClient, url: str) -> Response | KubeFailure:
     """Requests a URL outside the Kubernetes API."""
     try:
         return await direct.get(url)
-    except (HTTPError, InvalidURL, OSError, ValueError) as fault:
-        return KubeFailure(f"no answer from {url} ({type(fault).__name__}{f': {fault}' if str(fault) else ''})")
+    except (HTTPError, InvalidURL, OSError, ValueError) as error:
+        return KubeFailure(f"no answer from {url} ({type(error).__name__}{f': {error}' if str(error) else ''})")
 
 
-def readiness(address: str, answer: Response | KubeFailure, fix: str) -> tuple[list[Finding], dict[str, str]]:
+def check_readyz(address: str, response: Response | KubeFailure, fix: str) -> tuple[list[Finding], dict[str, str]]:
     """Returns the findings and the state of each connection of the hooks."""
-    if isinstance(answer, KubeFailure):
-        return [fail(f"hooks at {address} do not answer: {answer.text}", fix)], {}
-    report = body(answer)
+    if isinstance(response, KubeFailure):
+        return [fail(f"hooks at {address} do not answer: {response.text}", fix)], {}
+    report = json_body(response)
     if "ready" not in report:
-        return [_unexpected_answer(address, answer, fix)], {}
-    peers = {name: view for name, view in (report.get("peers") or {}).items() if isinstance(view, dict)}
+        return [_report_unexpected_response(address, response, fix)], {}
+    peers = {name: peer for name, peer in (report.get("peers") or {}).items() if isinstance(peer, dict)}
     reasons = ", ".join(map(str, report.get("reasons") or ()))
     not_ready = fail(f"hooks at {address} are not ready: {reasons}", fix)
     ready = ok(f"hooks at {address} are ready") if report["ready"] else not_ready
     notes = [warn(f"hooks at {address}: {note}", "correct the settings") for note in report.get("notes") or ()]
-    connections = [_peer(name, view) for name, view in peers.items()]
-    return [ready, *notes, *connections], {name: str(view.get("state")) for name, view in peers.items()}
+    connections = [_check_peer(name, peer) for name, peer in peers.items()]
+    return [ready, *notes, *connections], {name: str(peer.get("state")) for name, peer in peers.items()}
 
 
-def _unexpected_answer(address: str, answer: Response, fix: str) -> Finding:
+def _report_unexpected_response(address: str, response: Response, fix: str) -> Finding:
     """Reports a response that is not from the hooks but from the API server's proxy or another program."""
-    if answer.status_code in (401, 403):
-        return not_checked(f"hooks at {address}", trouble(answer))
-    reason = trouble(answer).text if body(answer) else f"another program answered {answer.status_code}"
+    if response.status_code in (401, 403):
+        return not_checked(f"hooks at {address}", to_failure(response))
+    reason = to_failure(response).text if json_body(response) else f"another program answered {response.status_code}"
     return fail(f"hooks at {address} do not answer: {reason}", fix)
 
 
@@ -53,13 +53,13 @@ _FIXES = MappingProxyType(
 )
 
 
-def _peer(name: str, view: dict[str, Any]) -> Finding:
-    state, detail = str(view.get("state")), str(view.get("detail") or "")
+def _check_peer(name: str, peer: dict[str, Any]) -> Finding:
+    state, detail = str(peer.get("state")), str(peer.get("detail") or "")
     if state == "ok":
-        seen = "works" if view.get("age") is None else f"last response {view['age']} s ago"
-        return ok(f"connection of the hooks to {name}: {seen}")
+        summary = "works" if peer.get("age") is None else f"last response {peer['age']} s ago"
+        return ok(f"connection of the hooks to {name}: {summary}")
     if state == "unknown":
         return skip(f"connection of the hooks to {name}: not used yet")
-    failing = "failing" if view.get("for") is None else f"failing for {view['for']} s"
-    what = f"connection of the hooks to {name}: {detail}{detail and ', '}{failing}"
-    return fail(what, _FIXES.get(name, "see the hooks' log"))
+    failing = "failing" if peer.get("for") is None else f"failing for {peer['for']} s"
+    message = f"connection of the hooks to {name}: {detail}{detail and ', '}{failing}"
+    return fail(message, _FIXES.get(name, "see the hooks' log"))

@@ -10,32 +10,32 @@ import json
 from collections.abc import AsyncIterator, Sequence
 
 from hooks.cli.doctor.finding import Finding, fail, warn
-from hooks.cli.shared.cluster import Cluster, at, meta, path_name
+from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import API_VERSION, HOOK, OBJECT_NAME
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.status import Item, OperationType
 from hooks.component.sources.resolve import blueprint_of
 from hooks.meta.objects import Raw
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 
 def runs_hooks_as_waves(crd: Raw) -> bool:
     """Says whether this is the Component CRD of such an operator."""
-    status = at(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", "status", "properties") or {}
-    return at(crd, "spec", "names", "kind") == "Component" and "operation" not in status
+    status = dig(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", "status", "properties") or {}
+    return dig(crd, "spec", "names", "kind") == "Component" and "operation" not in status
 
 
-async def repeated_hooks(cluster: Cluster, items: Sequence[Raw]) -> AsyncIterator[Finding]:
+async def check_repeated_hooks(cluster: ApiClient, items: Sequence[Raw]) -> AsyncIterator[Finding]:
     """Yields a failure if the status names the hooks, and a warning if only a render could tell."""
     for item in items:
-        component = read_component(item) if at(item, "status", "operation") else None
-        if not isinstance(component, Component) or component.deleting or at(item, "spec", "suspend"):
+        component = read_component(item) if dig(item, "status", "operation") else None
+        if not isinstance(component, Component) or component.deleting or dig(item, "spec", "suspend"):
             continue
         name = f"Component {path_name(item)}"
         fix = f"suspend it first: kubectl component suspend {meta(item)['name']} -n {meta(item)['namespace']}"
         if hooks := [str(record.key) for record in component.hooks if _runs_again(record, component)]:
-            yield fail(f"{name}: the older version runs its upgrade hooks again: {some_of(hooks)}", fix)
+            yield fail(f"{name}: the older version runs its upgrade hooks again: {list_first(hooks)}", fix)
         elif _has_skipped_events(component) and await _may_have_hooks(component, cluster):
             yield warn(f"{name}: if its source is a chart with hooks, the older version may run them", fix)
 
@@ -57,10 +57,10 @@ def _has_skipped_events(component: Component) -> bool:
     return operation.takeover is not None or ((component.status.revision or 1) > 1 and not is_upgrade)
 
 
-async def _may_have_hooks(component: Component, cluster: Cluster) -> bool:
+async def _may_have_hooks(component: Component, cluster: ApiClient) -> bool:
     """Only the text files of a Blueprint can be searched from here."""
-    named = blueprint_of(component.namespace, component.spec.sourceRef) if component.spec else None
-    if named is None or not all(map(OBJECT_NAME.fullmatch, named)):
+    blueprint = blueprint_of(component.namespace, component.spec.sourceRef) if component.spec else None
+    if blueprint is None or not all(map(OBJECT_NAME.fullmatch, blueprint)):
         return True
-    spec = at(await cluster.get(f"/apis/{API_VERSION}/namespaces/{named[0]}/blueprints/{named[1]}"), "spec")
+    spec = dig(await cluster.get(f"/apis/{API_VERSION}/namespaces/{blueprint[0]}/blueprints/{blueprint[1]}"), "spec")
     return not isinstance(spec, dict) or spec.keys() != {"files"} or HOOK in json.dumps(spec)

@@ -7,14 +7,14 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator
 
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.graph.drawing import MISSING, UNREAD, Edge, Picture, untangle, write
-from hooks.cli.shared.arguments import add_scope, run_with
-from hooks.cli.shared.cluster import at
-from hooks.cli.shared.hierarchy import Key, Member
-from hooks.cli.shared.inventory import dependencies, records, source
-from hooks.cli.shared.objects import Objects
-from hooks.cli.shared.reader import Reader
-from hooks.meta.conditions import by_type
+from hooks.cli.graph.drawing import MISSING, UNREAD, GraphEdge, ObjectGraph, format_graph, remove_transitive_edges
+from hooks.cli.shared.arguments import add_scope, run_with_objects
+from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
+from hooks.cli.shared.inventory import dependencies_of, inventory_of, source_of
+from hooks.cli.shared.objects import ObjectClient
+from hooks.cli.shared.reader import CachedReader
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
@@ -33,54 +33,56 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Returns 0 with a complete graph on stdout, 1 if some kind is not readable, 2 for an unusable kubeconfig."""
-    return run_with("graph", args, work)
+    return run_with_objects("graph", args, print_graph)
 
 
-async def work(objects: Objects, namespace: str, args: Namespace) -> int:
-    reader = Reader(objects)
+async def print_graph(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    reader = CachedReader(objects)
     attached = {kind.names.kind for kind in objects.catalog if kind.used_by is not None}
-    with objects.cluster.progress.shown():
-        picture, incomplete = await gather(reader, namespace), (await reader.survey(namespace)).incomplete
-        text = write(untangle(picture, attached), args.format)
-    for line in picture.unread:
+    with objects.cluster.progress.display():
+        graph, incomplete = await build_graph(reader, namespace), (await reader.list_all(namespace)).incomplete
+        text = format_graph(remove_transitive_edges(graph, attached), args.format)
+    for line in graph.problems:
         print(f"graph: {line}", file=sys.stderr)
-    if picture.nodes or not incomplete:
+    if graph.nodes or not incomplete:
         print(text)
     return 1 if incomplete else 0
 
 
-async def gather(reader: Reader, namespace: str = "") -> Picture:
+async def build_graph(reader: CachedReader, namespace: str = "") -> ObjectGraph:
     """Reads the objects of both operators, and those that they refer to."""
-    survey = await reader.survey(namespace)
-    nodes: dict[Key, str] = {}
-    edges: list[Edge] = []
-    for key, one in survey.members.items():
+    survey = await reader.list_all(namespace)
+    nodes: dict[ObjectKey, str] = {}
+    edges: list[GraphEdge] = []
+    for key, obj in survey.by_key.items():
         if key.is_component:
-            contents = [record for record in records(one) if record.key != key]
+            contents = [record for record in inventory_of(obj) if record.key != key]
             nodes |= {record.key: record.phase for record in contents}
-            edges += (Edge(key, record.key) for record in contents)
-        edges += _references(one)
-    nodes |= {key: _phase(key, one.raw) for key, one in survey.members.items()}
+            edges += (GraphEdge(key, record.key) for record in contents)
+        edges += _reference_edges(obj)
+    nodes |= {key: _phase(key, obj.raw) for key, obj in survey.by_key.items()}
     for end in sorted({end for edge in edges for end in edge[:2]} - set(nodes)):
-        refused = survey.unread.get(end.kind) if namespace in ("", end.namespace) else None
+        refused = survey.failures.get(end.kind) if namespace in ("", end.namespace) else None
         found = refused or await reader.get(end)
         nodes[end] = MISSING if found is None else UNREAD if isinstance(found, KubeFailure) else _phase(end, found)
-    return Picture(dict(sorted(nodes.items())), sorted(edges), survey.problems)
+    return ObjectGraph(dict(sorted(nodes.items())), sorted(edges), survey.problems)
 
 
-def _phase(key: Key, item: Raw) -> str:
+def _phase(key: ObjectKey, item: Raw) -> str:
     if key.group == GROUP or key.is_component:
-        return str(at(item, "status", "state" if key.is_component else "phase") or "no status yet")
-    ready = at(by_type(at(item, "status", "conditions")), "Ready", "status")  # a source; a Blueprint has no conditions
+        return str(dig(item, "status", "state" if key.is_component else "phase") or "no status yet")
+    ready = dig(
+        conditions_by_type(dig(item, "status", "conditions")), "Ready", "status"
+    )  # a source; a Blueprint has no conditions
     return "Ready" if ready in (None, "True") else "not ready"
 
 
-def _references(one: Member) -> Iterator[Edge]:
-    if one.key.is_component:
-        yield from (Edge(one.key, other, "dependency") for other in dependencies(one) if other != one.key)
-        yield from (Edge(one.key, other, "source") for other in (source(one),) if other)
-    for field, other in one.references:
-        if other == one.owner:
-            yield Edge(other, one.key)
+def _reference_edges(obj: ObjectView) -> Iterator[GraphEdge]:
+    if obj.key.is_component:
+        yield from (GraphEdge(obj.key, other, "dependency") for other in dependencies_of(obj) if other != obj.key)
+        yield from (GraphEdge(obj.key, other, "source") for other in (source_of(obj),) if other)
+    for field, other in obj.references:
+        if other == obj.owner:
+            yield GraphEdge(other, obj.key)
         else:
-            yield Edge(one.key, other, field.removesuffix("s").removesuffix("Reference"))
+            yield GraphEdge(obj.key, other, field.removesuffix("s").removesuffix("Reference"))

@@ -13,9 +13,9 @@ from pathlib import Path
 import uvloop
 
 from hooks import stack
-from hooks.aruba.importing import Found, Import, Place, Survey, select, survey
+from hooks.aruba.importing import FoundResource, ImportResult, ImportTarget, ProjectContents, build_import, read_project
 from hooks.aruba.importing.names import NAMESPACE
-from hooks.aruba.importing.scope import by_resource, matching
+from hooks.aruba.importing.scope import find_matching, objects_by_resource
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
@@ -23,20 +23,20 @@ from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.settings import Settings
 from hooks.cli.import_.existing import read_existing, read_namespaces
-from hooks.cli.import_.steps import commands, needed_grants, secret_notes
-from hooks.cli.import_.text import CannotWrite, stream, write
+from hooks.cli.import_.steps import format_commands, needed_grants, secret_notes
+from hooks.cli.import_.text import OutputError, format_stream, write_files
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import add_kubeconfig, at, path_name
-from hooks.cli.shared.progress import Progress
+from hooks.cli.shared.cluster import add_kubeconfig, dig, path_name
+from hooks.cli.shared.progress import ProgressLine
 from hooks.clock import SystemClock
 from hooks.http import InvalidURL
-from hooks.kube import Unusable
+from hooks.kube import KubeconfigError
 from hooks.meta.objects import Raw
-from hooks.meta.text import one_line, some_of
-from hooks.settings import Watched
+from hooks.meta.text import list_first, one_line
+from hooks.settings import SettingsWatcher
 
 STDOUT = "-"
-SAVED = "imported.yaml"
+SUGGESTED_FILE = "imported.yaml"
 
 EXAMPLES = """
 %(prog)s --list
@@ -46,11 +46,11 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    what = parser.add_mutually_exclusive_group(required=True)
-    what.add_argument("--list", action="store_true", help="list the projects with their IDs")
-    what.add_argument("--project", metavar="ID", help="ID of the project in the cloud")
-    only = "only this resource and what it refers to: an ID, a name or KIND/NAME; may be repeated"
-    parser.add_argument("--resource", action="append", default=[], help=only)
+    mode = parser.add_mutually_exclusive_group(required=True)
+    mode.add_argument("--list", action="store_true", help="list the projects with their IDs")
+    mode.add_argument("--project", metavar="ID", help="ID of the project in the cloud")
+    help_text = "only this resource and what it refers to: an ID, a name or KIND/NAME; may be repeated"
+    parser.add_argument("--resource", action="append", default=[], help=help_text)
     parser.add_argument("-n", "--namespace", help="of the objects (default: the Project's, else the context's)")
     parser.add_argument("--tenant", default="", help="spec.tenant of the objects (default: the Project's, else none)")
     add_kubeconfig(parser)
@@ -70,7 +70,7 @@ def run(args: Namespace) -> int:
     """Returns 0; 1 if resources were left out; 2, with one line on stderr, if reading or writing failed."""
     if args.namespace and not NAMESPACE.fullmatch(args.namespace):
         return _fail(f"--namespace {args.namespace!r} is not valid: use lowercase letters, digits and hyphens")
-    settings = Watched(Settings, args.config_dir, args.secret_dir, os.environ)
+    settings = SettingsWatcher(Settings, args.config_dir, args.secret_dir, os.environ)
     if settings.current is None or settings.faults:
         for line in settings.faults:
             print(line, file=sys.stderr)
@@ -78,87 +78,107 @@ def run(args: Namespace) -> int:
     for line in settings.warnings:
         _log(line)
     try:
-        return uvloop.run(_run(discover(), settings.current, args))
-    except CannotWrite as fault:
-        return _fail(str(fault))
+        return uvloop.run(_read_cluster_and_import(discover(), settings.current, args))
+    except OutputError as error:
+        return _fail(str(error))
 
 
-async def _run(catalog: Catalog, settings: Settings, args: Namespace) -> int:
+async def _read_cluster_and_import(catalog: Catalog, settings: Settings, args: Namespace) -> int:
     try:
         catalog, objects, namespace = await read_existing(catalog, args)
-    except (Unusable, InvalidURL) as fault:
+    except (KubeconfigError, InvalidURL) as error:
         # The cluster may be the lost one that is to be rebuilt. The exit code keeps a script from applying duplicates.
         if not args.force:
-            await _with_objects(catalog, settings, args, [], "default")
+            await _read_cloud_and_import(catalog, settings, args, [], "default")
         result = "no file is overwritten" if args.force else "the output may repeat some of them"
-        return _fail(f"cannot read the objects of the cluster, so {result}: {fault}. If it has none, pass --no-cluster")
-    return await _with_objects(catalog, settings, args, objects, namespace)
+        return _fail(f"cannot read the objects of the cluster, so {result}: {error}. If it has none, pass --no-cluster")
+    return await _read_cloud_and_import(catalog, settings, args, objects, namespace)
 
 
-async def _with_objects(
+async def _read_cloud_and_import(
     catalog: Catalog, settings: Settings, args: Namespace, objects: list[Raw], namespace: str
 ) -> int:
-    project = by_resource(objects).get(("Project", (args.project or "").lower()))
-    namespace = args.namespace or at(project, "metadata", "namespace") or namespace
-    place = Place(namespace, args.tenant or at(project, "spec", "tenant") or "", args.take_over)
-    async with stack.pool() as http, RetryingCloud(settings, http, SystemClock(), place.tenant, _log) as cloud:
+    project = objects_by_resource(objects).get(("Project", (args.project or "").lower()))
+    namespace = args.namespace or dig(project, "metadata", "namespace") or namespace
+    place = ImportTarget(namespace, args.tenant or dig(project, "spec", "tenant") or "", args.take_over)
+    async with (
+        stack.outbound_client() as http,
+        RetryingCloud(settings, http, SystemClock(), place.tenant, _log) as cloud,
+    ):
         if args.list:
-            return _list(await cloud.listing(catalog["Project"].collection.path), objects)
-        with (progress := Progress()).shown():
+            return _print_projects(await cloud.list_resources(catalog["Project"].collection.path), objects)
+        with (progress := ProgressLine()).display():
             found = await _read_project(catalog, cloud, args.project, progress)
-    return _fail(found) if isinstance(found, str) else await _import(catalog, settings, found, objects, place, args)
+    return (
+        _fail(found)
+        if isinstance(found, str)
+        else await _write_manifests(catalog, settings, found, objects, place, args)
+    )
 
 
-def _list(projects: Listing | Failure, objects: list[Raw]) -> int:
+def _print_projects(projects: Listing | Failure, objects: list[Raw]) -> int:
     if isinstance(projects, Failure):
         return _fail(projects.text)
-    managed, rows = by_resource(objects), [("ID", "NAME", "OBJECT")]
-    for one in sorted(projects.rows, key=lambda one: one.name):
-        rows.append((one_line(one.id), one_line(one.name), path_name(managed.get(("Project", one.id.lower()), {}))))
+    managed, rows = objects_by_resource(objects), [("ID", "NAME", "OBJECT")]
+    for project in sorted(projects.rows, key=lambda project: project.name):
+        rows.append(
+            (one_line(project.id), one_line(project.name), path_name(managed.get(("Project", project.id.lower()), {})))
+        )
     width = max(len(name) for _, name, _ in rows)
-    _print("".join(f"{key:<24}   {name:<{width}}   {item or '<none>'}\n" for key, name, item in rows))
+    _write_stdout("".join(f"{key:<24}   {name:<{width}}   {item or '<none>'}\n" for key, name, item in rows))
     if not projects.complete:
         _log("the list may be incomplete: run the command again")
     return int(not projects.complete)
 
 
-async def _import(
-    catalog: Catalog, settings: Settings, found: Survey, objects: list[Raw], place: Place, args: Namespace
+async def _write_manifests(
+    catalog: Catalog,
+    settings: Settings,
+    inventory: ProjectContents,
+    objects: list[Raw],
+    place: ImportTarget,
+    args: Namespace,
 ) -> int:
-    only = []
-    for word in args.resource:
-        matches = matching(found.found, word)
+    selected = []
+    for selector in args.resource:
+        matches = find_matching(inventory.found, selector)
         if len(matches) != 1:
-            which = some_of([str(one) for one in matches]) if matches else "nothing in this project"
-            return _fail(f"--resource {word} matches {which}: pass the ID of one resource")
-        only += matches
-    with Progress(f"Resources to check: {len(only or found.found):,}").shown():
-        made = select(catalog, found.found, place, objects, only)
-    _write_output(made, found, args)
-    if count := len(by_resource(objects).keys() & {one.key for one in only or found.found}):
+            described = list_first([str(resource) for resource in matches]) if matches else "nothing in this project"
+            return _fail(f"--resource {selector} matches {described}: pass the ID of one resource")
+        selected += matches
+    with ProgressLine(f"Resources to check: {len(selected or inventory.found):,}").display():
+        result = build_import(catalog, inventory.found, place, objects, selected)
+    _write_output(result, inventory, args)
+    if count := len(objects_by_resource(objects).keys() & {resource.key for resource in selected or inventory.found}):
         _log(f"resources that have an object in the cluster already, and get no manifest: {count}")
     if args.output != STDOUT or not sys.stdout.isatty():  # otherwise the terminal shows them as comments
-        for line in [*found.doubts, *found.refused, *map(str, made.left)]:
+        for line in [*inventory.warnings, *inventory.refused, *map(str, result.skipped)]:
             print(line, file=sys.stderr)
-    await _print_steps(catalog, settings, made, place.namespace, args)
-    return 1 if made.left or found.doubts else 0
+    await _print_steps(catalog, settings, result, place.namespace, args)
+    return 1 if result.skipped or inventory.warnings else 0
 
 
-async def _print_steps(catalog: Catalog, settings: Settings, made: Import, namespace: str, args: Namespace) -> None:
+async def _print_steps(
+    catalog: Catalog, settings: Settings, result: ImportResult, namespace: str, args: Namespace
+) -> None:
     """Prints the next steps to stderr. For manifests on stdout, it does so only if applying them is not enough."""
     to_files = args.output != STDOUT
-    if off := [group for group in GROUPS if group not in catalog.groups]:
-        _log(f"resources of groups of kinds that are off in the cluster were not read: {', '.join(off)}")
-    if not made.adopted:
+    if disabled := [group for group in GROUPS if group not in catalog.groups]:
+        _log(f"resources of groups of kinds that are off in the cluster were not read: {', '.join(disabled)}")
+    if not result.adopted:
         _log("no resource gets a manifest, so there is nothing to apply")
         return
-    grants, notes = needed_grants(made, args.project, settings), list(secret_notes(made))
+    grants, notes = needed_grants(result, args.project, settings), list(secret_notes(result))
     if not (to_files or grants or notes):
         return
     namespaces = await read_namespaces({namespace, *(grant.namespace for grant in grants)}, args)
-    where = f"{len(made.adopted)} manifests are in {args.output}" if to_files else f"Save the manifests as {SAVED}"
-    lines = commands(made, namespace, grants, namespaces, args.output if to_files else SAVED)
-    print(f"{where}. To adopt the resources, run:", *(f"  {line}" for line in lines), *notes, sep="\n", file=sys.stderr)
+    intro = (
+        f"{len(result.adopted)} manifests are in {args.output}"
+        if to_files
+        else f"Save the manifests as {SUGGESTED_FILE}"
+    )
+    lines = format_commands(result, namespace, grants, namespaces, args.output if to_files else SUGGESTED_FILE)
+    print(f"{intro}. To adopt the resources, run:", *(f"  {line}" for line in lines), *notes, sep="\n", file=sys.stderr)
 
 
 def _fail(text: str) -> int:
@@ -166,31 +186,33 @@ def _fail(text: str) -> int:
     return 2
 
 
-def _write_output(made: Import, found: Survey, args: Namespace) -> None:
-    progress = Progress(f"Manifests to write: {len(made.adopted):,}")
+def _write_output(result: ImportResult, inventory: ProjectContents, args: Namespace) -> None:
+    progress = ProgressLine(f"Manifests to write: {len(result.adopted):,}")
     if args.output == STDOUT:
-        with progress.shown():
-            text = stream(made, found, args.project)
-        _print(text)
+        with progress.display():
+            text = format_stream(result, inventory, args.project)
+        _write_stdout(text)
         return
-    with progress.shown():
-        write(made, found, args.project, Path(args.output), force=args.force)
+    with progress.display():
+        write_files(result, inventory, args.project, Path(args.output), force=args.force)
 
 
-def _print(text: str) -> None:
+def _write_stdout(text: str) -> None:
     """Writes to stdout. Raises CannotWrite if the reader, such as `head`, has closed the pipe."""
     try:
         sys.stdout.write(text)
         sys.stdout.flush()
-    except BrokenPipeError as fault:
+    except BrokenPipeError as error:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python would write the rest again at exit
-        raise CannotWrite("the reader closed the output before its end") from fault
+        raise OutputError("the reader closed the output before its end") from error
 
 
-async def _read_project(catalog: Catalog, cloud: RetryingCloud, project: str, progress: Progress) -> Survey | str:
+async def _read_project(
+    catalog: Catalog, cloud: RetryingCloud, project: str, progress: ProgressLine
+) -> ProjectContents | str:
     """Returns everything in the project, or the reason why it is not readable."""
     kind = catalog["Project"]
-    reading = await cloud.item(kind.collection.path, project)
+    reading = await cloud.get_resource(kind.collection.path, project)
     if not isinstance(reading, Reading):
         return f"project {project}: {reading.text}"
     if reading.live is None:
@@ -200,11 +222,13 @@ async def _read_project(catalog: Catalog, cloud: RetryingCloud, project: str, pr
         )
 
     async def listing(path: str) -> Listing | Failure:
-        listed = await cloud.listing(path)
+        listed = await cloud.list_resources(path)
         progress.count("Resources read", 0 if isinstance(listed, Failure) else len(listed.rows))
         return listed
 
-    found = await survey(catalog, Found(kind, kind.collection.path, reading.live), listing, cloud.item)
+    found = await read_project(
+        catalog, FoundResource(kind, kind.collection.path, reading.live), listing, cloud.get_resource
+    )
     return found.text if isinstance(found, Failure) else found
 
 

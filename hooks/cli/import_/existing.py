@@ -8,17 +8,17 @@ from collections.abc import Iterable
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
-from hooks.cli.shared.cluster import Cluster, connection
-from hooks.cli.shared.kubeconfigs import find_files
+from hooks.cli.shared.cluster import ApiClient, open_client
+from hooks.cli.shared.kubeconfigs import find_kubeconfigs
 from hooks.clock import SystemClock
 from hooks.http import InvalidURL
-from hooks.kube import Unusable
+from hooks.kube import KubeconfigError
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 
 def _has_cluster(args: Namespace) -> bool:
-    return not args.no_cluster and bool(args.context or find_files(args.kubeconfig, os.environ))
+    return not args.no_cluster and bool(args.context or find_kubeconfigs(args.kubeconfig, os.environ))
 
 
 async def read_namespaces(names: Iterable[str], args: Namespace) -> dict[str, Raw | None]:
@@ -26,28 +26,28 @@ async def read_namespaces(names: Iterable[str], args: Namespace) -> dict[str, Ra
     if not _has_cluster(args):
         return {}
     try:
-        client, _ = connection(args)
-    except (Unusable, InvalidURL):  # `read_existing` has reported it
+        client, _ = open_client(args)
+    except (KubeconfigError, InvalidURL):  # `read_existing` has reported it
         return {}
     async with client:
-        cluster = Cluster(client, SystemClock())
+        cluster = ApiClient(client, SystemClock())
         found = {name: await cluster.get(f"/api/v1/namespaces/{name}") for name in names}
     return {name: namespace for name, namespace in found.items() if not isinstance(namespace, KubeFailure)}
 
 
 async def read_existing(catalog: Catalog, args: Namespace) -> tuple[Catalog, list[Raw], str]:
-    """Returns the cluster's kinds, objects and default namespace; all kinds without a cluster. Raises `Unusable`."""
+    """Returns the cluster's kinds, objects and default namespace; all kinds without a cluster. Raises `KubeconfigError`."""
     if not _has_cluster(args):
         return catalog, [], "default"
-    client, namespace = connection(args)
+    client, namespace = open_client(args)
     found: list[Raw] = []
     async with client:
-        cluster = Cluster(client, SystemClock())
-        served = await cluster.served(catalog)
-        listed = await cluster.objects(served)
-        for kind, items in listed.items():
+        cluster = ApiClient(client, SystemClock())
+        served = await cluster.served_kinds(catalog)
+        listings = await cluster.list_kinds(served)
+        for kind, items in listings.items():
             if isinstance(items, KubeFailure):
-                raise Unusable(items.text)
+                raise KubeconfigError(items.text)
             found += [{"apiVersion": API_VERSION, "kind": kind, **item} for item in items or ()]
-    installed = any(items is not None for items in listed.values())
+    installed = any(items is not None for items in listings.values())
     return served if installed else catalog, found, namespace

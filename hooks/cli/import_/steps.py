@@ -7,14 +7,14 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS
-from hooks.aruba.importing import Import
+from hooks.aruba.importing import ImportResult
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.marks import PASSWORD, SECRETS_ROLE
 from hooks.aruba.settings import Settings
-from hooks.cli.shared.cluster import at
+from hooks.cli.shared.cluster import dig
 from hooks.meta.objects import Raw
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 Namespaces = Mapping[str, Raw | None]
 """Namespaces of the cluster by name; None for one that does not exist. One that could not be read is left out."""
@@ -28,10 +28,10 @@ class Grant(NamedTuple):
     entry: str
 
 
-def needed_grants(made: Import, project: str, settings: Settings) -> list[Grant]:
+def needed_grants(result: ImportResult, project: str, settings: Settings) -> list[Grant]:
     """Returns what the Namespaces must allow, so that the objects may adopt and may refer to existing objects."""
     grants = []
-    for adopted in made.adopted:
+    for adopted in result.adopted:
         kind, namespace = adopted.found.kind, adopted.manifest["metadata"]["namespace"]
         if kind.privileged or settings.adoption_scope == "namespace":
             grants.append(Grant(namespace, ADOPTION_GRANTS, project.lower()))
@@ -41,9 +41,11 @@ def needed_grants(made: Import, project: str, settings: Settings) -> list[Grant]
     return list(dict.fromkeys(grants))
 
 
-def commands(made: Import, namespace: str, grants: list[Grant], namespaces: Namespaces, files: str) -> Iterator[str]:
+def format_commands(
+    result: ImportResult, namespace: str, grants: list[Grant], namespaces: Namespaces, files: str
+) -> Iterator[str]:
     """Yields the lines of a shell script that ends when the objects are Ready. Comments begin with `#`."""
-    groups = sorted({adopted.found.kind.group for adopted in made.adopted} - {""})
+    groups = sorted({adopted.found.kind.group for adopted in result.adopted} - {""})
     if groups and namespace not in namespaces:
         switches = ",".join(f"enableGroups.{group}=true" for group in groups)
         yield f"# The operator needs groups of kinds. If they are off, upgrade its chart with --set {switches}"
@@ -52,14 +54,14 @@ def commands(made: Import, namespace: str, grants: list[Grant], namespaces: Name
     if namespaces.get(namespace) is None and namespace != "default":
         yield f"kubectl create namespace {namespace}"
     for grant in grants:
-        yield from _annotate(grant, namespaces)
+        yield from _annotate_commands(grant, namespaces)
     yield f"kubectl apply -f {shlex.quote(files)}"
     yield f"kubectl wait --for=condition=Ready --timeout=5m -f {shlex.quote(files)}"
 
 
-def _annotate(grant: Grant, namespaces: Namespaces) -> Iterator[str]:
+def _annotate_commands(grant: Grant, namespaces: Namespaces) -> Iterator[str]:
     """Keeps the entries that the annotation has. If they are unknown, kubectl refuses to replace them."""
-    present = str(at(namespaces.get(grant.namespace), "metadata", "annotations", grant.annotation) or "")
+    present = str(dig(namespaces.get(grant.namespace), "metadata", "annotations", grant.annotation) or "")
     entries = [entry for part in present.split(",") if (entry := part.strip())]
     if "*" in entries or grant.entry in map(str.lower, entries):
         return
@@ -69,11 +71,11 @@ def _annotate(grant: Grant, namespaces: Namespaces) -> Iterator[str]:
     yield f"kubectl annotate namespace {grant.namespace} {value}{' --overwrite' if present else ''}"
 
 
-def secret_notes(made: Import) -> Iterator[str]:
+def secret_notes(result: ImportResult) -> Iterator[str]:
     """Yields what the manifests lack because the cloud does not return it, and how to add it later."""
     names: dict[str, list[str]] = {}
     kinds: dict[str, Kind] = {}
-    for adopted in made.adopted:
+    for adopted in result.adopted:
         kind = adopted.found.kind
         if kind.rotation or kind.output:
             kinds[str(kind)] = kind
@@ -81,7 +83,7 @@ def secret_notes(made: Import) -> Iterator[str]:
     if kinds:
         yield "The manifests name no Secrets, so they need none to become Ready. To use Secrets later:"
     for name, kind in kinds.items():
-        yield f"- {name} {some_of(names[name])}: {_secret_note(kind)}"
+        yield f"- {name} {list_first(names[name])}: {_secret_note(kind)}"
     if kinds:
         yield f"- The Namespace needs a RoleBinding to {SECRETS_ROLE}: see docs/how-to/databases.md#1-enable-the-kinds"
 

@@ -7,10 +7,10 @@ import sys
 from argparse import ArgumentParser, Namespace
 from pathlib import Path
 
-from hooks.cli.shared.local_cluster import claimed, default_state
-from hooks.cli.shared.operators import BOTH, OPERATORS, missing
-from hooks.kube import Unusable
-from hooks.local.guard import NotOurs
+from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
+from hooks.cli.shared.operators import BOTH, OPERATORS, check_installed
+from hooks.kube import KubeconfigError
+from hooks.local.guard import ForeignClusterError
 
 EXAMPLES = """
 aruba-hooks local
@@ -54,19 +54,19 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Returns 0 after a regular stop; 2, with one line on stderr, if it cannot start."""
-    if args.operator is None and args.state_dir is None and (lacking := missing(BOTH)):
-        sys.stderr.write(f"local: note: only the Aruba operator runs, because {lacking}\n")
-    operator = args.operator or ("aruba" if args.state_dir or missing(BOTH) else BOTH)
-    if lacking := missing(operator):
-        sys.stderr.write(f"local: {lacking}\n")
+    if args.operator is None and args.state_dir is None and (problem := check_installed(BOTH)):
+        sys.stderr.write(f"local: note: only the Aruba operator runs, because {problem}\n")
+    operator = args.operator or ("aruba" if args.state_dir or check_installed(BOTH) else BOTH)
+    if problem := check_installed(operator):
+        sys.stderr.write(f"local: {problem}\n")
         return 2
-    state = args.state_dir or default_state(os.environ)
+    state = args.state_dir or default_state_dir(os.environ)
     try:
-        with claimed(state) as announce:
+        with lock_state_dir(state) as announce:
             # The import is slow. Once the directory is claimed, a command in the next line of a script waits for us.
-            from hooks.cli.local.running import stay_up  # noqa: PLC0415 - see above
+            from hooks.cli.local.running import run_until_stopped  # noqa: PLC0415 - see above
 
-            return stay_up(operator, state, args, announce)
-    except (ValueError, OSError, Unusable, NotOurs) as fault:
-        sys.stderr.write(f"local: {fault}\n")
+            return run_until_stopped(operator, state, args, announce)
+    except (ValueError, OSError, KubeconfigError, ForeignClusterError) as error:
+        sys.stderr.write(f"local: {error}\n")
         return 2

@@ -15,14 +15,14 @@ from typing import Any
 
 import uvloop
 
-from hooks.cli.shared.local_cluster import Variables, default_state
-from hooks.cli.shared.operators import BOTH, OPERATORS, TOGETHER, part
+from hooks.cli.shared.local_cluster import Variables, default_state_dir
+from hooks.cli.shared.operators import BOTH, BOTH_INFO, OPERATORS, import_operator_module
 from hooks.clock import SystemClock
 from hooks.edge import stop_signal
 from hooks.kube import connect
-from hooks.stack.local import LocalOptions, publish
+from hooks.stack.local import LocalOptions, publish_endpoints
 
-TRY = """\
+WELCOME = """\
 The operator is up, with a small Kubernetes API on this machine. Try this in another terminal:
 
   source {env}
@@ -32,80 +32,82 @@ The operator is up, with a small Kubernetes API on this machine. Try this in ano
 {hints}Press Ctrl-C to stop. All objects are then lost.
 
 """
-FOUND = "Our commands find it without `source`. If you have a kubeconfig of your own, give them --local.\n"
+AUTO_DETECT_HINT = "Our commands find it without `source`. If you have a kubeconfig of your own, give them --local.\n"
 
 
-def stay_up(operator: str, state: Path, args: Namespace, announce: Callable[[Variables], None]) -> int:
+def run_until_stopped(operator: str, state: Path, args: Namespace, announce: Callable[[Variables], None]) -> int:
     options = LocalOptions(
         state, args.timings, args.seed, args.kubernetes, args.metacontroller, args.ready_file, args.kaas
     )
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-        return runner.run(_stay_up(operator, options, args.live, announce))
+        return runner.run(_serve(operator, options, args.live, announce))
 
 
-async def _stay_up(operator: str, options: LocalOptions, live: bool, announce: Callable[[Variables], None]) -> int:
-    local = _both if operator == BOTH else part(operator, "local").local
+async def _serve(operator: str, options: LocalOptions, live: bool, announce: Callable[[Variables], None]) -> int:
+    local = _run_both if operator == BOTH else import_operator_module(operator, "local").local
     state = options.state_dir.absolute()
-    usual = state == default_state(os.environ)
-    async with stop_signal() as stop, AsyncExitStack() as opened:
-        if live or usual:
-            log = opened.enter_context((state / "log").open("w", buffering=1, encoding="utf-8"))
-            opened.enter_context(redirect_stderr(log))
-        endpoints = await opened.enter_async_context(local(replace(options, ready_file=None), os.environ))
+    is_default_dir = state == default_state_dir(os.environ)
+    async with stop_signal() as stop, AsyncExitStack() as exit_stack:
+        if live or is_default_dir:
+            log = exit_stack.enter_context((state / "log").open("w", buffering=1, encoding="utf-8"))
+            exit_stack.enter_context(redirect_stderr(log))
+        endpoints = await exit_stack.enter_async_context(local(replace(options, ready_file=None), os.environ))
         announce(_write_env(state / "env", endpoints))
         if live:
-            endpoints["dashboard"] = await opened.enter_async_context(_shown(endpoints))
-        publish(endpoints, options)
-        sys.stdout.write(_welcome(operator, endpoints, state, usual))
+            endpoints["dashboard"] = await exit_stack.enter_async_context(_run_dashboard(endpoints))
+        publish_endpoints(endpoints, options)
+        sys.stdout.write(_format_welcome(operator, endpoints, state, is_default_dir))
         sys.stdout.flush()
         await stop.wait()
     return 0
 
 
 @asynccontextmanager
-async def _shown(endpoints: Mapping[str, Any]) -> AsyncIterator[str]:
+async def _run_dashboard(endpoints: Mapping[str, Any]) -> AsyncIterator[str]:
     """Shows the phases on stdout, and yields the URL of the live page."""
     from hooks.cli.dashboard import board, page, terminal  # noqa: PLC0415 - they import both operators
 
     clock = SystemClock()
     async with connect(Path(endpoints["kubeconfig"]), "aruba-hooks-dashboard") as kube:
-        seen = board.Board(kube, clock)
+        data = board.Board(kube, clock)
         async with (
-            page.serving(seen, endpoints.get("admin", "")) as url,
-            page.meanwhile(terminal.show(seen.rows, clock)),
+            page.serve_dashboard(data, endpoints.get("admin", "")) as url,
+            page.run_in_background(terminal.show_phases(data.rows, clock)),
         ):
             yield url
 
 
 @asynccontextmanager
-async def _both(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
+async def _run_both(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
     """Runs the Aruba operator, and the Component operator in its cluster."""
     async with (
-        part("aruba", "local").local(options, environ) as first,
-        part("component", "local").local(replace(options, kubernetes=first["kubeconfig"]), environ) as second,
+        import_operator_module("aruba", "local").local(options, environ) as aruba,
+        import_operator_module("component", "local").local(
+            replace(options, kubernetes=aruba["kubeconfig"]), environ
+        ) as component,
     ):
-        yield first | {f"component-{name}": second[name] for name in ("hooks", "metrics")}
+        yield aruba | {f"component-{name}": component[name] for name in ("hooks", "metrics")}
 
 
 def _write_env(file: Path, endpoints: Mapping[str, Any]) -> Variables:
     """Writes the shell commands that lead kubectl, `plan` and `import` to this session, and returns the variables."""
     variables = {"KUBECONFIG": str(Path(endpoints["kubeconfig"]).absolute())}
     if "admin" in endpoints:
-        variables |= part("aruba", "local").exports(endpoints["admin"], os.environ)
+        variables |= import_operator_module("aruba", "local").exports(endpoints["admin"], os.environ)
     lines = [f"export {name}={quote(value)}\n" for name, value in variables.items()]
     file.write_text("".join(lines) + f'export PATH={quote(str(Path(sys.executable).parent))}:"$PATH"\n', "utf-8")
     return variables
 
 
-def _welcome(operator: str, endpoints: dict[str, Any], state: Path, usual: bool) -> str:
-    entry = TOGETHER if operator == BOTH else OPERATORS[operator]
+def _format_welcome(operator: str, endpoints: dict[str, Any], state: Path, is_default_dir: bool) -> str:
+    entry = BOTH_INFO if operator == BOTH else OPERATORS[operator]
     folder = quote(str(Path(__file__).parents[1]))
     page = f"Live page:        {endpoints['dashboard']}\n" if "dashboard" in endpoints else ""
-    return TRY.format(
+    return WELCOME.format(
         env=quote(str(state / "env")),
         kubeconfig=quote(endpoints["kubeconfig"]),
         first_steps="\n".join(f"  {command}" for command in entry.first_steps).format(folder=folder),
-        live=page + f"Log:              {state / 'log'}\n" * bool(page or usual),
-        hints=FOUND * usual,
-        also_runs=entry.also_runs.format(**endpoints),
+        live=page + f"Log:              {state / 'log'}\n" * bool(page or is_default_dir),
+        hints=AUTO_DETECT_HINT * is_default_dir,
+        also_runs=entry.extra_banner.format(**endpoints),
     )

@@ -6,82 +6,88 @@ import asyncio
 import re
 from collections.abc import AsyncIterator, Collection, Sequence
 
-from hooks.aruba.planning.objects import Objects, applied_before
+from hooks.aruba.planning.objects import ShadowObjects, last_applied
 from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.shared.cluster import OURS, Cluster, at, path_name
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, path_name
 from hooks.http import Response
-from hooks.kube.answers import body
+from hooks.kube.answers import json_body
 from hooks.kube.wire import JSON, MERGE_PATCH, path_of
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
-AT_ONCE = 8
+MAX_CONCURRENCY = 8
 """Dry runs at the same time."""
 _QUOTED = r'"((?:[^"\\]|\\.)*)"'
 
 
-async def admit(
-    cluster: Cluster, objects: Objects, manifests: Sequence[Raw], namespaces: Collection[str], *, delete: bool
+async def check_admission(
+    cluster: ApiClient, objects: ShadowObjects, manifests: Sequence[Raw], namespaces: Collection[str], *, delete: bool
 ) -> list[str]:
     """Returns notes. Raises `CannotPlan` with all refusals. `namespaces` are those that the same files create."""
     notes, refusals = [], []
     unchecked: dict[str, list[str]] = {}
-    async for item, answer in _answers(cluster, objects, manifests, namespaces, delete):
+    async for item, response in _run_dry_runs(cluster, objects, manifests, namespaces, delete):
         name = f"{item['kind']} {path_name(item)}"
-        if answer is None:
+        if response is None:
             notes.append(f"{name} does not exist")
             continue
-        for warning in re.findall(_QUOTED, answer.headers.get("Warning", "")):
+        for warning in re.findall(_QUOTED, response.headers.get("Warning", "")):
             notes.append(f"{name}: " + re.sub(r"\\(.)", r"\1", warning))
-        if reason := _why_unchecked(answer):
+        if reason := _unchecked_reason(response):
             unchecked.setdefault(reason, []).append(name)
-        elif not answer.is_success and body(answer).get("reason") != "AlreadyExists":
-            refusals.append(f"the API server refuses {name}: {_message(answer)}")
+        elif not response.is_success and json_body(response).get("reason") != "AlreadyExists":
+            refusals.append(f"the API server refuses {name}: {_error_message(response)}")
     if refusals:
         raise CannotPlan(*refusals)
-    return notes + [f"the API server has not checked {some_of(names)}: {why}" for why, names in unchecked.items()]
+    return notes + [
+        f"the API server has not checked {list_first(names)}: {cause}" for cause, names in unchecked.items()
+    ]
 
 
-async def _answers(
-    cluster: Cluster, objects: Objects, manifests: Sequence[Raw], namespaces: Collection[str], delete: bool
+async def _run_dry_runs(
+    cluster: ApiClient, objects: ShadowObjects, manifests: Sequence[Raw], namespaces: Collection[str], delete: bool
 ) -> AsyncIterator[tuple[Raw, Response | None]]:
     """Yields each manifest with the response, or with None if there is nothing to delete."""
 
-    async def ask(item: Raw) -> Response | KubeFailure | None:
+    async def try_manifest(item: Raw) -> Response | KubeFailure | None:
         key = objects.key(item)
         live = objects.get(key)
         if delete and live is None:
             return None
-        answer = await _dry_run(cluster, key[0], item, live, delete)
-        refusal = body(answer) if isinstance(answer, Response) and not answer.is_success else {}
-        if at(refusal, "details", "kind") == "namespaces" and key[1] in namespaces:
+        response = await _dry_run(cluster, key[0], item, live, delete)
+        refusal = json_body(response) if isinstance(response, Response) and not response.is_success else {}
+        if dig(refusal, "details", "kind") == "namespaces" and key[1] in namespaces:
             # The rules of a schema are the same in all Namespaces, and a name clash is found after them.
             moved = {**item, "metadata": {**item["metadata"], "namespace": "default"}}
             return await _dry_run(cluster, key[0], moved, None, delete)
-        return answer
+        return response
 
-    for first in range(0, len(manifests), AT_ONCE):
-        some = manifests[first : first + AT_ONCE]
-        for item, answer in zip(some, await asyncio.gather(*map(ask, some)), strict=True):
-            if isinstance(answer, KubeFailure):
-                raise CannotPlan(answer.text)
-            cluster.progress.count("Manifests checked by the API server", of=len(manifests))
-            yield item, answer
+    for start in range(0, len(manifests), MAX_CONCURRENCY):
+        batch = manifests[start : start + MAX_CONCURRENCY]
+        for item, response in zip(batch, await asyncio.gather(*map(try_manifest, batch)), strict=True):
+            if isinstance(response, KubeFailure):
+                raise CannotPlan(response.text)
+            cluster.progress.count("Manifests checked by the API server", total=len(manifests))
+            yield item, response
 
 
-async def _dry_run(cluster: Cluster, plural: str, item: Raw, live: Raw | None, delete: bool) -> Response | KubeFailure:
-    path = path_of(OURS, plural, item["metadata"]["namespace"], item["metadata"]["name"] if live else None)
+async def _dry_run(
+    cluster: ApiClient, plural: str, item: Raw, live: Raw | None, delete: bool
+) -> Response | KubeFailure:
+    path = path_of(ARUBA_API, plural, item["metadata"]["namespace"], item["metadata"]["name"] if live else None)
     query = {"dryRun": "All", "fieldValidation": "Strict"}
     if delete:
-        answer = await cluster.ask("DELETE", path, query={"dryRun": "All"}, content={"dryRun": ["All"]}, media=JSON)
+        response = await cluster.request(
+            "DELETE", path, query={"dryRun": "All"}, content={"dryRun": ["All"]}, media=JSON
+        )
     elif live:
-        patch = _with_removals(item, {"spec": applied_before(live).get("spec")})
-        answer = await cluster.ask("PATCH", path, query=query, content=patch, media=MERGE_PATCH)
+        patch = _with_removals(item, {"spec": last_applied(live).get("spec")})
+        response = await cluster.request("PATCH", path, query=query, content=patch, media=MERGE_PATCH)
     else:
         new = {**item, "metadata": {**item["metadata"], "resourceVersion": ""}}  # as kubectl does for a backup
-        answer = await cluster.ask("POST", path, query=query, content=new, media=JSON)
-    return answer
+        response = await cluster.request("POST", path, query=query, content=new, media=JSON)
+    return response
 
 
 def _with_removals(new: Raw, before: Raw) -> Raw:
@@ -95,13 +101,17 @@ def _with_removals(new: Raw, before: Raw) -> Raw:
     return patch
 
 
-def _why_unchecked(answer: Response) -> str:
-    if answer.status_code == 403 and re.search(r"cannot \w+ resource", _message(answer)):
+def _unchecked_reason(response: Response) -> str:
+    if response.status_code == 403 and re.search(r"cannot \w+ resource", _error_message(response)):
         return "a dry run needs the right to write"
-    return "the CRD is not installed" if answer.status_code == 404 and not at(body(answer), "details", "name") else ""
+    return (
+        "the CRD is not installed"
+        if response.status_code == 404 and not dig(json_body(response), "details", "name")
+        else ""
+    )
 
 
-def _message(answer: Response) -> str:
+def _error_message(response: Response) -> str:
     """Leaves out the quoted patch, which has the whole object with its userData."""
-    text = str(body(answer).get("message") or f"status {answer.status_code}")
+    text = str(json_body(response).get("message") or f"status {response.status_code}")
     return re.sub(rf"^.*?patch: Invalid value: {_QUOTED}: ", "", text)

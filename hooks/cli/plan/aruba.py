@@ -8,74 +8,79 @@ from collections.abc import Iterator, Sequence
 from types import MappingProxyType
 from typing import Any
 
-from hooks.aruba.planning import Outcome, Planned
-from hooks.aruba.planning.play import Verb
-from hooks.cli.plan.output import Report
+from hooks.aruba.planning import FinalStatus, PlannedAction
+from hooks.aruba.planning.play import PlanVerb
+from hooks.cli.plan.output import PlanReport
 from hooks.meta.objects import Raw
 
-SIGNS = MappingProxyType({Verb.ADD: "+", Verb.CHANGE: "~", Verb.DESTROY: "-"})
+SIGNS = MappingProxyType({PlanVerb.ADD: "+", PlanVerb.CHANGE: "~", PlanVerb.DESTROY: "-"})
 """The other verbs leave the cloud as it is."""
-LONGEST = 90
+MAX_VALUE_LENGTH = 90
 """Characters of a new resource's value in the text."""
 
 
-def report(planned: Sequence[Planned], outcomes: Sequence[Outcome], notes: Sequence[str] = ()) -> Report:
-    entries, stuck = _entries(planned), [one for one in outcomes if not one.done]
+def build_report(
+    planned: Sequence[PlannedAction], outcomes: Sequence[FinalStatus], notes: Sequence[str] = ()
+) -> PlanReport:
+    entries, stuck = _build_entries(planned), [result for result in outcomes if not result.done]
     counts = Counter(entry["action"] for entry in entries)
-    lines = [line for entry in entries for line in _lines(entry)]
-    for one in stuck:
-        lines += [f"! {one.kind} {one.path} would be {one.phase or 'Pending'}, not {one.goal}", f"    {one.message}"]
+    lines = [line for entry in entries for line in _format_entry(entry)]
+    for result in stuck:
+        lines += [
+            f"! {result.kind} {result.path} would be {result.phase or 'Pending'}, not {result.goal}",
+            f"    {result.message}",
+        ]
     lines += [f"Note: {note}" for note in notes]
-    totals = ", ".join(f"{counts[verb]} to {verb}" for verb in Verb if counts[verb] or verb in SIGNS)
+    totals = ", ".join(f"{counts[verb]} to {verb}" for verb in PlanVerb if counts[verb] or verb in SIGNS)
     summary = f"Plan: {totals}." if entries else "No changes."
     if outcomes:
         goals = " or ".join(sorted({outcome.goal for outcome in outcomes}))
         summary += f" {len(outcomes) - len(stuck)} of {len(outcomes)} objects would be {goals}."
     data = {
         "changes": entries,
-        "problems": [{**_identity(one), "phase": one.phase, "message": one.message} for one in stuck],
+        "problems": [{**_identity(result), "phase": result.phase, "message": result.message} for result in stuck],
         "notes": list(notes),
-        "summary": {verb: counts[verb] for verb in Verb},
+        "summary": {verb: counts[verb] for verb in PlanVerb},
     }
-    return Report([*lines, ""] if lines else [], summary, data, bool(entries), not stuck)
+    return PlanReport([*lines, ""] if lines else [], summary, data, bool(entries), not stuck)
 
 
-def _identity(one: Planned | Outcome) -> Raw:
-    namespace, _, name = one.path.partition("/")
-    return {"kind": one.kind, "namespace": namespace, "name": name}
+def _identity(item: PlannedAction | FinalStatus) -> Raw:
+    namespace, _, name = item.path.partition("/")
+    return {"kind": item.kind, "namespace": namespace, "name": name}
 
 
-def _entries(planned: Sequence[Planned]) -> list[Raw]:
+def _build_entries(planned: Sequence[PlannedAction]) -> list[Raw]:
     """Joins the steps of an object. The changes that complete a new resource are part of its creation."""
-    entries: dict[tuple[str, str, Verb], Raw] = {}
-    for one in planned:
-        entry = entries.get((one.kind, one.path, Verb.ADD))
+    entries: dict[tuple[str, str, PlanVerb], Raw] = {}
+    for step in planned:
+        entry = entries.get((step.kind, step.path, PlanVerb.ADD))
         if entry is None:
-            empty = {"action": one.verb, **_identity(one), "remark": one.remark, "fields": {}, "calls": []}
-            entry = entries.setdefault((one.kind, one.path, one.verb), empty)
-            for field in one.fields:
+            empty = {"action": step.verb, **_identity(step), "remark": step.remark, "fields": {}, "calls": []}
+            entry = entries.setdefault((step.kind, step.path, step.verb), empty)
+            for field in step.fields:
                 entry["fields"].setdefault(field.name, {"old": field.old})["new"] = field.new
-        if one.irreversible:
+        if step.irreversible:
             entry["irreversible"] = True
-        if one.call is not None:
-            entry["calls"].append(one.call.target)  # without the body, which may contain secrets
+        if step.call is not None:
+            entry["calls"].append(step.call.target)  # without the body, which may contain secrets
     return list(entries.values())
 
 
-def _lines(entry: Raw) -> Iterator[str]:
+def _format_entry(entry: Raw) -> Iterator[str]:
     remark = f"  ({entry['remark']})" if entry["remark"] else ""
     yield f"{SIGNS.get(entry['action'], '=')} {entry['kind']} {entry['namespace']}/{entry['name']}{remark}"
     if entry.get("irreversible"):
         yield "    this cannot be undone"
     for name, values in entry["fields"].items():
-        new = _shown(values["new"])
-        if entry["action"] is Verb.ADD:
-            yield f"    {name}: {new[:LONGEST]}{'…' if new[LONGEST:] else ''}"
+        new = _format_value(values["new"])
+        if entry["action"] is PlanVerb.ADD:
+            yield f"    {name}: {new[:MAX_VALUE_LENGTH]}{'…' if new[MAX_VALUE_LENGTH:] else ''}"
         else:
-            yield f"    {name}: {_shown(values['old'])} → {new}"
+            yield f"    {name}: {_format_value(values['old'])} → {new}"
 
 
-def _shown(value: Any) -> str:
+def _format_value(value: Any) -> str:
     if isinstance(value, list):
-        return f"[{', '.join(map(_shown, value))}]"
+        return f"[{', '.join(map(_format_value, value))}]"
     return "(none)" if value is None else value if value and isinstance(value, str) else json.dumps(value)

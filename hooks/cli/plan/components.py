@@ -13,128 +13,132 @@ from itertools import groupby
 from hooks import stack
 from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.doctor.component_settings import installed_settings
+from hooks.cli.doctor.component_settings import read_installed_settings
 from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.plan.output import Report
+from hooks.cli.plan.output import PlanReport
 from hooks.cli.plan.renames import rename_warning
-from hooks.cli.render import Folder
-from hooks.cli.shared.cluster import Cluster, at, connection
-from hooks.cli.shared.progress import Progress
+from hooks.cli.render import SourceFolder
+from hooks.cli.shared.cluster import ApiClient, dig, open_client
+from hooks.cli.shared.progress import ProgressLine
 from hooks.clock import SystemClock
-from hooks.component.engine.report.diff import diff
-from hooks.component.model.hiding import Hider
-from hooks.component.model.kinds import WITH_DATA
+from hooks.component.engine.report.diff import diff_lines
+from hooks.component.model.hiding import Redactor
+from hooks.component.model.kinds import DATA_KINDS
 from hooks.component.model.names import NAME
-from hooks.component.planning.changes import Change, Verb
+from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.offline import read_manifests
-from hooks.component.planning.play import Planned, Planner
-from hooks.component.planning.ports import Impossible
+from hooks.component.planning.play import ComponentPlan, ComponentPlanner
+from hooks.component.planning.ports import NoPlanError
 from hooks.component.render.fault import BadInput
-from hooks.component.render.pool import Pool
+from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.settings import Settings
-from hooks.kube.config import foreign_client
+from hooks.kube.config import untrusted_client
 from hooks.meta.objects import Raw
-from hooks.meta.text import some_of
-from hooks.settings import Watched
+from hooks.meta.text import list_first
+from hooks.settings import SettingsWatcher
 
-_DETAIL = " " * 8
+_DIFF_INDENT = " " * 8
 
 
-async def run(given: Sequence[tuple[str, Raw]], noted: Sequence[str], args: Namespace) -> Report:
+async def plan_components(
+    documents: Sequence[tuple[str, Raw]], earlier_notes: Sequence[str], args: Namespace
+) -> PlanReport:
     """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`."""
-    clock, files = SystemClock(), Folder(args.files) if args.files else None
-    kube, namespace = connection(args, NAME, lean=True)
+    clock, files = SystemClock(), SourceFolder(args.files) if args.files else None
+    kube, namespace = open_client(args, NAME, lean=True)
     async with (
         kube,
-        stack.pool() as http,
-        aclosing(Pool([WorkerProcess()])) as workers,
+        stack.outbound_client() as http,
+        aclosing(WorkerPool([WorkerProcess()])) as workers,
     ):
-        installed, notes = await installed_settings(Cluster(kube, clock))
-        settings = Watched(Settings, args.config_dir, args.secret_dir, {**installed, **os.environ})
+        installed, notes = await read_installed_settings(ApiClient(kube, clock))
+        settings = SettingsWatcher(Settings, args.config_dir, args.secret_dir, {**installed, **os.environ})
         if settings.current is None:
             raise CannotPlan(*settings.faults)
         if files is not None and files.skipped:
-            notes.append(f"a source has only plain files, so these are left out: {some_of(files.skipped)}")
-        planner = Planner(settings.current, kube, http, partial(foreign_client, user_agent=NAME), workers, clock)
+            notes.append(f"a source has only plain files, so these are left out: {list_first(files.skipped)}")
+        planner = ComponentPlanner(
+            settings.current, kube, http, partial(untrusted_client, user_agent=NAME), workers, clock
+        )
         async with aclosing(planner):
             try:
-                with (progress := Progress()).shown():
+                with (progress := ProgressLine()).display():
                     plans = await planner.plan(
-                        read_manifests(given), args.namespace or namespace, files, progress.count
+                        read_manifests(documents), args.namespace or namespace, files, progress.count
                     )
-            except (BadInput, Impossible) as fault:
-                raise CannotPlan(planner.hider.message(str(fault))) from None
-    return report(plans, [*noted, *notes, *planner.notes], planner.hider)
+            except (BadInput, NoPlanError) as error:
+                raise CannotPlan(planner.redactor.redact_message(str(error))) from None
+    return build_report(plans, [*earlier_notes, *notes, *planner.notes], planner.redactor)
 
 
-def _lost_in_renames(planned: Planned) -> Iterator[str]:
+def _warn_of_renames(planned: ComponentPlan) -> Iterator[str]:
     """Warns if a Component deletes a cloud object with data, and creates one of that kind that does not take over."""
-    for kind in sorted(kind for group, kind in WITH_DATA if group == GROUP):
+    for kind in sorted(kind for group, kind in DATA_KINDS if group == GROUP):
         changes = [change for change in planned.changes if change.key[:2] == (GROUP, kind)]
-        created = [change for change in changes if change.verb is Verb.CREATE]
-        new = [change for change in created if MOVED_FROM not in (at(change.after, "metadata", "annotations") or {})]
-        old = [change for change in changes if change.verb is Verb.DELETE]
+        created = [change for change in changes if change.verb is ChangeVerb.CREATE]
+        new = [change for change in created if MOVED_FROM not in (dig(change.after, "metadata", "annotations") or {})]
+        old = [change for change in changes if change.verb is ChangeVerb.DELETE]
         if new and len(old) > len(created) - len(new):
-            names = ([f"{change.key.namespace}/{change.key.name}" for change in some] for some in (old, new))
+            names = ([f"{change.key.namespace}/{change.key.name}" for change in group] for group in (old, new))
             yield rename_warning(kind, next(names), next(names), "this plan deletes")
 
 
-def report(plans: Sequence[Planned], notes: Sequence[str], hider: Hider) -> Report:
+def build_report(plans: Sequence[ComponentPlan], notes: Sequence[str], hider: Redactor) -> PlanReport:
     """Describes each Component, then the notes and the totals."""
-    notes = [*notes, *(warning for planned in plans for warning in _lost_in_renames(planned))]
-    counts = Counter(change.verb for one in plans for change in one.changes)
-    totals = ", ".join(f"{verb}: {counts[verb]}" for verb in Verb if counts[verb]) or "no changes"
-    lines = [line for one in plans for line in _component(one, hider)]
+    notes = [*notes, *(warning for planned in plans for warning in _warn_of_renames(planned))]
+    counts = Counter(change.verb for plan in plans for change in plan.changes)
+    totals = ", ".join(f"{verb}: {counts[verb]}" for verb in ChangeVerb if counts[verb]) or "no changes"
+    lines = [line for plan in plans for line in _format_component(plan, hider)]
     lines += [f"Note: {note}" for note in notes]
-    ready = sum(not one.obstacles for one in plans)
+    ready = sum(not plan.obstacles for plan in plans)
     data = {
-        "components": [_data(one, hider) for one in plans],
+        "components": [_to_json(plan, hider) for plan in plans],
         "notes": list(notes),
-        "summary": {verb: counts[verb] for verb in Verb},
+        "summary": {verb: counts[verb] for verb in ChangeVerb},
     }
     summary = f"{totals}; {ready} of {len(plans)} Components would be Ready"
-    return Report(lines, summary, data, bool(counts), ready == len(plans))
+    return PlanReport(lines, summary, data, bool(counts), ready == len(plans))
 
 
-def _data(planned: Planned, hider: Hider) -> Raw:
+def _to_json(planned: ComponentPlan, hider: Redactor) -> Raw:
     changes = [
         {
-            "action": one.verb,
-            "kind": one.key.kind,
-            "namespace": one.key.namespace,
-            "name": one.key.name,
-            "wave": one.wave.order,
-            "remarks": one.remarks,
-            "diff": list(diff(one.before, one.after, hider)) if one.before and one.after else [],
+            "action": change.verb,
+            "kind": change.key.kind,
+            "namespace": change.key.namespace,
+            "name": change.key.name,
+            "wave": change.wave.order,
+            "remarks": change.remarks,
+            "diff": list(diff_lines(change.before, change.after, hider)) if change.before and change.after else [],
         }
-        for one in planned.changes
+        for change in planned.changes
     ]
     return {
         "name": str(planned.name),
         "planned": planned.possible,
         "changes": changes,
-        "problems": [hider.message(text) for text in planned.obstacles],
+        "problems": [hider.redact_message(text) for text in planned.obstacles],
         "notes": planned.notes,
     }
 
 
-def _component(planned: Planned, hider: Hider) -> Iterator[str]:
-    yield f"Component {planned.name}{planned.rights and ', '}{planned.rights}"
-    ordered = sorted(planned.changes, key=lambda one: (one.wave, one.key.namespace, one.key.kind, one.key.name))
-    for wave, changes in groupby(ordered, key=lambda one: one.wave):
+def _format_component(planned: ComponentPlan, hider: Redactor) -> Iterator[str]:
+    yield f"Component {planned.name}{planned.acting_as and ', '}{planned.acting_as}"
+    ordered = sorted(planned.changes, key=lambda item: (item.wave, item.key.namespace, item.key.kind, item.key.name))
+    for wave, changes in groupby(ordered, key=lambda item: item.wave):
         yield f"  {'Delete wave' if wave.deletes else 'Wave'} {wave.order}"
         for change in changes:
-            yield from _change(change, hider)
+            yield from _format_change(change, hider)
     if not ordered and not planned.obstacles:
         yield "  No changes"
     yield from (f"  Note: {note}" for note in planned.notes)
-    yield from (f"  {hider.message(text)}" for text in planned.obstacles)
+    yield from (f"  {hider.redact_message(text)}" for text in planned.obstacles)
     yield ""
 
 
-def _change(change: Change, hider: Hider) -> Iterator[str]:
+def _format_change(change: ObjectChange, hider: Redactor) -> Iterator[str]:
     remarks = f"  ({'; '.join(change.remarks)})" if change.remarks else ""
     yield f"    {change.verb:<9}  {change.key}{remarks}"
     if change.before and change.after:
-        yield from (_DETAIL + line for line in diff(change.before, change.after, hider))
+        yield from (_DIFF_INDENT + line for line in diff_lines(change.before, change.after, hider))

@@ -8,15 +8,15 @@ from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import long_form
-from hooks.aruba.planning import Planned
-from hooks.aruba.planning.play import Verb
+from hooks.aruba.planning import PlannedAction
+from hooks.aruba.planning.play import PlanVerb
 from hooks.cli.shared.cluster import path_name
 from hooks.meta.objects import Raw
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 
-def lost_in_renames(
-    catalog: Catalog, planned: Sequence[Planned], manifests: Sequence[Raw], absent: Sequence[Raw]
+def warn_of_renames(
+    catalog: Catalog, planned: Sequence[PlannedAction], manifests: Sequence[Raw], absent: Sequence[Raw]
 ) -> Iterator[str]:
     """Yields a warning for each kind with data that the plan creates, if it also deletes one or a prune would.
 
@@ -24,32 +24,36 @@ def lost_in_renames(
     because the files may be just a part of the Namespace.
     """
     for kind in (kind for kind in catalog if kind.may_contain_data):
-        added, destroyed = (_paths(planned, kind, verb) for verb in (Verb.ADD, Verb.DESTROY))
+        added, destroyed = (_paths_with_verb(planned, kind, verb) for verb in (PlanVerb.ADD, PlanVerb.DESTROY))
         if added and destroyed:
             yield rename_warning(str(kind), destroyed, added, "this plan deletes")
         elif added:
             new = [
-                _comparable(kind, item) for item in manifests if item["kind"] == str(kind) and path_name(item) in added
+                _comparable_spec(kind, item)
+                for item in manifests
+                if item["kind"] == str(kind) and path_name(item) in added
             ]
-            alike = [path_name(item) for item in absent if item["kind"] == str(kind) and _comparable(kind, item) in new]
-            if alike:
-                yield rename_warning(str(kind), alike, added, "a prune would delete")
+            same_spec = [
+                path_name(item) for item in absent if item["kind"] == str(kind) and _comparable_spec(kind, item) in new
+            ]
+            if same_spec:
+                yield rename_warning(str(kind), same_spec, added, "a prune would delete")
 
 
 def rename_warning(kind: str, deleted: Sequence[str], created: Sequence[str], deletion: str) -> str:
     """Returns the warning for these objects, each as `namespace/name`."""
     old = deleted[0].rpartition("/")[2] if len(deleted) == 1 else "OLD_NAME"
     return (
-        f"{deletion} {kind} {some_of(deleted)} with its data, and {kind} {some_of(created)} starts empty. "
+        f"{deletion} {kind} {list_first(deleted)} with its data, and {kind} {list_first(created)} starts empty. "
         f"If this is a rename, set the annotation {MOVED_FROM}: {old} on the new object"
     )
 
 
-def _paths(planned: Sequence[Planned], kind: Kind, verb: Verb) -> list[str]:
+def _paths_with_verb(planned: Sequence[PlannedAction], kind: Kind, verb: PlanVerb) -> list[str]:
     return list(dict.fromkeys(step.path for step in planned if (step.kind, step.verb) == (str(kind), verb)))
 
 
-def _comparable(kind: Kind, item: Raw) -> object:
+def _comparable_spec(kind: Kind, item: Raw) -> object:
     """Returns the spec with its defaults and complete references."""
     spec = long_form(kind, item.get("spec") or {}, item["metadata"].get("namespace"))
     try:

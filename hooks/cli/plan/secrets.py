@@ -6,65 +6,67 @@ from base64 import b64decode, b64encode
 from collections.abc import Iterable
 
 from hooks.aruba.model.marks import PASSWORD
-from hooks.aruba.planning.objects import Key, Objects, SecretName, applied_secret
+from hooks.aruba.planning.objects import ObjectKey, SecretName, ShadowObjects, applied_secret
 from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.shared.cluster import Cluster, at
+from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.kube.wire import path_of
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 
 def is_password(item: Raw) -> bool:
     return _is_secret(item) and item.get("type") == PASSWORD
 
 
-def given_secrets(items: Iterable[Raw], namespace: str) -> dict[SecretName, Raw]:
+def secrets_in_manifests(items: Iterable[Raw], namespace: str) -> dict[SecretName, Raw]:
     """Returns the Secrets among the manifests."""
     return {
-        (str(at(item, "metadata", "namespace") or namespace), str(at(item, "metadata", "name"))): item
+        (str(dig(item, "metadata", "namespace") or namespace), str(dig(item, "metadata", "name"))): item
         for item in items
         if _is_secret(item)
     }
 
 
-async def load_secrets(cluster: Cluster, objects: Objects, keys: list[Key], given: dict[SecretName, Raw]) -> list[str]:
+async def load_secrets(
+    cluster: ApiClient, objects: ShadowObjects, keys: list[ObjectKey], from_files: dict[SecretName, Raw]
+) -> list[str]:
     """Gives `objects` the Secrets that these objects follow. Returns notes about those whose value is unknown."""
     unknown: dict[str, list[str]] = {}
     for name, followers in objects.followed_secrets(keys).items():
         live = await cluster.get(path_of("/api/v1", "secrets", *name))
         if isinstance(live, KubeFailure) and not live.permanent:
             raise CannotPlan(f"cannot read the Secret {'/'.join(name)}: {live.text}")
-        manifest = _encoded(name, given[name]) if name in given else None
+        manifest = _merge_string_data(name, from_files[name]) if name in from_files else None
         if isinstance(live, KubeFailure):  # the digest in the status is enough to compare a value from the files
             complete = manifest and is_password(manifest) and objects.can_compare(followers, manifest)
             secret = applied_secret(None, manifest) if manifest and complete else None
-            why = "cannot tell whether a new password or key would be sent, because you may not read"
+            reason = "cannot tell whether a new password or key would be sent, because you may not read"
         else:
             secret = applied_secret(live, manifest) if manifest else live
-            why = "assumes usable values for Secrets that are neither in the cluster nor in the files:"
+            reason = "assumes usable values for Secrets that are neither in the cluster nor in the files:"
         if secret is None:
-            unknown.setdefault(why, []).append(f"Secret {'/'.join(name)}")
+            unknown.setdefault(reason, []).append(f"Secret {'/'.join(name)}")
         else:
             objects.add_secret(name, secret, followers)
-    return [f"the plan {why} {some_of(names)}" for why, names in unknown.items()]
+    return [f"the plan {reason} {list_first(names)}" for reason, names in unknown.items()]
 
 
 def _is_secret(item: Raw) -> bool:
     return (item.get("apiVersion"), item.get("kind")) == ("v1", "Secret")
 
 
-def _encoded(name: SecretName, manifest: Raw) -> Raw:
+def _merge_string_data(name: SecretName, manifest: Raw) -> Raw:
     """Returns the manifest with `stringData` moved into `data`. The error never quotes a value."""
     try:
-        values = {key: b64decode("".join(text.split()), validate=True) for key, text in _members(manifest, "data")}
-        values |= {key: text.encode() for key, text in _members(manifest, "stringData")}
+        values = {key: b64decode("".join(text.split()), validate=True) for key, text in _entries(manifest, "data")}
+        values |= {key: text.encode() for key, text in _entries(manifest, "stringData")}
     except (ValueError, AttributeError):
         rule = "the values of data must be in base64, and those of stringData must be texts"
         raise CannotPlan(f"the Secret {'/'.join(name)} is not valid: {rule}") from None
     return {**manifest, "data": {key: b64encode(value).decode() for key, value in values.items()}}
 
 
-def _members(manifest: Raw, part: str) -> Iterable[tuple[str, str]]:
-    members: Raw = manifest.get(part) or {}
-    return members.items()
+def _entries(manifest: Raw, part: str) -> Iterable[tuple[str, str]]:
+    entries: Raw = manifest.get(part) or {}
+    return entries.items()

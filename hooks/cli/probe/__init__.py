@@ -1,4 +1,4 @@
-"""`probe`: checks with a real account which of the operator's assumptions about the cloud hold.
+"""`run_probe`: checks with a real account which of the operator's assumptions about the cloud hold.
 
 It needs no cluster. It only reads, unless an option lets it create a project of its own.
 """
@@ -20,22 +20,22 @@ from hooks import stack
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
 from hooks.cli.probe import clusters, databases, trials
-from hooks.cli.probe.account import Account, Stop, must
+from hooks.cli.probe.account import AccountReader, ProbeError, or_raise
 from hooks.cli.probe.cleanup import clean_up
 from hooks.cli.probe.extras import TRIALS, Trial
-from hooks.cli.probe.findings import Findings
-from hooks.cli.probe.journal import Journal
-from hooks.cli.probe.reading import examine
-from hooks.cli.probe.workshop import Workshop
+from hooks.cli.probe.findings import ProbeFindings
+from hooks.cli.probe.journal import ProbeJournal
+from hooks.cli.probe.reading import probe_project
+from hooks.cli.probe.workshop import ProbeSession
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.clock import Clock, SystemClock
 from hooks.http import AsyncClient
 from hooks.meta.text import one_line
 from hooks.meta.times import parse_duration
-from hooks.reading.fault import Unreadable
-from hooks.settings import Watched
+from hooks.reading.fault import InvalidFileError
+from hooks.settings import SettingsWatcher
 
-PROJECTS = 5
+MAX_PROJECTS = 5
 """Projects that are read if none is named."""
 
 EXAMPLES = """
@@ -48,14 +48,14 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    what = parser.add_mutually_exclusive_group()
-    what.add_argument("--project", metavar="ID", help=f"the project to read (default: the first {PROJECTS})")
-    what.add_argument("--network", action="store_true", help=f"create and delete {trials.NETWORK}")
-    what.add_argument("--billable", action="store_true", help=f"as --network, and {trials.BILLABLE}")
-    what.add_argument("--managed", action="store_true", help=f"as --network, and {trials.MANAGED}")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--project", metavar="ID", help=f"the project to read (default: the first {MAX_PROJECTS})")
+    mode.add_argument("--network", action="store_true", help=f"create and delete {trials.NETWORK_RESOURCES}")
+    mode.add_argument("--billable", action="store_true", help=f"as --network, and {trials.BILLABLE_RESOURCES}")
+    mode.add_argument("--managed", action="store_true", help=f"as --network, and {trials.MANAGED_RESOURCES}")
     trial = f"as --network, and resources that may be BILLED: {', '.join(TRIALS)}"
-    what.add_argument("--trial", nargs="+", action="extend", choices=TRIALS, default=[], metavar="NAME", help=trial)
-    what.add_argument("--cleanup", type=Path, metavar="JOURNAL", help="delete what an interrupted probe has left")
+    mode.add_argument("--trial", nargs="+", action="extend", choices=TRIALS, default=[], metavar="NAME", help=trial)
+    mode.add_argument("--cleanup", type=Path, metavar="JOURNAL", help="delete what an interrupted probe has left")
     parser.add_argument("--yes", action="store_true", help="do not ask before creating")
     parser.add_argument("--report", type=Path, default=Path("probe-report.json"), help="default: %(default)s")
     parser.add_argument("--journal", type=Path, default=Path("probe-journal.json"), help="default: %(default)s")
@@ -71,43 +71,43 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Returns 0; 1 if an assumption is contradicted; 2 if the probe could not finish, or has left something."""
-    watched = Watched(Settings, args.config_dir, args.secret_dir, os.environ)
+    watched = SettingsWatcher(Settings, args.config_dir, args.secret_dir, os.environ)
     if watched.current is None or watched.faults:
         print(*watched.faults, sep="\n", file=sys.stderr)
         return 2
-    if _writes(args) and not _agreed(args):
+    if _creates_resources(args) and not _ask_for_confirmation(args):
         return 2
 
-    async def work(settings: Settings) -> int:
-        async with stack.pool() as http:
-            return await probe(args, settings, http, SystemClock())
+    async def connect_and_probe(settings: Settings) -> int:
+        async with stack.outbound_client() as http:
+            return await run_probe(args, settings, http, SystemClock())
 
     try:
-        return uvloop.run(work(watched.current))
+        return uvloop.run(connect_and_probe(watched.current))
     except KeyboardInterrupt:
         return 2
 
 
-def _writes(args: Namespace) -> bool:
+def _creates_resources(args: Namespace) -> bool:
     return bool(args.network or args.billable or args.managed or args.trial)
 
 
-def _trials(args: Namespace) -> list[Trial]:
+def _selected_trials(args: Namespace) -> list[Trial]:
     return [trial for name, trial in TRIALS.items() if name in args.trial]
 
 
-def _limit(args: Namespace) -> timedelta:
+def _time_limit(args: Namespace) -> timedelta:
     return timedelta(minutes=180 if args.managed or args.trial else 45) if args.timeout is None else args.timeout
 
 
-def _agreed(args: Namespace) -> bool:
+def _ask_for_confirmation(args: Namespace) -> bool:
     if args.journal.exists():
-        _tell_of_journal(args)
+        _warn_of_leftovers(args)
         return False
-    _log(f"this creates {trials.NETWORK}")
+    _log(f"this creates {trials.NETWORK_RESOURCES}")
     if args.billable or args.managed:
-        _log(f"and {trials.BILLABLE if args.billable else trials.MANAGED}")
-    for trial in _trials(args):
+        _log(f"and {trials.BILLABLE_RESOURCES if args.billable else trials.MANAGED_RESOURCES}")
+    for trial in _selected_trials(args):
         _log(f"and {trial.creates}, which may be BILLED")
     if not args.yes:
         _log("it deletes all that again. Type yes to go on:")
@@ -117,93 +117,97 @@ def _agreed(args: Namespace) -> bool:
     return False
 
 
-async def probe(
+async def run_probe(
     args: Namespace, settings: Settings, http: AsyncClient, clock: Clock, connect: clusters.Connect = clusters.connect
 ) -> int:
-    findings, finished = Findings(), False
+    findings, finished = ProbeFindings(), False
     async with RetryingCloud(settings, http, clock, args.tenant, _log) as cloud:
-        account = Account(discover(), cloud, clock)
+        account = AccountReader(discover(), cloud, clock)
         try:
             if args.cleanup:
-                return 0 if await _clean(account, args.cleanup, settings, _limit(args)) else 2
-            if _writes(args):
-                finished = await _try(account, findings, settings, args, connect)
+                return 0 if await _clean_up_journal(account, args.cleanup, settings, _time_limit(args)) else 2
+            if _creates_resources(args):
+                finished = await _run_trials(account, findings, settings, args, connect)
             else:
-                finished = await _read(account, findings, args)
-        except (Stop, OSError) as why:
-            _log(str(why))
+                finished = await _probe_read_only(account, findings, args)
+        except (ProbeError, OSError) as error:
+            _log(str(error))
         finally:
-            _tell_of_journal(args)
-    if findings.empty:  # an earlier report stays
+            _warn_of_leftovers(args)
+    if findings.is_empty:  # an earlier report stays
         return 2
-    print(*findings.lines(), sep="\n")
+    print(*findings.format_lines(), sep="\n")
     try:
-        args.report.write_text(json.dumps(findings.report(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
-    except OSError as why:
-        _log(f"--report cannot be written: {why}")
+        args.report.write_text(json.dumps(findings.as_json(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+    except OSError as error:
+        _log(f"--report cannot be written: {error}")
         return 2
     _log(f"the report is in {args.report}. It has no keys, names, IDs or addresses")
-    return int(findings.contradicted) if finished else 2
+    return int(findings.is_contradicted) if finished else 2
 
 
-async def _read(account: Account, findings: Findings, args: Namespace) -> bool:
-    projects = [one for one in await account.projects() if (args.project or "").lower() in ("", one.live.id.lower())]
+async def _probe_read_only(account: AccountReader, findings: ProbeFindings, args: Namespace) -> bool:
+    projects = [
+        candidate
+        for candidate in await account.list_projects()
+        if (args.project or "").lower() in ("", candidate.live.id.lower())
+    ]
     if not projects:
-        raise Stop("this API key sees no such project: check --project, or let --network create one")
-    for project in projects[:PROJECTS]:
-        await examine(account, project, findings)
+        raise ProbeError("this API key sees no such project: check --project, or let --network create one")
+    for project in projects[:MAX_PROJECTS]:
+        await probe_project(account, project, findings)
     return True
 
 
-async def _try(
-    account: Account, findings: Findings, settings: Settings, args: Namespace, connect: clusters.Connect
+async def _run_trials(
+    account: AccountReader, findings: ProbeFindings, settings: Settings, args: Namespace, connect: clusters.Connect
 ) -> bool:
-    journal = Journal.begin(await _key(account), account.clock.now())
+    journal = ProbeJournal.begin(await _read_key_digest(account), account.clock.now())
     journal.save(args.journal)
-    shop, finished = Workshop(account, findings, journal, args.journal, _log), False
+    session, finished = ProbeSession(account, findings, journal, args.journal, _log), False
     try:
-        async with asyncio.timeout(_limit(args).total_seconds()):
-            network = await trials.network(shop)
-            machine = await trials.machine(shop, network) if args.billable else None
-            await examine(account, network.project.found, findings)
+        async with asyncio.timeout(_time_limit(args).total_seconds()):
+            network = await trials.probe_network(session)
+            machine = await trials.probe_server(session, network) if args.billable else None
+            await probe_project(account, network.project.found, findings)
             if machine is not None:
-                await trials.take_apart(shop, machine)
+                await trials.probe_deletion(session, machine)
             if args.managed:
-                service = await databases.service(shop, network)
-                await examine(account, network.project.found, findings)
-                await databases.take_apart(shop, service)
+                service = await databases.probe_dbaas(session, network)
+                await probe_project(account, network.project.found, findings)
+                await databases.probe_deletion(session, service)
                 versions = args.kubernetes_version, args.upgrade_version
-                await clusters.cluster(shop, network, service, versions, connect)
-            for trial in _trials(args):
-                await trial.run(shop, network)
+                await clusters.probe_cluster(session, network, service, versions, connect)
+            for trial in _selected_trials(args):
+                await trial.run(session, network)
             finished = True
-    except (Stop, TimeoutError) as why:
-        _log(f"stopped: {str(why) or 'the time is over; --timeout allows more'}")
-    return await _clean(account, args.journal, settings, _limit(args)) and finished
+    except (ProbeError, TimeoutError) as error:
+        _log(f"stopped: {str(error) or 'the time is over; --timeout allows more'}")
+    return await _clean_up_journal(account, args.journal, settings, _time_limit(args)) and finished
 
 
-async def _key(account: Account) -> str:
-    return must(await account.cloud.listing(account.catalog["Project"].collection.path)).account
+async def _read_key_digest(account: AccountReader) -> str:
+    return or_raise(await account.cloud.list_resources(account.catalog["Project"].collection.path)).account
 
 
-async def _clean(account: Account, file: Path, settings: Settings, within: timedelta) -> bool:
+async def _clean_up_journal(account: AccountReader, file: Path, settings: Settings, timeout: timedelta) -> bool:
     """Removes the journal only if nothing is left."""
     try:
-        journal = Journal.load(file)
-    except Unreadable as fault:
-        raise Stop(str(fault)) from None
-    if journal.account != await _key(account):
-        raise Stop(f"{file} is of another API key: use that one, or delete the project {journal.project} by hand")
+        journal = ProbeJournal.load(file)
+    except InvalidFileError as error:
+        raise ProbeError(str(error)) from None
+    if journal.account != await _read_key_digest(account):
+        raise ProbeError(f"{file} is of another API key: use that one, or delete the project {journal.project} by hand")
     _log(f"deleting the project {journal.project}")
-    left = await clean_up(account, journal, settings.create_window, within)
-    for line in left or ["nothing"]:
+    leftovers = await clean_up(account, journal, settings.create_window, timeout)
+    for line in leftovers or ["nothing"]:
         _log(f"left: {line}")
-    if not left:
+    if not leftovers:
         file.unlink()  # noqa: ASYNC240
-    return not left
+    return not leftovers
 
 
-def _tell_of_journal(args: Namespace) -> None:
+def _warn_of_leftovers(args: Namespace) -> None:
     if not args.cleanup and args.journal.exists():
         _log(f"resources may be left, and billed. Run: aruba-hooks probe --cleanup {shlex.quote(str(args.journal))}")
 

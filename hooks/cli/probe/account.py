@@ -4,47 +4,49 @@ from __future__ import annotations
 
 from typing import NamedTuple, TypeVar
 
-from hooks.aruba.importing import Found, Survey, survey
+from hooks.aruba.importing import FoundResource, ProjectContents, read_project
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.clock import Clock
 
-POLL = 3.0
+POLL_INTERVAL = 3.0
 """Seconds between two reads of a wait, far below any rate limit."""
 
 T = TypeVar("T")
 
 
-class Stop(Exception):
+class ProbeError(Exception):
     """Why the probe cannot go on."""
 
 
-def must(answer: T | Failure) -> T:
-    if isinstance(answer, Failure):
-        raise Stop(answer.text)
-    return answer
+def or_raise(result: T | Failure) -> T:
+    if isinstance(result, Failure):
+        raise ProbeError(result.text)
+    return result
 
 
-class Account(NamedTuple):
+class AccountReader(NamedTuple):
     catalog: Catalog
     cloud: RetryingCloud
     clock: Clock
 
-    async def projects(self) -> list[Found]:
+    async def list_projects(self) -> list[FoundResource]:
         kind = self.catalog["Project"]
-        listing = must(await self.cloud.listing(kind.collection.path))
+        listing = or_raise(await self.cloud.list_resources(kind.collection.path))
         if not listing.complete:
-            raise Stop("the list of projects is incomplete: run the command again")
-        return [Found(kind, kind.collection.path, row) for row in listing.rows]
+            raise ProbeError("the list of projects is incomplete: run the command again")
+        return [FoundResource(kind, kind.collection.path, row) for row in listing.rows]
 
-    async def contents(self, project: Found) -> Survey | Failure:
-        return await survey(self.catalog, project, self.cloud.listing, self.cloud.item)
+    async def survey_project(self, project: FoundResource) -> ProjectContents | Failure:
+        return await read_project(self.catalog, project, self.cloud.list_resources, self.cloud.get_resource)
 
-    async def read(self, found: Found) -> Live | None:
-        return must(await self.cloud.item(found.path, found.live.id)).live
+    async def read(self, found: FoundResource) -> Live | None:
+        return or_raise(await self.cloud.get_resource(found.path, found.live.id)).live
 
-    async def row(self, found: Found) -> Live | None:
+    async def find_in_list(self, found: FoundResource) -> Live | None:
         """Returns the resource as the list of its collection shows it."""
-        return next((row for row in must(await self.cloud.listing(found.path)).rows if row.id == found.live.id), None)
+        return next(
+            (row for row in or_raise(await self.cloud.list_resources(found.path)).rows if row.id == found.live.id), None
+        )

@@ -11,126 +11,139 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 
 from hooks.aruba.model.failure import Failure
-from hooks.cli.probe.account import POLL, Stop, must
-from hooks.cli.probe.reading import examine
-from hooks.cli.probe.trials import GOING, Network, refusal, retag
-from hooks.cli.probe.workshop import Made, Workshop
+from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
+from hooks.cli.probe.reading import probe_project
+from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork, rejection_of, retag
+from hooks.cli.probe.workshop import CreatedResource, ProbeSession
 from hooks.http import AsyncClient, HTTPError
 from hooks.kube.config import client_for
-from hooks.kube.kubeconfig import Access, Unusable, read_foreign
+from hooks.kube.kubeconfig import KubeconfigError, RestConfig, parse_untrusted
 from hooks.meta.objects import Raw
 from hooks.meta.times import format_time
 
-Connect = Callable[[Access], AsyncClient]
+Connect = Callable[[RestConfig], AsyncClient]
 connect: Connect = partial(client_for, user_agent="aruba-hooks-probe")
 
-NODES, PORT = "172.16.0.0/24", "3306"
-POOL = {"flavorName": "K2A4", "zone": "ITBG-1", "nodes": 1}
-LEAST_LIFE = timedelta(days=2)
+NODE_CIDR, DATABASE_PORT = "172.16.0.0/24", "3306"
+NODE_POOL = {"flavorName": "K2A4", "zone": "ITBG-1", "nodes": 1}
+MIN_LOGIN_LIFETIME = timedelta(days=2)
 """The operator downloads the kubeconfig daily, and one download may fail."""
-INSIDE_WITHIN, GONE_WITHIN = 600.0, 300.0
-CORE = "/api/v1/namespaces/default"
-UNREACHED = 7
+WORKLOAD_TIMEOUT, DELETION_TIMEOUT = 600.0, 300.0
+NAMESPACE_PATH = "/api/v1/namespaces/default"
+EXIT_UNREACHABLE = 7
 """The exit code of the Pod if nothing answers. Any other failure says nothing about the network."""
 
 
-async def cluster(shop: Workshop, net: Network, service: Made, versions: tuple[str, str], connect: Connect) -> None:
+async def probe_cluster(
+    session: ProbeSession, net: TrialNetwork, dbaas: CreatedResource, versions: tuple[str, str], connect: Connect
+) -> None:
     """`versions` has the version of the cluster, and a later one for which an upgrade is scheduled."""
     version, later_version = versions
-    rule = {"protocol": "TCP", "port": PORT, "direction": "Ingress", "target": {"type": "Ip", "value": NODES}}
-    await shop.create("SecurityRule", "probe-nodes", rule, *net)
-    before = await _contents(shop, net)
-    pools = [{"name": name, **POOL} for name in ("first", "second")]
-    spec = {"kubernetesVersion": version, "nodeCIDR": NODES, "nodePools": pools}
-    made = await shop.create("KaaS", "probe-kaas", spec, *net)
-    await examine(shop.account, net.project.found, shop.findings)
-    access, used = _login(shop, await _kubeconfig(shop, made)), False
+    rule = {
+        "protocol": "TCP",
+        "port": DATABASE_PORT,
+        "direction": "Ingress",
+        "target": {"type": "Ip", "value": NODE_CIDR},
+    }
+    await session.create("SecurityRule", "probe-nodes", rule, *net)
+    before = await _list_resources(session, net)
+    pools = [{"name": name, **NODE_POOL} for name in ("first", "second")]
+    spec = {"kubernetesVersion": version, "nodeCIDR": NODE_CIDR, "nodePools": pools}
+    kaas = await session.create("KaaS", "probe-kaas", spec, *net)
+    await probe_project(session.account, net.project.found, session.findings)
+    access, used = _probe_login(session, await _download_kubeconfig(session, kaas)), False
     if access is not None:
         try:
             async with connect(access) as kube:
-                used = await _inside(shop, kube, str(service.found.live.get("privateIpAddress") or ""))
-        except (HTTPError, Unusable, ValueError) as fault:
-            shop.log(f"nothing more is tried inside the cluster: {str(fault) or type(fault).__name__}")
-    await _pools(shop, made)
-    await _scheduled_upgrade(shop, made, later_version)
-    await shop.delete(made, deleteOnCascade="true")
-    end = shop.account.clock.monotonic() + GONE_WITHIN
-    while (left := await _contents(shop, net) - before) and shop.account.clock.monotonic() < end:
-        await shop.account.clock.sleep(10 * POLL)
-    if left or used:
-        shop.findings.note("cluster-leftovers", ", ".join(sorted({kind for kind, _ in left})))
+                used = await _probe_from_inside(session, kube, str(dbaas.found.live.get("privateIpAddress") or ""))
+        except (HTTPError, KubeconfigError, ValueError) as error:
+            session.log(f"nothing more is tried inside the cluster: {str(error) or type(error).__name__}")
+    await _probe_pools(session, kaas)
+    await _probe_scheduled_upgrade(session, kaas, later_version)
+    await session.delete(kaas, deleteOnCascade="true")
+    deadline = session.account.clock.monotonic() + DELETION_TIMEOUT
+    while (leftovers := await _list_resources(session, net) - before) and session.account.clock.monotonic() < deadline:
+        await session.account.clock.sleep(10 * POLL_INTERVAL)
+    if leftovers or used:
+        session.findings.record("cluster-leftovers", ", ".join(sorted({kind for kind, _ in leftovers})))
 
 
-async def _contents(shop: Workshop, net: Network) -> set[tuple[str, str]]:
+async def _list_resources(session: ProbeSession, net: TrialNetwork) -> set[tuple[str, str]]:
     """Load balancers have no kind, since they can only be read."""
-    found = must(await shop.account.contents(net.project.found)).found
-    balancers = await shop.account.cloud.listing(f"{net.project.found.item}/providers/Aruba.Network/loadBalancers")
-    rows = [(str(one.kind), one.live) for one in found]
+    found = or_raise(await session.account.survey_project(net.project.found)).found
+    balancers = await session.account.cloud.list_resources(
+        f"{net.project.found.item_path}/providers/Aruba.Network/loadBalancers"
+    )
+    rows = [(str(item.kind), item.live) for item in found]
     rows += [] if isinstance(balancers, Failure) else [("LoadBalancer", row) for row in balancers.rows]
-    return {(kind, live.id.lower()) for kind, live in rows if live.state.lower() not in GOING}
+    return {(kind, live.id.lower()) for kind, live in rows if live.state.lower() not in DELETION_STATES}
 
 
-async def _pools(shop: Workshop, made: Made) -> None:
-    await retag(shop, made)
-    usual = await shop.put(made, {}, "tags")
-    if not refusal(await shop.send_put(made, usual, {"nodePools": usual["properties"]["nodePools"][:1]})):
-        live = made.found.kind.translated((await shop.settled(made.found)).live)
-        shop.findings.note("put-pools", "kept" if len(live.get("nodePools") or ()) > 1 else "")
+async def _probe_pools(session: ProbeSession, kaas: CreatedResource) -> None:
+    await retag(session, kaas)
+    body = await session.build_put(kaas, {}, "tags")
+    if not rejection_of(await session.send_put(kaas, body, {"nodePools": body["properties"]["nodePools"][:1]})):
+        live = kaas.found.kind.translated((await session.wait_ready(kaas.found)).live)
+        session.findings.record("put-pools", "kept" if len(live.get("nodePools") or ()) > 1 else "")
 
 
-async def _scheduled_upgrade(shop: Workshop, made: Made, version: str) -> None:
+async def _probe_scheduled_upgrade(session: ProbeSession, kaas: CreatedResource, version: str) -> None:
     """Schedules an upgrade for a day on which the cluster no longer exists, and then sends the operator's PUT."""
-    usual = await shop.put(made, {}, "tags")
-    upgrade = {"value": version, "upgradeDate": format_time(shop.account.clock.now() + timedelta(days=7))}
-    if refusal(await shop.send_put(made, usual, {"kubernetesVersion": upgrade})):
-        shop.log(f"the cloud refuses an upgrade to {version}: --upgrade-version names another version")
-    elif not await _is_scheduled(shop, made):
-        shop.findings.note("upgrade-date", "not scheduled")
-    elif refused := refusal(await shop.send_put(made, await shop.put(made, {}, "tags"), {})):
-        shop.findings.note("upgrade-date", f"{refused} for the next PUT")
+    body = await session.build_put(kaas, {}, "tags")
+    upgrade = {"value": version, "upgradeDate": format_time(session.account.clock.now() + timedelta(days=7))}
+    if rejection_of(await session.send_put(kaas, body, {"kubernetesVersion": upgrade})):
+        session.log(f"the cloud refuses an upgrade to {version}: --upgrade-version names another version")
+    elif not await _is_scheduled(session, kaas):
+        session.findings.record("upgrade-date", "not scheduled")
+    elif refused := rejection_of(await session.send_put(kaas, await session.build_put(kaas, {}, "tags"), {})):
+        session.findings.record("upgrade-date", f"{refused} for the next PUT")
     else:
-        shop.findings.note("upgrade-date", "" if await _is_scheduled(shop, made) else "not kept")
+        session.findings.record("upgrade-date", "" if await _is_scheduled(session, kaas) else "not kept")
 
 
-async def _is_scheduled(shop: Workshop, made: Made) -> bool:
-    return bool((await shop.settled(made.found)).live.get("kubernetesVersion.upgradeTo.scheduledAt"))
+async def _is_scheduled(session: ProbeSession, kaas: CreatedResource) -> bool:
+    return bool((await session.wait_ready(kaas.found)).live.get("kubernetesVersion.upgradeTo.scheduledAt"))
 
 
-async def _kubeconfig(shop: Workshop, made: Made) -> str:
-    answer = await shop.account.cloud.download(f"{made.found.item}/download")
-    if isinstance(answer, Failure) and answer.status not in range(400, 500):
-        raise Stop(answer.text)
-    content = None if isinstance(answer, Failure) else answer.get("content")
+async def _download_kubeconfig(session: ProbeSession, kaas: CreatedResource) -> str:
+    result = await session.account.cloud.download(f"{kaas.found.item_path}/download")
+    if isinstance(result, Failure) and result.status not in range(400, 500):
+        raise ProbeError(result.text)
+    content = None if isinstance(result, Failure) else result.get("content")
     if not isinstance(content, str):
-        shop.findings.note("kubeconfig-form", f"HTTP {answer.status}" if isinstance(answer, Failure) else "no content")
+        session.findings.record(
+            "kubeconfig-form", f"HTTP {result.status}" if isinstance(result, Failure) else "no content"
+        )
         return ""
     try:
         text = b64decode("".join(content.split()), validate=True).decode()
     except ValueError:
         text = content
-    shop.findings.note("kubeconfig-form", "plain" if text is content else "")
+    session.findings.record("kubeconfig-form", "plain" if text is content else "")
     return text
 
 
-def _login(shop: Workshop, kubeconfig: str) -> Access | None:
+def _probe_login(session: ProbeSession, kubeconfig: str) -> RestConfig | None:
     """Reads it as the Component operator does."""
     if not kubeconfig:
         return None
     try:
-        access = read_foreign(kubeconfig)
-    except Unusable as fault:
-        shop.log(str(fault))
-        shop.findings.note("kubeconfig-login", "exec" if "'exec'" in str(fault) else "not usable")
+        access = parse_untrusted(kubeconfig)
+    except KubeconfigError as error:
+        session.log(str(error))
+        session.findings.record("kubeconfig-login", "exec" if "'exec'" in str(error) else "not usable")
         return None
-    shop.findings.note("kubeconfig-login", "" if access.token or access.certificate else "no login")
-    if (end := expiry(access)) is not None:
-        life = end - shop.account.clock.now()
-        shop.log(f"the login of the kubeconfig expires in {life / timedelta(days=1):.1f} days")
-        shop.findings.note("kubeconfig-life", f"{life / timedelta(hours=1):.0f} hours" if life < LEAST_LIFE else "")
+    session.findings.record("kubeconfig-login", "" if access.token or access.certificate else "no login")
+    if (end := login_expiry(access)) is not None:
+        life = end - session.account.clock.now()
+        session.log(f"the login of the kubeconfig expires in {life / timedelta(days=1):.1f} days")
+        session.findings.record(
+            "kubeconfig-life", f"{life / timedelta(hours=1):.0f} hours" if life < MIN_LOGIN_LIFETIME else ""
+        )
     return access
 
 
-def expiry(access: Access) -> datetime | None:
+def login_expiry(access: RestConfig) -> datetime | None:
     """Returns the end of the certificate or the JWT. Another token does not tell it."""
     with suppress(ValueError, LookupError, TypeError, OverflowError, OSError):
         if not access.certificate:
@@ -143,30 +156,36 @@ def expiry(access: Access) -> datetime | None:
     return None
 
 
-async def _inside(shop: Workshop, kube: AsyncClient, address: str) -> bool:
+async def _probe_from_inside(session: ProbeSession, kube: AsyncClient, address: str) -> bool:
     """Lets a Pod call the DBaaS. Returns whether the cluster has made both a volume and a load balancer."""
-    clock, wanted = shop.account.clock, _objects(address)
-    for path, (kind, spec) in wanted.items():
+    clock, objects = session.account.clock, _test_objects(address)
+    for path, (kind, spec) in objects.items():
         collection, _, name = path.partition("/")
         body = {"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
-        (await kube.post(f"{CORE}/{collection}", json=body)).raise_for_status()
-    end = clock.monotonic() + INSIDE_WITHIN
+        (await kube.post(f"{NAMESPACE_PATH}/{collection}", json=body)).raise_for_status()
+    deadline = clock.monotonic() + WORKLOAD_TIMEOUT
     while True:
-        shown = [(await kube.get(f"{CORE}/{path}")).raise_for_status().json().get("status", {}) for path in wanted]
-        pod, _, claim, balancer = shown
-        ended = [one.get("state", {}).get("terminated", {}).get("exitCode") for one in pod.get("containerStatuses", ())]
-        used = claim.get("phase") == "Bound" and bool(balancer.get("loadBalancer", {}).get("ingress"))
-        if (used and pod.get("phase") in ("Succeeded", "Failed")) or clock.monotonic() > end:
+        statuses = [
+            (await kube.get(f"{NAMESPACE_PATH}/{path}")).raise_for_status().json().get("status", {}) for path in objects
+        ]
+        pod, _, pvc, balancer = statuses
+        exit_codes = [
+            item.get("state", {}).get("terminated", {}).get("exitCode") for item in pod.get("containerStatuses", ())
+        ]
+        used = pvc.get("phase") == "Bound" and bool(balancer.get("loadBalancer", {}).get("ingress"))
+        if (used and pod.get("phase") in ("Succeeded", "Failed")) or clock.monotonic() > deadline:
             break
-        await clock.sleep(5 * POLL)
-    if address and ended in ([0], [UNREACHED]):
-        shop.findings.note("pods-reach", "no connection" if ended[0] else "")
+        await clock.sleep(5 * POLL_INTERVAL)
+    if address and exit_codes in ([0], [EXIT_UNREACHABLE]):
+        session.findings.record("pods-reach", "no connection" if exit_codes[0] else "")
     return used
 
 
-def _objects(address: str) -> dict[str, tuple[str, Raw]]:
+def _test_objects(address: str) -> dict[str, tuple[str, Raw]]:
     """A second Pod has the volume, so that the first one runs without it too. The load balancer selects no Pod."""
-    call = f'for try in 1 2 3 4 5 6; do nc -z -w 10 "$0" {PORT} && exit; sleep 5; done; exit {UNREACHED}'
+    call = (
+        f'for try in 1 2 3 4 5 6; do nc -z -w 10 "$0" {DATABASE_PORT} && exit; sleep 5; done; exit {EXIT_UNREACHABLE}'
+    )
     container = {"name": "probe", "image": "busybox:1.37", "command": ["sh", "-c", call, address]}
     idle = container | {"command": ["true"], "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
     volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "probe"}}]

@@ -11,52 +11,54 @@ from hooks.aruba.engine.act.requests import delete_request
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
-from hooks.cli.probe.account import Stop
-from hooks.cli.probe.trials import Network, refusal, retag
-from hooks.cli.probe.workshop import Made, Workshop
+from hooks.cli.probe.account import ProbeError
+from hooks.cli.probe.trials import TrialNetwork, rejection_of, retag
+from hooks.cli.probe.workshop import CreatedResource, ProbeSession
 from hooks.meta.objects import Raw
 from hooks.meta.times import parse_time
 
-NAME = "probe"
-SERVICE = {"engine": "mysql-8.0", "flavorName": "DBO1A2", "autoscaling": {"freeGB": 2, "stepGB": 5}}
-LARGER = "DBO1A4"
-USER_WITHIN = 1800.0
+PROBE_NAME = "probe"
+DBAAS_SPEC = {"engine": "mysql-8.0", "flavorName": "DBO1A2", "autoscaling": {"freeGB": 2, "stepGB": 5}}
+LARGER_FLAVOR = "DBO1A4"
+USER_TIMEOUT = 1800.0
 """Seconds for which the probe repeats the create of the first user."""
 USER_POLL = 30.0
-LENGTHS = (16, 18, 20, 22, 24, 32)
-CLOCKS_DIFFER = 300.0
+PASSWORD_LENGTHS = (16, 18, 20, 22, 24, 32)
+MAX_CLOCK_SKEW = 300.0
 """Seconds by which this machine's clock may be wrong. Time zones are at least 15 minutes apart."""
 
 
-class Login(NamedTuple):
-    user: Made
+class DatabaseLogin(NamedTuple):
+    user: CreatedResource
     in_base64: bool
 
     def body(self, password: str) -> Raw:
         return {"password": b64encode(password.encode()).decode() if self.in_base64 else password}
 
 
-async def service(shop: Workshop, net: Network) -> Made:
+async def probe_dbaas(session: ProbeSession, net: TrialNetwork) -> CreatedResource:
     """Returns the DBaaS. It has no public address, and no rule lets anybody in."""
-    made = await shop.create("DBaaS", "probe-dbaas", SERVICE, *net)
-    login = await _login(shop, made, net.project)
-    await _passwords(shop, login)
-    began = shop.account.clock.now()
-    database = await shop.create("DBaaSDatabase", NAME, {"name": NAME}, made, net.project)
-    _note_clock(shop, database.found.live, began)
-    await _names(shop, database)
-    await shop.create("DBaaSGrant", NAME, {}, database, login.user, made, net.project)
-    return await _changes(shop, made)
+    dbaas = await session.create("DBaaS", "probe-dbaas", DBAAS_SPEC, *net)
+    login = await _create_user(session, dbaas, net.project)
+    await _probe_passwords(session, login)
+    start = session.account.clock.now()
+    database = await session.create("DBaaSDatabase", PROBE_NAME, {"name": PROBE_NAME}, dbaas, net.project)
+    _record_time_zone(session, database.found.live, start)
+    await _probe_names(session, database)
+    await session.create("DBaaSGrant", PROBE_NAME, {}, database, login.user, dbaas, net.project)
+    return await _probe_updates(session, dbaas)
 
 
-async def take_apart(shop: Workshop, made: Made) -> None:
+async def probe_deletion(session: ProbeSession, dbaas: CreatedResource) -> None:
     """Tries to delete the database while it has a grant."""
-    kind = shop.account.catalog["DBaaSDatabase"]
-    answer = await shop.account.cloud.write(delete_request(kind, f"{kind.collection.at(made.found.ids)}/{NAME}"))
-    shop.findings.note("grants-hold", "" if refusal(answer) else "deleted")
+    kind = session.account.catalog["DBaaSDatabase"]
+    result = await session.account.cloud.write(
+        delete_request(kind, f"{kind.collection.at(dbaas.found.ids)}/{PROBE_NAME}")
+    )
+    session.findings.record("grants-hold", "" if rejection_of(result) else "deleted")
 
 
-def _password() -> str:
+def _new_password() -> str:
     """Returns 15 characters whose base64 has only letters, so that a cloud that does not decode them refuses them."""
     while True:
         password = f"{secrets.token_hex(6)[:11]}aA1!"
@@ -64,87 +66,99 @@ def _password() -> str:
             return password
 
 
-async def _login(shop: Workshop, made: Made, project: Made) -> Login:
+async def _create_user(session: ProbeSession, dbaas: CreatedResource, project: CreatedResource) -> DatabaseLogin:
     """Creates the user. A refusal means that it is too early, or that the encoding is wrong."""
-    clock, began = shop.account.clock, shop.account.clock.monotonic()
-    path = shop.account.catalog["DBaaSUser"].collection.at(made.found.ids)
+    clock, start = session.account.clock, session.account.clock.monotonic()
+    path = session.account.catalog["DBaaSUser"].collection.at(dbaas.found.ids)
     while True:
-        waited = clock.monotonic() - began
+        waited = clock.monotonic() - start
         # This comes first: if the DBaaS gets ready between the two, the form that the operator uses must win.
-        plain = await shop.send(Call("POST", path, {"username": "plain", "password": _password()}))
-        secret = {"password": _password().encode()}
-        user = await shop.try_create("DBaaSUser", NAME, {"username": NAME}, made, project, secret=secret)
-        if not refusal(user) or not refusal(plain):
+        plain = await session.send(Call("POST", path, {"username": "plain", "password": _new_password()}))
+        secret = {"password": _new_password().encode()}
+        user = await session.try_create(
+            "DBaaSUser", PROBE_NAME, {"username": PROBE_NAME}, dbaas, project, secret=secret
+        )
+        if not rejection_of(user) or not rejection_of(plain):
             break
-        if waited > USER_WITHIN and isinstance(user, Failure):
-            shop.findings.note("users-lag", "no user was accepted")
-            raise Stop(user.text)
+        if waited > USER_TIMEOUT and isinstance(user, Failure):
+            session.findings.record("users-lag", "no user was accepted")
+            raise ProbeError(user.text)
         await clock.sleep(USER_POLL)
-    shop.findings.note("users-lag", f"after {waited:.0f} s" if waited >= USER_POLL else "")
-    shop.findings.note("password-form", "only as plain text" if isinstance(user, Failure) else "")
+    session.findings.record("users-lag", f"after {waited:.0f} s" if waited >= USER_POLL else "")
+    session.findings.record("password-form", "only as plain text" if isinstance(user, Failure) else "")
     if not isinstance(user, Failure):
-        return Login(user, in_base64=True)
-    as_it_is = {"username": NAME, "password": _password()}
-    return Login(await shop.create("DBaaSUser", NAME, {"username": NAME}, made, project, body=as_it_is), False)
+        return DatabaseLogin(user, in_base64=True)
+    plain_body = {"username": PROBE_NAME, "password": _new_password()}
+    return DatabaseLogin(
+        await session.create("DBaaSUser", PROBE_NAME, {"username": PROBE_NAME}, dbaas, project, body=plain_body), False
+    )
 
 
-async def _passwords(shop: Workshop, login: Login) -> None:
-    found, note = login.user.found, shop.findings.note
-    answer = await shop.send(Call("PUT", f"{found.item}/password", login.body(_password())))
-    if isinstance(answer, Failure) and answer.status not in range(400, 500):
-        raise Stop(answer.text)
-    note("password-call", f"HTTP {answer.status}" if isinstance(answer, Failure) else "")
-    await _password_rules(shop, login)
+async def _probe_passwords(session: ProbeSession, login: DatabaseLogin) -> None:
+    found, record = login.user.found, session.findings.record
+    result = await session.send(Call("PUT", f"{found.item_path}/password", login.body(_new_password())))
+    if isinstance(result, Failure) and result.status not in range(400, 500):
+        raise ProbeError(result.text)
+    record("password-call", f"HTTP {result.status}" if isinstance(result, Failure) else "")
+    await _probe_password_rules(session, login)
     weak = f"{secrets.randbelow(10**6):06}"
     body = login.body(weak)
-    answer = await shop.send(Call("POST", found.path, {"username": "weak", **body}))
-    if isinstance(answer, Failure) and refusal(answer):
-        told = f"{answer.text} {answer.detail}".replace(answer.trace, "")
-        note("password-quoted", "quoted" if weak in told or body["password"] in told else "")
+    result = await session.send(Call("POST", found.path, {"username": "weak", **body}))
+    if isinstance(result, Failure) and rejection_of(result):
+        error_text = f"{result.text} {result.detail}".replace(result.trace, "")
+        record("password-quoted", "quoted" if weak in error_text or body["password"] in error_text else "")
 
 
-async def _password_rules(shop: Workshop, login: Login) -> None:
+async def _probe_password_rules(session: ProbeSession, login: DatabaseLogin) -> None:
     """Finds the longest of some lengths that the cloud accepts, and whether a password needs a sign."""
 
-    async def accepted(username: str, password: str) -> bool:
+    async def is_accepted(username: str, password: str) -> bool:
         body = {"username": username, **login.body(password)}
-        return not refusal(await shop.send(Call("POST", login.user.found.path, body)))
+        return not rejection_of(await session.send(Call("POST", login.user.found.path, body)))
 
-    lengths = [length for length in LENGTHS if await accepted(f"long{length}", f"aA1!{secrets.token_hex(16)}"[:length])]
+    lengths = [
+        length
+        for length in PASSWORD_LENGTHS
+        if await is_accepted(f"long{length}", f"aA1!{secrets.token_hex(16)}"[:length])
+    ]
     longest = f"at most {max(lengths)} of the tried lengths" if lengths else "16 characters are refused"
-    shop.log(f"of passwords with {', '.join(map(str, LENGTHS))} characters, the cloud accepts {lengths or 'none'}")
-    shop.findings.note("password-length", "" if 16 in lengths and 24 not in lengths else longest)
-    shop.findings.note("password-sign", "accepted" if await accepted("nosign", f"aA1{secrets.token_hex(6)}") else "")
+    session.log(
+        f"of passwords with {', '.join(map(str, PASSWORD_LENGTHS))} characters, the cloud accepts {lengths or 'none'}"
+    )
+    session.findings.record("password-length", "" if 16 in lengths and 24 not in lengths else longest)
+    session.findings.record(
+        "password-sign", "accepted" if await is_accepted("nosign", f"aA1{secrets.token_hex(6)}") else ""
+    )
 
 
-def _note_clock(shop: Workshop, live: Live, began: datetime) -> None:
+def _record_time_zone(session: ProbeSession, live: Live, start: datetime) -> None:
     """A date without a zone counts as UTC, as it does for the operator."""
     if (created := parse_time(live.get("creationDate"))) is not None:
-        wrong = (created - min(max(created, began), shop.account.clock.now())).total_seconds()
-        shop.findings.note("date-zone", f"{wrong / 3600:+.1f} hours" if abs(wrong) > CLOCKS_DIFFER else "")
+        offset = (created - min(max(created, start), session.account.clock.now())).total_seconds()
+        session.findings.record("date-zone", f"{offset / 3600:+.1f} hours" if abs(offset) > MAX_CLOCK_SKEW else "")
 
 
-async def _names(shop: Workshop, database: Made) -> None:
-    path, note = database.found.path, shop.findings.note
-    again = refusal(await shop.send(Call("POST", path, {"name": NAME})))
-    note("second-create", "" if again == "HTTP 400" else again or "accepted")
-    note("hyphens", "" if refusal(await shop.send(Call("POST", path, {"name": "pro-be"}))) else "accepted")
-    other = refusal(await shop.send(Call("POST", path, {"name": NAME.upper()})))
+async def _probe_names(session: ProbeSession, database: CreatedResource) -> None:
+    path, record = database.found.path, session.findings.record
+    again = rejection_of(await session.send(Call("POST", path, {"name": PROBE_NAME})))
+    record("second-create", "" if again == "HTTP 400" else again or "accepted")
+    record("hyphens", "" if rejection_of(await session.send(Call("POST", path, {"name": "pro-be"}))) else "accepted")
+    other = rejection_of(await session.send(Call("POST", path, {"name": PROBE_NAME.upper()})))
     if other or again:  # a cloud that accepts every second create says nothing with this one
-        note("name-case", other)
+        record("name-case", other)
 
 
-async def _changes(shop: Workshop, made: Made) -> Made:
+async def _probe_updates(session: ProbeSession, dbaas: CreatedResource) -> CreatedResource:
     """Sends the operator's PUT, and then bodies that the operator avoids."""
-    note = shop.findings.note
-    await retag(shop, made)
-    usual = await shop.put(made, {}, "tags")
-    note("same-size", refusal(await shop.send_put(made, usual, {})))
-    note("put-size", "" if refusal(await shop.send_put(made, usual, {"storage": None})) else "accepted")
-    if not refusal(await shop.send_put(made, usual, {"autoscaling": None})):
-        live = made.found.kind.translated((await shop.settled(made.found)).live)
-        note("put-omits", "" if live.get("autoscaling.enabled") else "autoscaling is off")
-    refused = refusal(await shop.send_put(made, usual, {"flavor": {"name": LARGER}}))
-    found = await shop.settled(made.found)
-    note("flavor-fixed", "" if refused else "works" if found.live.get("flavor.name") == LARGER else "ignored")
-    return made._replace(found=found)
+    record = session.findings.record
+    await retag(session, dbaas)
+    body = await session.build_put(dbaas, {}, "tags")
+    record("same-size", rejection_of(await session.send_put(dbaas, body, {})))
+    record("put-size", "" if rejection_of(await session.send_put(dbaas, body, {"storage": None})) else "accepted")
+    if not rejection_of(await session.send_put(dbaas, body, {"autoscaling": None})):
+        live = dbaas.found.kind.translated((await session.wait_ready(dbaas.found)).live)
+        record("put-omits", "" if live.get("autoscaling.enabled") else "autoscaling is off")
+    refused = rejection_of(await session.send_put(dbaas, body, {"flavor": {"name": LARGER_FLAVOR}}))
+    found = await session.wait_ready(dbaas.found)
+    record("flavor-fixed", "" if refused else "works" if found.live.get("flavor.name") == LARGER_FLAVOR else "ignored")
+    return dbaas._replace(found=found)

@@ -8,7 +8,7 @@ from types import MappingProxyType
 from typing import Any
 
 from hooks import __version__
-from hooks.aruba.importing import Found
+from hooks.aruba.importing import FoundResource
 from hooks.meta.objects import Raw
 
 ASSUMPTIONS = MappingProxyType(
@@ -94,56 +94,58 @@ ASSUMPTIONS = MappingProxyType(
 )
 """By a key that reports use, and that must not change."""
 _WORD = re.compile(r"[A-Za-z]{1,40}")
-_SHOWN = ("state", "type", "kind", "protocol", "direction", "billingPeriod")
-_DEPTH = 12
+_PUBLIC_FIELDS = ("state", "type", "kind", "protocol", "direction", "billingPeriod")
+_MAX_DEPTH = 12
 
 
-class Findings:
+class ProbeFindings:
     """One contradiction outweighs any number of confirmations."""
 
     def __init__(self) -> None:
-        self._seen: dict[str, str] = {}
+        self._observed: dict[str, str] = {}
         self._shapes: dict[str, list[Any]] = {}
 
-    def note(self, key: str, instead: str = "") -> None:
-        """`instead` is what was seen against the assumption. It goes into the report, so it quotes no response."""
+    def record(self, key: str, contradiction: str = "") -> None:
+        """`contradiction` is what was seen against the assumption. It goes into the report, so it quotes no response."""
         assert key in ASSUMPTIONS
-        self._seen[key] = self._seen.get(key) or instead
+        self._observed[key] = self._observed.get(key) or contradiction
 
-    def response(self, how: str, found: Found) -> None:
-        known = self._shapes.setdefault(f"{how} {found.kind}", [])
-        if (made := shape(found.live.body)) not in known:
-            known.append(made)
-
-    @property
-    def empty(self) -> bool:
-        return not self._seen
+    def record_response(self, source: str, found: FoundResource) -> None:
+        shapes_so_far = self._shapes.setdefault(f"{source} {found.kind}", [])
+        if (new_shape := anonymize(found.live.body)) not in shapes_so_far:
+            shapes_so_far.append(new_shape)
 
     @property
-    def contradicted(self) -> bool:
-        return any(self._seen.values())
+    def is_empty(self) -> bool:
+        return not self._observed
+
+    @property
+    def is_contradicted(self) -> bool:
+        return any(self._observed.values())
 
     def verdict(self, key: str) -> str:
-        return "not tried" if key not in self._seen else "contradicted" if self._seen[key] else "confirmed"
+        return "not tried" if key not in self._observed else "contradicted" if self._observed[key] else "confirmed"
 
-    def lines(self) -> Iterator[str]:
+    def format_lines(self) -> Iterator[str]:
         for key, text in ASSUMPTIONS.items():
-            yield f"{self.verdict(key):<12}  {text}" + (f"; seen: {self._seen[key]}" if self._seen.get(key) else "")
+            yield f"{self.verdict(key):<12}  {text}" + (
+                f"; seen: {self._observed[key]}" if self._observed.get(key) else ""
+            )
 
-    def report(self) -> Raw:
-        verdicts = {key: {"verdict": self.verdict(key), "seen": self._seen.get(key, "")} for key in ASSUMPTIONS}
+    def as_json(self) -> Raw:
+        verdicts = {key: {"verdict": self.verdict(key), "seen": self._observed.get(key, "")} for key in ASSUMPTIONS}
         return {"format": 1, "version": __version__, "assumptions": verdicts, "responses": self._shapes}
 
 
-def shape(value: Any, name: str = "", depth: int = _DEPTH) -> Any:
+def anonymize(value: Any, name: str = "", depth: int = _MAX_DEPTH) -> Any:
     """Keeps of a response only what cannot identify anybody: members, types, flags, and a few words such as states."""
     if isinstance(value, Mapping):
-        return {key: shape(one, key, depth - 1) for key, one in value.items() if depth and _WORD.fullmatch(key)}
+        return {key: anonymize(item, key, depth - 1) for key, item in value.items() if depth and _WORD.fullmatch(key)}
     if isinstance(value, list):
-        shapes = [shape(one, name, depth - 1) for one in value if depth]
-        return [one for index, one in enumerate(shapes) if one not in shapes[:index]]
+        shapes = [anonymize(item, name, depth - 1) for item in value if depth]
+        return [item for index, item in enumerate(shapes) if item not in shapes[:index]]
     if not isinstance(value, str):
         return value if value is None or isinstance(value, bool) else 0
     if name == "uri" and value.count("/") > 1 and _WORD.fullmatch(collection := value.rstrip("/").split("/")[-2]):
         return f"…/{collection}/…"
-    return value if not value or (name in _SHOWN and _WORD.fullmatch(value)) else "…"
+    return value if not value or (name in _PUBLIC_FIELDS and _WORD.fullmatch(value)) else "…"

@@ -11,11 +11,11 @@ from typing import Self
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
 
 from hooks.reading.documents import read_map
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 from hooks.reading.files import read_file
 
 
-class Journal(BaseModel):
+class ProbeJournal(BaseModel):
     """All that the probe creates is in one project, whose name is random. So the name is enough to find it all."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -31,12 +31,12 @@ class Journal(BaseModel):
 
     @classmethod
     def load(cls, file: Path) -> Self:
-        """Raises `Unreadable`."""
+        """Raises `InvalidFileError`."""
         try:
             return cls.model_validate(read_map(str(file), read_file(file)))
-        except ValidationError as fault:
-            wrong = "; ".join(f"{'.'.join(map(str, one['loc']))}: {one['msg']}" for one in fault.errors())
-            raise Unreadable(f"{file} is not a journal of the probe: {wrong}") from None
+        except ValidationError as error:
+            problems = "; ".join(f"{'.'.join(map(str, detail['loc']))}: {detail['msg']}" for detail in error.errors())
+            raise InvalidFileError(f"{file} is not a journal of the probe: {problems}") from None
 
     def save(self, file: Path) -> None:
         draft = file.with_name(f"{file.name}.new")

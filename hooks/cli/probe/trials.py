@@ -8,130 +8,145 @@ from typing import NamedTuple
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
-from hooks.cli.probe.account import POLL, Stop, must
-from hooks.cli.probe.workshop import Made, Workshop
+from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
+from hooks.cli.probe.workshop import CreatedResource, ProbeSession
 
-NETWORK = "a project with a VPC, two subnets, a security group, four rules and two key pairs"
-BILLABLE = "a CSO1A2 server, two volumes of 20 GB, an address, a snapshot and a backup, all BILLED by the hour"
-MANAGED = (
+NETWORK_RESOURCES = "a project with a VPC, two subnets, a security group, four rules and two key pairs"
+BILLABLE_RESOURCES = (
+    "a CSO1A2 server, two volumes of 20 GB, an address, a snapshot and a backup, all BILLED by the hour"
+)
+MANAGED_RESOURCES = (
     "a DBO1A2 database server and a cluster of two K2A4 nodes with a volume and a load balancer, all BILLED by the hour"
 )
-KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK1JJzKh0a81UmVv6+Qy/MZcV+5Vr9yXbUB2w2qxuBWT probe"
+PUBLIC_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK1JJzKh0a81UmVv6+Qy/MZcV+5Vr9yXbUB2w2qxuBWT probe"
 """Random bytes, so nobody has the private key."""
 POWER_OFF = "#cloud-config\npower_state: {mode: poweroff}\n"
 """Shows in the server's state whether cloud-init ran, so no port needs to be open."""
-BOOTS_WITHIN = 600.0
-GOING = ("deleting", "deleted")
+BOOT_TIMEOUT = 600.0
+DELETION_STATES = ("deleting", "deleted")
 EGRESS = {"direction": "Egress", "target": {"type": "Ip", "value": "10.20.1.0/24"}}
 
 
-class Network(NamedTuple):
-    project: Made
-    vpc: Made
-    subnet: Made
-    group: Made
-    key: Made
+class TrialNetwork(NamedTuple):
+    project: CreatedResource
+    vpc: CreatedResource
+    subnet: CreatedResource
+    group: CreatedResource
+    key: CreatedResource
 
 
-async def network(shop: Workshop) -> Network:
-    note = shop.findings.note
-    project = await shop.create("Project", shop.journal.project, {})
-    note("empty-project", "other resources" if must(await shop.account.contents(project.found)).found[1:] else "")
-    vpc = await shop.create("VPC", "probe-vpc", {}, project)
-    if _note_default(shop, vpc):
-        raise Stop("the new VPC has become the default one, so nothing more is created")
-    subnet = await shop.create("Subnet", "probe-advanced", {"cidr": "10.20.1.0/24"}, vpc, project)
-    group = await shop.create("SecurityGroup", "probe-group", {}, vpc, project)
-    _note_default(shop, subnet)
-    _note_default(shop, group)
-    basic = await shop.create("Subnet", "probe-basic", {"type": "Basic", "cidr": "10.20.77.0/24"}, vpc, project)
-    note("basic-range", "the requested one" if basic.found.live.get("network.address") == "10.20.77.0/24" else "")
-    await shop.create("SecurityRule", "probe-icmp", {"protocol": "ICMP", **EGRESS}, group, vpc, project)
-    rule = await shop.create("SecurityRule", "probe-any", {"protocol": "ALL", **EGRESS}, group, vpc, project)
-    key = await shop.create("KeyPair", "probe-key", {"value": KEY}, project)
-    twin = await shop.try_create("KeyPair", "probe-key", {"value": KEY}, project)
-    note("same-name", "" if refusal(twin) else "accepted")
-    await _same_port(shop, group, vpc, project)
-    await retag(shop, project, vpc, subnet, group, rule)
+async def probe_network(session: ProbeSession) -> TrialNetwork:
+    record = session.findings.record
+    project = await session.create("Project", session.journal.project, {})
+    record(
+        "empty-project",
+        "other resources" if or_raise(await session.account.survey_project(project.found)).found[1:] else "",
+    )
+    vpc = await session.create("VPC", "probe-vpc", {}, project)
+    if _record_default(session, vpc):
+        raise ProbeError("the new VPC has become the default one, so nothing more is created")
+    subnet = await session.create("Subnet", "probe-advanced", {"cidr": "10.20.1.0/24"}, vpc, project)
+    group = await session.create("SecurityGroup", "probe-group", {}, vpc, project)
+    _record_default(session, subnet)
+    _record_default(session, group)
+    basic = await session.create("Subnet", "probe-basic", {"type": "Basic", "cidr": "10.20.77.0/24"}, vpc, project)
+    record("basic-range", "the requested one" if basic.found.live.get("network.address") == "10.20.77.0/24" else "")
+    await session.create("SecurityRule", "probe-icmp", {"protocol": "ICMP", **EGRESS}, group, vpc, project)
+    rule = await session.create("SecurityRule", "probe-any", {"protocol": "ALL", **EGRESS}, group, vpc, project)
+    key = await session.create("KeyPair", "probe-key", {"value": PUBLIC_KEY}, project)
+    twin = await session.try_create("KeyPair", "probe-key", {"value": PUBLIC_KEY}, project)
+    record("same-name", "" if rejection_of(twin) else "accepted")
+    await _probe_same_port(session, group, vpc, project)
+    await retag(session, project, vpc, subnet, group, rule)
     for enabled in (False, True):  # a server needs it again
-        note("put-dhcp", await shop.change(subnet, {"dhcp": {"enabled": enabled}}, "dhcp.enabled", _has_dhcp(enabled)))
-    await shop.delete(basic)
-    return Network(project, vpc, subnet, group, key)
+        record(
+            "put-dhcp",
+            await session.try_change(subnet, {"dhcp": {"enabled": enabled}}, "dhcp.enabled", _has_dhcp(enabled)),
+        )
+    await session.delete(basic)
+    return TrialNetwork(project, vpc, subnet, group, key)
 
 
-async def _same_port(shop: Workshop, *needs: Made) -> None:
+async def _probe_same_port(session: ProbeSession, *parents: CreatedResource) -> None:
     """Creates two rules that differ only in their range. Both ranges are private and have no servers."""
     rule = {"protocol": "TCP", "port": "8443", "direction": "Ingress"}
     first, second = (rule | {"target": {"type": "Ip", "value": f"10.20.{part}.0/24"}} for part in (201, 202))
-    await shop.create("SecurityRule", "probe-port", first, *needs)
-    shop.findings.note("same-port", refusal(await shop.try_create("SecurityRule", "probe-port-again", second, *needs)))
+    await session.create("SecurityRule", "probe-port", first, *parents)
+    session.findings.record(
+        "same-port", rejection_of(await session.try_create("SecurityRule", "probe-port-again", second, *parents))
+    )
 
 
-class Machine(NamedTuple):
-    server: Made
-    boot: Made
-    data: Made
-    snapshot: Made
-    backup: Made
+class TrialServer(NamedTuple):
+    server: CreatedResource
+    boot: CreatedResource
+    data: CreatedResource
+    snapshot: CreatedResource
+    backup: CreatedResource
 
 
-async def machine(shop: Workshop, net: Network) -> Machine:
-    note, project = shop.findings.note, net.project
-    boot = await shop.create("BlockStorage", "probe-boot", {"bootable": True, "image": "LU24-001"}, project)
-    data = await shop.create("BlockStorage", "probe-regional", {"zone": ""}, project)
-    address = await shop.create("ElasticIP", "probe-address", {}, project)
-    snapshot = await shop.create("Snapshot", "probe-snapshot", {}, data, project)
-    backup = await shop.try_create("Backup", "probe-backup", {"type": "Incremental"}, data, project)
-    note("incremental", refusal(backup))
+async def probe_server(session: ProbeSession, net: TrialNetwork) -> TrialServer:
+    record, project = session.findings.record, net.project
+    boot = await session.create("BlockStorage", "probe-boot", {"bootable": True, "image": "LU24-001"}, project)
+    data = await session.create("BlockStorage", "probe-regional", {"zone": ""}, project)
+    address = await session.create("ElasticIP", "probe-address", {}, project)
+    snapshot = await session.create("Snapshot", "probe-snapshot", {}, data, project)
+    backup = await session.try_create("Backup", "probe-backup", {"type": "Incremental"}, data, project)
+    record("incremental", rejection_of(backup))
     if isinstance(backup, Failure):
-        backup = await shop.create("Backup", "probe-full", {}, data, project)
-    await retag(shop, data, address, snapshot, backup)
+        backup = await session.create("Backup", "probe-full", {}, data, project)
+    await retag(session, data, address, snapshot, backup)
     spec = {"flavorName": "CSO1A2", "userData": POWER_OFF}
-    server = await shop.create("CloudServer", "probe-server", spec, *net, boot, address)
-    booted = await shop.settled(server.found, lambda live: live.state != "Active", round(BOOTS_WITHIN / POLL))
-    note("user-data", "the server did not stop" if booted.live.state == "Active" else "")
+    server = await session.create("CloudServer", "probe-server", spec, *net, boot, address)
+    booted = await session.wait_ready(
+        server.found, lambda live: live.state != "Active", round(BOOT_TIMEOUT / POLL_INTERVAL)
+    )
+    record("user-data", "the server did not stop" if booted.live.state == "Active" else "")
     if booted.live.state != "Active":
-        must(await shop.send(Call("POST", f"{server.found.item}/poweron")))
-        await shop.settled(server.found, lambda live: live.state == "Active")
-    note("second-associate", refusal(await shop.attach(server, "securityGroupReferences", net.group)))
-    must(await shop.attach(server, "dataVolumeReferences", data))
-    await shop.settled(data.found, lambda live: live.state.lower() != "notused")
-    await shop.settled(server.found)
-    return Machine(server, boot, data, snapshot, backup)
+        or_raise(await session.send(Call("POST", f"{server.found.item_path}/poweron")))
+        await session.wait_ready(server.found, lambda live: live.state == "Active")
+    record("second-associate", rejection_of(await session.attach(server, "securityGroupReferences", net.group)))
+    or_raise(await session.attach(server, "dataVolumeReferences", data))
+    await session.wait_ready(data.found, lambda live: live.state.lower() != "notused")
+    await session.wait_ready(server.found)
+    return TrialServer(server, boot, data, snapshot, backup)
 
 
-async def take_apart(shop: Workshop, made: Machine) -> None:
+async def probe_deletion(session: ProbeSession, created: TrialServer) -> None:
     """The snapshot goes first, in case the server takes its volumes with it."""
-    note = shop.findings.note
-    await shop.delete(made.snapshot)
-    await shop.delete(made.server)
-    boot, data = await shop.gone(made.boot.found, GOING), await shop.gone(made.data.found, GOING)
-    note("volumes-stay", "all" if data else "boot" if boot else "")
+    record = session.findings.record
+    await session.delete(created.snapshot)
+    await session.delete(created.server)
+    boot, data = (
+        await session.is_gone(created.boot.found, DELETION_STATES),
+        await session.is_gone(created.data.found, DELETION_STATES),
+    )
+    record("volumes-stay", "all" if data else "boot" if boot else "")
     if not data:
-        await shop.delete(made.data)
-    note("backup-stays", "deleted" if await shop.gone(made.backup.found, GOING) else "")
+        await session.delete(created.data)
+    record("backup-stays", "deleted" if await session.is_gone(created.backup.found, DELETION_STATES) else "")
 
 
 def _has_dhcp(enabled: bool) -> Callable[[Live], bool]:
     return lambda live: live.get("dhcp.enabled") is enabled
 
 
-async def retag(shop: Workshop, *some: Made) -> None:
-    for made in some:
-        wrong = await shop.change(made, {"tags": ["probed"]}, "tags", lambda live: "probed" in live.tags)
-        shop.findings.note("put-tags", wrong)
+async def retag(session: ProbeSession, *resources: CreatedResource) -> None:
+    for created in resources:
+        problem = await session.try_change(created, {"tags": ["probed"]}, "tags", lambda live: "probed" in live.tags)
+        session.findings.record("put-tags", problem)
 
 
-def _note_default(shop: Workshop, made: Made) -> bool:
-    default = made.found.live.get("default") is True
-    shop.findings.note(f"default-{made.found.kind.names.singular}", "default" if default else "")
+def _record_default(session: ProbeSession, created: CreatedResource) -> bool:
+    default = created.found.live.get("default") is True
+    session.findings.record(f"default-{created.found.kind.names.singular}", "default" if default else "")
     return default
 
 
-def refusal(answer: object) -> str:
+def rejection_of(result: object) -> str:
     """Any other failure than a refusal leaves it open whether the request had an effect."""
-    if not isinstance(answer, Failure):
+    if not isinstance(result, Failure):
         return ""
-    if answer.cause not in (Cause.SEMANTIC, Cause.CONFLICT, Cause.NOT_READY):
-        raise Stop(answer.text)
-    return f"HTTP {answer.status}"
+    if result.cause not in (Cause.SEMANTIC, Cause.CONFLICT, Cause.NOT_READY):
+        raise ProbeError(result.text)
+    return f"HTTP {result.status}"

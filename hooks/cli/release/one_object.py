@@ -5,129 +5,135 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from hooks.aruba.model.annotations import OWNER_LABEL, USER_LABEL, WRITTEN, go_finalizer
+from hooks.aruba.model.annotations import OPERATOR_ANNOTATIONS, OWNER_LABEL, USER_LABEL, go_finalizer
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import MOVE_LABEL
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.release.operators import Operator
-from hooks.cli.shared.cluster import Cluster, meta
-from hooks.contract.controller import our_finalizer
+from hooks.cli.release.operators import ActiveOperator
+from hooks.cli.shared.cluster import ApiClient, meta
+from hooks.contract.controller import finalizer_name
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 
-MANAGER = "aruba-hooks-release"
-ATTEMPTS = 2
+FIELD_MANAGER = "aruba-hooks-release"
+MAX_ATTEMPTS = 2
 
 
-class Release(NamedTuple):
+class ReleaseTarget(NamedTuple):
     """An object to release, and the active operators that would manage it again."""
 
     kind: Kind
     path: str
-    operators: tuple[Operator, ...]
+    operators: tuple[ActiveOperator, ...]
 
 
-class Parts(NamedTuple):
+class OperatorMetadata(NamedTuple):
     """The metadata that this operator and the Go operator added to an object, and the finalizers of others."""
 
     finalizers: tuple[str, ...]
     annotations: tuple[str, ...]
     labels: tuple[str, ...]
-    others: tuple[str, ...]
+    foreign_finalizers: tuple[str, ...]
     deleting: bool
 
     @property
     def completes_deletion(self) -> bool:
         """Whether the object is gone once its finalizers are removed."""
-        return self.deleting and not self.others
+        return self.deleting and not self.foreign_finalizers
 
-    def lines(self) -> Iterator[str]:
-        for word, names in (("finalizer", self.finalizers), ("annotation", self.annotations), ("label", self.labels)):
-            yield from (f"{word:<10}  {name}" for name in names)
+    def format_lines(self) -> Iterator[str]:
+        for label, names in (("finalizer", self.finalizers), ("annotation", self.annotations), ("label", self.labels)):
+            yield from (f"{label:<10}  {name}" for name in names)
 
 
-class Report(NamedTuple):
+class ReleaseResult(NamedTuple):
     """The result in a sentence, and the removed metadata."""
 
-    fine: bool
+    succeeded: bool
     text: str
     lines: tuple[str, ...] = ()
 
 
-def parts(kind: Kind, item: Raw) -> Parts:
+def read_metadata(kind: Kind, item: Raw) -> OperatorMetadata:
     """Reads the metadata of an object."""
     data = meta(item)
-    own = {our_finalizer(kind.names.plural, GROUP), go_finalizer(kind.names.singular)}
+    own = {finalizer_name(kind.names.plural, GROUP), go_finalizer(kind.names.singular)}
     finalizers = [str(name) for name in data.get("finalizers") or ()]
-    return Parts(
+    return OperatorMetadata(
         finalizers=tuple(name for name in finalizers if name in own),
-        annotations=tuple(name for name in WRITTEN if name in (data.get("annotations") or {})),
+        annotations=tuple(name for name in OPERATOR_ANNOTATIONS if name in (data.get("annotations") or {})),
         labels=tuple(
             sorted(name for name in data.get("labels") or {} if name.startswith((OWNER_LABEL, USER_LABEL, MOVE_LABEL)))
         ),
-        others=tuple(name for name in finalizers if name not in own),
+        foreign_finalizers=tuple(name for name in finalizers if name not in own),
         deleting=bool(data.get("deletionTimestamp")),
     )
 
 
-async def release_object(cluster: Cluster, release: Release, act: bool) -> Report:
+async def release_object(cluster: ApiClient, target: ReleaseTarget, apply: bool) -> ReleaseResult:
     """Releases an object, or reports what a release would change. After a conflict, it reads the object once more."""
-    seen = ""
-    for _ in range(ATTEMPTS):
-        item = await cluster.get(release.path)
+    previous_uid = ""
+    for _ in range(MAX_ATTEMPTS):
+        item = await cluster.get(target.path)
         if item is None:
-            return Report(True, "deleted in the meantime") if seen else Report(False, "this object does not exist")
+            return (
+                ReleaseResult(True, "deleted in the meantime")
+                if previous_uid
+                else ReleaseResult(False, "this object does not exist")
+            )
         if isinstance(item, KubeFailure):
-            return Report(False, item.text)
+            return ReleaseResult(False, item.text)
         uid = str(meta(item).get("uid", ""))
-        if seen and uid != seen:
-            return Report(True, "deleted in the meantime; the new object of the same name is not changed")
-        report, seen = await _attempt(cluster, release, item, act), uid
-        if report is not None:
-            return report
-    return Report(False, "it changed twice in the meantime: stop the program that changes it, then run this again")
+        if previous_uid and uid != previous_uid:
+            return ReleaseResult(True, "deleted in the meantime; the new object of the same name is not changed")
+        result, previous_uid = await _try_release(cluster, target, item, apply), uid
+        if result is not None:
+            return result
+    return ReleaseResult(
+        False, "it changed twice in the meantime: stop the program that changes it, then run this again"
+    )
 
 
-async def _attempt(cluster: Cluster, release: Release, item: Raw, act: bool) -> Report | None:
+async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, apply: bool) -> ReleaseResult | None:
     """Returns None if the object has changed since it was read."""
-    found = parts(release.kind, item)
-    lines = tuple(found.lines())
+    added = read_metadata(target.kind, item)
+    lines = tuple(added.format_lines())
     if not lines:
-        return Report(True, f"nothing to remove; {_after(found)}")
-    if release.operators and not found.completes_deletion:
-        return Report(False, _refusal(release.operators[0]), lines)
-    if not act:
-        return Report(True, f"would be released; {_after(found)}{_late(release)}", lines)
-    answer = await cluster.patch(release.path, _change(item, found), MANAGER)
-    if isinstance(answer, Patched):
-        return Report(True, f"released; {_after(found)}{_late(release)}", lines)
-    return None if isinstance(answer, Stale) else Report(False, answer.text)
+        return ReleaseResult(True, f"nothing to remove; {_describe_effect(added)}")
+    if target.operators and not added.completes_deletion:
+        return ReleaseResult(False, _refusal_message(target.operators[0]), lines)
+    if not apply:
+        return ReleaseResult(True, f"would be released; {_describe_effect(added)}{_in_flight_warning(target)}", lines)
+    response = await cluster.patch(target.path, _build_patch(item, added), FIELD_MANAGER)
+    if isinstance(response, Patched):
+        return ReleaseResult(True, f"released; {_describe_effect(added)}{_in_flight_warning(target)}", lines)
+    return None if isinstance(response, Stale) else ReleaseResult(False, response.text)
 
 
-def _refusal(operator: Operator) -> str:
+def _refusal_message(operator: ActiveOperator) -> str:
     """The operator would restore the metadata, or delete the resource of an object that other finalizers keep."""
-    return f"refused, because {operator.name} would manage it again at once: {operator.stop}, or use --force"
+    return f"refused, because {operator.name} would manage it again at once: {operator.stop_hint}, or use --force"
 
 
-def _late(release: Release) -> str:
-    return "; a call that the operator has already started may still reach the cloud" if release.operators else ""
+def _in_flight_warning(target: ReleaseTarget) -> str:
+    return "; a call that the operator has already started may still reach the cloud" if target.operators else ""
 
 
-def _after(found: Parts) -> str:
-    if found.completes_deletion:
+def _describe_effect(added: OperatorMetadata) -> str:
+    if added.completes_deletion:
         return "this completes its deletion"
-    if found.deleting:
-        return f"it is being deleted and waits for other finalizers: {', '.join(found.others)}"
+    if added.deleting:
+        return f"it is being deleted and waits for other finalizers: {', '.join(added.foreign_finalizers)}"
     return "the object stays, and no operator manages it"
 
 
-def _change(item: Raw, found: Parts) -> dict[str, Any]:
+def _build_patch(item: Raw, added: OperatorMetadata) -> dict[str, Any]:
     """Builds the patch. It applies only to the version that was read, because it replaces the list of finalizers."""
     data = meta(item)
     change: dict[str, Any] = {"uid": data.get("uid"), "resourceVersion": data.get("resourceVersion")}
-    if found.finalizers:
-        change["finalizers"] = list(found.others)
-    for member, names in (("annotations", found.annotations), ("labels", found.labels)):
+    if added.finalizers:
+        change["finalizers"] = list(added.foreign_finalizers)
+    for field, names in (("annotations", added.annotations), ("labels", added.labels)):
         if names:
-            change[member] = dict.fromkeys(names)
+            change[field] = dict.fromkeys(names)
     return {"metadata": change}

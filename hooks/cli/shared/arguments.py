@@ -9,19 +9,19 @@ from difflib import get_close_matches
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.groups import needs
+from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.shared.cluster import OURS, Cluster, add_kubeconfig, with_cluster
-from hooks.cli.shared.components import is_component
-from hooks.cli.shared.hierarchy import Key, Member
-from hooks.cli.shared.objects import CommandError, Objects
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, add_kubeconfig, with_cluster
+from hooks.cli.shared.components import is_component_kind
+from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
+from hooks.cli.shared.objects import CommandError, ObjectClient
 from hooks.component.model.resources import COMPONENT
-from hooks.kube.config import Unusable
+from hooks.kube.config import KubeconfigError
 from hooks.kube.wire import path_of
-from hooks.meta.text import one_line, some_of
+from hooks.meta.text import list_first, one_line
 from hooks.meta.times import parse_duration
 
-NAMES = "NAME, KIND/NAME or KIND NAME"
+NAME_FORMS = "NAME, KIND/NAME or KIND NAME"
 
 
 def add_scope(parser: ArgumentParser) -> None:
@@ -42,80 +42,86 @@ def add_timeout(parser: ArgumentParser) -> None:
     parser.add_argument("--timeout", type=duration, default="2m", help="longest wait for the operator (default: 2m)")
 
 
-def run_with(command: str, args: Namespace, work: Callable[[Objects, str, Namespace], Awaitable[int]]) -> int:
-    """Runs `work` with the chosen namespace, which is empty for all."""
+def run_with_objects(
+    command: str, args: Namespace, action: Callable[[ObjectClient, str, Namespace], Awaitable[int]]
+) -> int:
+    """Runs `action` with the chosen namespace, which is empty for all."""
 
-    async def connected(cluster: Cluster) -> int:
+    async def run_action(cluster: ApiClient) -> int:
         namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
         try:
-            path_of(OURS, "projects", namespace)
+            path_of(ARUBA_API, "projects", namespace)
         except ValueError:
-            raise Unusable(f"--namespace {namespace!r} is not a valid namespace name") from None
-        catalog = await cluster.served(discover())
-        return await work(Objects(cluster, catalog, getattr(args, "timeout", 0.0)), namespace, args)
+            raise KubeconfigError(f"--namespace {namespace!r} is not a valid namespace name") from None
+        catalog = await cluster.served_kinds(discover())
+        return await action(ObjectClient(cluster, catalog, getattr(args, "timeout", 0.0)), namespace, args)
 
     try:
-        return with_cluster(command, args, connected)
-    except CommandError as fault:
-        print(f"{command}: {one_line(str(fault), 4096)}", file=sys.stderr)
+        return with_cluster(command, args, run_action)
+    except CommandError as error:
+        print(f"{command}: {one_line(str(error), 4096)}", file=sys.stderr)
         return 1
     except KeyboardInterrupt:
         print(f"{command}: interrupted. Run the command again to finish it", file=sys.stderr)
         return 130
 
 
-def place(namespace: str) -> str:
+def describe_scope(namespace: str) -> str:
     return f"in namespace {namespace}" if namespace else "in any namespace"
 
 
-def for_components(args: Namespace) -> bool:
+def is_component_plugin(args: Namespace) -> bool:
     """Says whether the command was called as `kubectl component`."""
     return getattr(args, "program", "") == "kubectl component"
 
 
-def select(
-    catalog: Catalog, among: Iterable[Member], words: Sequence[str], namespace: str, *, unique: bool = False
-) -> list[Member]:
+def select_cloud_objects(
+    catalog: Catalog, objects: Iterable[ObjectView], arguments: Sequence[str], namespace: str, *, unique: bool = False
+) -> list[ObjectView]:
     """Returns the cloud objects that the words name. `unique`: refuses a name that several objects have."""
-    known = [one for one in among if namespace in ("", one.key.namespace)]
-    chosen: dict[Key, Member] = {}
-    for kind, name in kinds_and_names(catalog, words):
+    in_scope = [obj for obj in objects if namespace in ("", obj.key.namespace)]
+    selected: dict[ObjectKey, ObjectView] = {}
+    for kind, name in parse_object_names(catalog, arguments):
         if kind == COMPONENT.kind:
             raise CommandError("this command takes only cloud objects, and no Component")
-        chosen |= {one.key: one for one in pick(known, kind, name, namespace, unique=unique)}
-    return list(chosen.values())
+        selected |= {obj.key: obj for obj in find_by_name(in_scope, kind, name, namespace, unique=unique)}
+    return list(selected.values())
 
 
-def kinds_and_names(catalog: Catalog, words: Sequence[str], default: str = "") -> Iterator[tuple[str, str]]:
+def parse_object_names(catalog: Catalog, arguments: Sequence[str], default: str = "") -> Iterator[tuple[str, str]]:
     """`default` is the kind of a bare name. With one, the name of another kind is a name like any other."""
-    if len(words) > 1 and (first := _kind(catalog, words[0])) and default in ("", first):
-        words = [f"{words[0]}/{name}" for name in words[1:]]
-    for word in words:
-        prefix, _, name = word.rpartition("/")
-        kind = _kind(catalog, prefix)
+    if len(arguments) > 1 and (first := _resolve_kind(catalog, arguments[0])) and default in ("", first):
+        arguments = [f"{arguments[0]}/{name}" for name in arguments[1:]]
+    for argument in arguments:
+        prefix, _, name = argument.rpartition("/")
+        kind = _resolve_kind(catalog, prefix)
         if prefix and not kind:
-            if other := _kind(discover(), prefix):
-                raise CommandError(f"the cluster has no kind {other}: {needs(discover()[other].group)}")
-            raise CommandError(f"{prefix!r} is not a kind of these operators: write {NAMES}, and -n for the namespace")
+            if other := _resolve_kind(discover(), prefix):
+                raise CommandError(f"the cluster has no kind {other}: {missing_group_hint(discover()[other].group)}")
+            raise CommandError(
+                f"{prefix!r} is not a kind of these operators: write {NAME_FORMS}, and -n for the namespace"
+            )
         yield kind or default, name
 
 
-def pick(among: Iterable[Member], kind: str, name: str, namespace: str, *, unique: bool) -> list[Member]:
+def find_by_name(
+    objects: Iterable[ObjectView], kind: str, name: str, namespace: str, *, unique: bool
+) -> list[ObjectView]:
     """Returns the objects with this name, of which there must be one. An empty kind stands for any."""
-    candidates = [one for one in among if kind in ("", one.key.kind)]
-    found = [one for one in candidates if one.key.name == name]
+    candidates = [obj for obj in objects if kind in ("", obj.key.kind)]
+    found = [obj for obj in candidates if obj.key.name == name]
     if not found:
-        close = get_close_matches(name, [one.key.name for one in candidates], 1)
-        hint = f"Did you mean {close[0]}?" if close else "To see all objects, run: kubectl aruba tree -A"
-        raise CommandError(f"there is no {kind or 'object'} {name!r} {place(namespace)}. {hint}")
+        similar = get_close_matches(name, [obj.key.name for obj in candidates], 1)
+        hint = f"Did you mean {similar[0]}?" if similar else "To see all objects, run: kubectl aruba tree -A"
+        raise CommandError(f"there is no {kind or 'object'} {name!r} {describe_scope(namespace)}. {hint}")
     if unique and len(found) > 1:
-        choices = some_of([one.key.arguments for one in found])
+        choices = list_first([obj.key.arguments for obj in found])
         raise CommandError(f"{len(found)} objects are named {name!r}. Choose one: {choices}")
     return found
 
 
-def _kind(catalog: Catalog, word: str) -> str:
-    if is_component(word):
+def _resolve_kind(catalog: Catalog, argument: str) -> str:
+    if is_component_kind(argument):
         return COMPONENT.kind
-    wanted = word.lower().removesuffix(f".{GROUP}")
-    return next((kind.names.kind for kind in catalog if wanted in map(str.lower, kind.names)), "")
+    name = argument.lower().removesuffix(f".{GROUP}")
+    return next((kind.names.kind for kind in catalog if name in map(str.lower, kind.names)), "")

@@ -1,6 +1,6 @@
 """Access to the Kubernetes API for `doctor`, `release`, `graph` and `plan`.
 
-Unlike the hooks, these commands read objects of any kind and find the kubeconfig as kubectl does. Methods of `Cluster`
+Unlike the hooks, these commands read objects of any kind and find the kubeconfig as kubectl does. Methods of `ApiClient`
 return None for a 404 and `KubeFailure` for other errors.
 """
 
@@ -19,35 +19,35 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
-from hooks.cli.shared.kubeconfigs import find_files, read_context
-from hooks.cli.shared.progress import Progress
+from hooks.cli.shared.kubeconfigs import find_kubeconfigs, read_context
+from hooks.cli.shared.progress import ProgressLine
 from hooks.clock import Clock, SystemClock
 from hooks.http import AsyncClient, InvalidURL, Response
-from hooks.kube.answers import body, refused_precondition, stale, trouble
-from hooks.kube.config import ACCOUNT, Unusable, client_for, connect
+from hooks.kube.answers import is_precondition_failed, json_body, to_failure, to_stale
+from hooks.kube.config import SERVICE_ACCOUNT_DIR, KubeconfigError, client_for, connect
 from hooks.kube.discovery import Discovery
-from hooks.kube.wire import JSON, MERGE_PATCH, Wire, path_of
+from hooks.kube.wire import JSON, MERGE_PATCH, KubeTransport, path_of
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.meta.resources import Resources
+from hooks.meta.resources import ApiResources
 
-OURS = f"/apis/{API_VERSION}"
-CONTROLLERS = "/apis/metacontroller.k8s.io/v1alpha1"
-DEFINITIONS = "/apis/apiextensions.k8s.io/v1"
+ARUBA_API = f"/apis/{API_VERSION}"
+METACONTROLLER_API = "/apis/metacontroller.k8s.io/v1alpha1"
+CRD_API = "/apis/apiextensions.k8s.io/v1"
 REQUEST_TIMEOUT = 15.0
 """Seconds."""
-PAGE = "500"
-READ = "Objects read"
+PAGE_SIZE = "500"
+PROGRESS_LABEL = "Objects read"
 
 
-class Cluster:
+class ApiClient:
     """Sends requests to any path. `namespace` is that of the kubeconfig's context. `progress` counts what it reads."""
 
     def __init__(self, client: AsyncClient, clock: Clock, namespace: str = "default") -> None:
-        self.progress = Progress()
+        self.progress = ProgressLine()
         self.namespace = namespace
-        self._wire = Wire(client, clock, None)
+        self._wire = KubeTransport(client, clock, None)
         self.clock = clock
         self.server = str(client.base_url).rstrip("/")
 
@@ -55,26 +55,26 @@ class Cluster:
         """Returns the API server's time."""
         return self._wire.time.now()
 
-    async def ask(self, method: str, path: str, **request: Any) -> Response | KubeFailure:
+    async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
         """Sends a request and returns the response with any status."""
         deadline = Deadline(self.clock.monotonic() + REQUEST_TIMEOUT)
-        return await self._wire.ask(method, path, deadline, what="", **request)
+        return await self._wire.request(method, path, deadline, resource="", **options)
 
-    async def resources(self) -> Resources | KubeFailure:
+    async def discover_resources(self) -> ApiResources | KubeFailure:
         """Returns the kinds that the API server serves."""
         return await Discovery().resources(self._wire, Deadline(self.clock.monotonic() + REQUEST_TIMEOUT))
 
     async def get(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | KubeFailure | None:
         """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""
-        answer = await self.ask("GET", path, headers=headers)
-        self.progress.count(READ)
-        if isinstance(answer, KubeFailure):
-            return answer
-        if answer.status_code == 404:
+        response = await self.request("GET", path, headers=headers)
+        self.progress.count(PROGRESS_LABEL)
+        if isinstance(response, KubeFailure):
+            return response
+        if response.status_code == 404:
             return None
-        return body(answer) if answer.status_code == 200 else trouble(answer)
+        return json_body(response) if response.status_code == 200 else to_failure(response)
 
-    async def items(
+    async def list_items(
         self, path: str, selector: str = "", headers: Mapping[str, str] | None = None, *, slim: bool = False
     ) -> list[Raw] | KubeFailure | None:
         """Returns all objects of a collection, or None if the API server does not serve it.
@@ -82,17 +82,17 @@ class Cluster:
         `slim`: their `managedFields` say only who wrote when, which saves much of the memory.
         """
         found: list[Raw] = []
-        query = {"limit": PAGE} | ({"labelSelector": selector} if selector else {})
+        query = {"limit": PAGE_SIZE} | ({"labelSelector": selector} if selector else {})
         while True:
-            answer = await self.ask("GET", path, query=query, headers=headers)
-            if isinstance(answer, KubeFailure):
-                return answer
-            if answer.status_code != 200:
-                return None if answer.status_code == 404 else trouble(answer)
-            page = body(answer)
+            response = await self.request("GET", path, query=query, headers=headers)
+            if isinstance(response, KubeFailure):
+                return response
+            if response.status_code != 200:
+                return None if response.status_code == 404 else to_failure(response)
+            page = json_body(response)
             items = [item for item in page.get("items") or () if isinstance(item, dict)]
-            found += map(_slim, items) if slim else items
-            self.progress.count(READ, len(items))
+            found += map(_strip_managed_fields, items) if slim else items
+            self.progress.count(PROGRESS_LABEL, len(items))
             token = (page.get("metadata") or {}).get("continue")
             if not token:
                 return found
@@ -100,42 +100,46 @@ class Cluster:
 
     async def post(self, path: str, content: Mapping[str, Any]) -> Raw | KubeFailure | None:
         """Sends a review and returns the response, or None if the API server does not serve such reviews."""
-        answer = await self.ask("POST", path, content=content, media=JSON)
-        if isinstance(answer, KubeFailure):
-            return answer
-        if answer.status_code == 404:
+        response = await self.request("POST", path, content=content, media=JSON)
+        if isinstance(response, KubeFailure):
+            return response
+        if response.status_code == 404:
             return None
-        return body(answer) if answer.is_success else trouble(answer)
+        return json_body(response) if response.is_success else to_failure(response)
 
     async def patch(self, path: str, change: Mapping[str, Any], manager: str) -> Patched | Stale | KubeFailure:
         """Sends a merge patch. `change` carries uid and resourceVersion, so that it applies to no other version."""
         query = {"fieldManager": manager}
-        answer = await self.ask("PATCH", path, query=query, content=change, media=MERGE_PATCH)
-        if isinstance(answer, KubeFailure):
-            return answer
-        if answer.status_code == 200:
-            return Patched(body(answer))
-        return stale(answer) if answer.status_code == 404 or refused_precondition(answer) else trouble(answer)
+        response = await self.request("PATCH", path, query=query, content=change, media=MERGE_PATCH)
+        if isinstance(response, KubeFailure):
+            return response
+        if response.status_code == 200:
+            return Patched(json_body(response))
+        return (
+            to_stale(response)
+            if response.status_code == 404 or is_precondition_failed(response)
+            else to_failure(response)
+        )
 
-    async def served(self, catalog: Catalog) -> Catalog:
+    async def served_kinds(self, catalog: Catalog) -> Catalog:
         """Leaves out the groups of kinds that have no CRD. A list of such a kind would be refused, and not missing."""
-        found = await self.get(OURS) if catalog.groups else None
+        found = await self.get(ARUBA_API) if catalog.groups else None
         if isinstance(found, KubeFailure):
             return catalog
-        names = {at(resource, "kind") for resource in at(found, "resources") or ()}
+        names = {dig(resource, "kind") for resource in dig(found, "resources") or ()}
         return catalog.only({kind.group for kind in catalog if str(kind) in names})
 
-    async def objects(
+    async def list_kinds(
         self, kinds: Iterable[Kind], namespace: str = "", *, slim: bool = False
     ) -> dict[str, list[Raw] | KubeFailure | None]:
         """Lists the objects of each kind in one namespace or in all. The keys are the names of the kinds."""
         listed = list(kinds)
-        paths = [path_of(OURS, kind.names.plural, namespace) for kind in listed]
-        found = await asyncio.gather(*(self.items(path, slim=slim) for path in paths))
+        paths = [path_of(ARUBA_API, kind.names.plural, namespace) for kind in listed]
+        found = await asyncio.gather(*(self.list_items(path, slim=slim) for path in paths))
         return {kind.names.kind: items for kind, items in zip(listed, found, strict=True)}
 
 
-def _slim(item: Raw) -> Raw:
+def _strip_managed_fields(item: Raw) -> Raw:
     for manager in meta(item).get("managedFields") or ():
         manager.pop("fieldsV1", None)
     return item
@@ -152,7 +156,7 @@ def path_name(item: Raw) -> str:
     return "/".join(str(meta(item)[part]) for part in ("namespace", "name") if meta(item).get(part))
 
 
-def at(item: Any, *steps: str | int) -> Any:
+def dig(item: Any, *steps: str | int) -> Any:
     """Returns the value at a path of keys and indexes in untyped JSON, or None if a step is missing."""
     for step in steps:
         if isinstance(step, int):
@@ -170,32 +174,36 @@ def add_kubeconfig(parser: ArgumentParser) -> None:
     parser.add_argument("--local", action="store_true", help="use the cluster that the command `local` runs")
 
 
-def connection(args: Namespace, user_agent: str = NAME, *, lean: bool = False) -> tuple[AsyncClient, str]:
-    """Returns a client and the default namespace for the arguments of `add_kubeconfig`. Raises `Unusable`."""
-    if files := find_files(args.kubeconfig, os.environ):
+def open_client(args: Namespace, user_agent: str = NAME, *, lean: bool = False) -> tuple[AsyncClient, str]:
+    """Returns a client and the default namespace for the arguments of `add_kubeconfig`. Raises `KubeconfigError`."""
+    if files := find_kubeconfigs(args.kubeconfig, os.environ):
         access, namespace = read_context(files, args.context, os.environ)
         return client_for(access, user_agent, lean=lean), namespace
     if args.context:
-        raise Unusable(f"--context {args.context} needs a kubeconfig, but there is none: pass --kubeconfig FILE")
+        raise KubeconfigError(f"--context {args.context} needs a kubeconfig, but there is none: pass --kubeconfig FILE")
     if not os.environ.get("KUBERNETES_SERVICE_HOST"):
-        raise Unusable("there is no kubeconfig: pass --kubeconfig FILE, or start a cluster with: aruba-hooks local")
-    own = ACCOUNT / "namespace"
-    return connect(None, user_agent, lean=lean), own.read_text("utf-8").strip() if own.is_file() else "default"
+        raise KubeconfigError(
+            "there is no kubeconfig: pass --kubeconfig FILE, or start a cluster with: aruba-hooks local"
+        )
+    namespace_file = SERVICE_ACCOUNT_DIR / "namespace"
+    return connect(None, user_agent, lean=lean), namespace_file.read_text(
+        "utf-8"
+    ).strip() if namespace_file.is_file() else "default"
 
 
-def with_cluster(command: str, args: Namespace, work: Callable[[Cluster], Awaitable[int]]) -> int:
-    """Runs `work` and returns its exit code; 2, with one line on stderr, if the kubeconfig is not usable."""
+def with_cluster(command: str, args: Namespace, action: Callable[[ApiClient], Awaitable[int]]) -> int:
+    """Runs `action` and returns its exit code; 2, with one line on stderr, if the kubeconfig is not usable."""
 
-    async def connected() -> int:
-        client, namespace = connection(args)
+    async def run_action() -> int:
+        client, namespace = open_client(args)
         async with client:
-            return await work(Cluster(client, SystemClock(), namespace))
+            return await action(ApiClient(client, SystemClock(), namespace))
 
     try:
-        code = asyncio.run(connected())
+        code = asyncio.run(run_action())
         sys.stdout.flush()
-    except (Unusable, InvalidURL) as fault:
-        print(f"{command}: {fault}", file=sys.stderr)
+    except (KubeconfigError, InvalidURL) as error:
+        print(f"{command}: {error}", file=sys.stderr)
         return 2
     except BrokenPipeError:  # the reader of a pipe, such as head, closed it
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())

@@ -6,69 +6,83 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
-from hooks.cli.shared.hierarchy import Key, Member
-from hooks.cli.shared.inventory import Record, records
+from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
+from hooks.cli.shared.inventory import InventoryEntry, inventory_of
 from hooks.component.model.names import OWNER_ID
 
 
-class Node(NamedTuple):
-    one: Member | Record
-    parent: Key | None
-    last: tuple[bool, ...]
+class TreeNode(NamedTuple):
+    item: ObjectView | InventoryEntry
+    parent: ObjectKey | None
+    is_last: tuple[bool, ...]
     """For each level below the root, whether the way here takes the last branch."""
 
     @property
     def depth(self) -> int:
-        return len(self.last)
+        return len(self.is_last)
 
 
-class Forest:
+class ObjectTree:
     """Shows each member once. An object of a Component that is no member is shown as its record."""
 
-    def __init__(self, members: Iterable[Member], inventory: Callable[[Member], list[Record]] = records) -> None:
-        self._members = {one.key: one for one in sorted(members, key=_order)}
-        inventories = {key: inventory(one) for key, one in self._members.items() if key.is_component}
-        holders = self._holders(inventories)
-        self._below: dict[Key | None, list[Member | Record]] = defaultdict(list)
-        for key, one in self._members.items():
-            holder = holders.get(key)
-            together = one.owner in self._members and (holder is None or holders.get(one.owner) == holder)
-            self._below[one.owner if together else holder].append(one)
-        for key, some in inventories.items():
-            self._below[key] += (record for record in some if key not in (record.key, holders.get(record.key)))
-            self._below[key].sort(key=lambda one: one.key)
+    def __init__(
+        self, objects: Iterable[ObjectView], inventory: Callable[[ObjectView], list[InventoryEntry]] = inventory_of
+    ) -> None:
+        self._objects = {obj.key: obj for obj in sorted(objects, key=_sort_key)}
+        inventories = {key: inventory(obj) for key, obj in self._objects.items() if key.is_component}
+        components = self._find_components(inventories)
+        self._children: dict[ObjectKey | None, list[ObjectView | InventoryEntry]] = defaultdict(list)
+        for key, obj in self._objects.items():
+            component = components.get(key)
+            below_owner = obj.owner in self._objects and (component is None or components.get(obj.owner) == component)
+            self._children[obj.owner if below_owner else component].append(obj)
+        for key, entries in inventories.items():
+            self._children[key] += (record for record in entries if key not in (record.key, components.get(record.key)))
+            self._children[key].sort(key=lambda obj: obj.key)
 
-    def _holders(self, inventories: dict[Key, list[Record]]) -> dict[Key, Key]:
+    def _find_components(self, inventories: dict[ObjectKey, list[InventoryEntry]]) -> dict[ObjectKey, ObjectKey]:
         """Returns the Component of each member. If two list it, its own annotation decides."""
-        holders: dict[Key, Key] = {}
-        for key, some in inventories.items():
-            for one in (self._members[each.key] for each in some if each.key in self._members and each.key != key):
-                if one.key not in holders or one.annotations.get(OWNER_ID, "").endswith(f"/{key.namespace}/{key.name}"):
-                    holders[one.key] = key
-        return holders
+        components: dict[ObjectKey, ObjectKey] = {}
+        for key, entries in inventories.items():
+            for obj in (
+                self._objects[entry.key] for entry in entries if entry.key in self._objects and entry.key != key
+            ):
+                if obj.key not in components or obj.annotations.get(OWNER_ID, "").endswith(
+                    f"/{key.namespace}/{key.name}"
+                ):
+                    components[obj.key] = key
+        return components
 
-    def walk(self, roots: Iterable[Member] | None = None) -> Iterator[Node]:
+    def walk(self, roots: Iterable[ObjectView] | None = None) -> Iterator[TreeNode]:
         """Yields these objects, or all, each followed by what is below it."""
         if roots is None:
-            tops = [one for one in self._below[None] if isinstance(one, Member)]
-            roots = (*tops, *self._members.values())  # Components that contain each other have no top
+            top_level = [obj for obj in self._children[None] if isinstance(obj, ObjectView)]
+            roots = (*top_level, *self._objects.values())  # Components that contain each other have no top
         else:  # one that is below another one is shown there
-            places = {node.one.key: place for place, node in enumerate(self.walk()) if isinstance(node.one, Member)}
-            roots = sorted(roots, key=lambda one: places.get(one.key, 0))
-        seen: set[Key] = set()
+            positions = {
+                node.item.key: position
+                for position, node in enumerate(self.walk())
+                if isinstance(node.item, ObjectView)
+            }
+            roots = sorted(roots, key=lambda obj: positions.get(obj.key, 0))
+        visited: set[ObjectKey] = set()
         for root in roots:
-            stack = [] if root.key in seen else [Node(root, None, ())]
+            stack = [] if root.key in visited else [TreeNode(root, None, ())]
             while stack:
                 yield (node := stack.pop())
-                if isinstance(node.one, Member):
-                    seen.add(key := node.one.key)
-                    below = [one for one in self._below.get(key, ()) if isinstance(one, Record) or one.key not in seen]
-                    stack += (Node(one, key, (*node.last, one is below[-1])) for one in reversed(below))
+                if isinstance(node.item, ObjectView):
+                    visited.add(key := node.item.key)
+                    children = [
+                        obj
+                        for obj in self._children.get(key, ())
+                        if isinstance(obj, InventoryEntry) or obj.key not in visited
+                    ]
+                    stack += (TreeNode(obj, key, (*node.is_last, obj is children[-1])) for obj in reversed(children))
 
 
-def owners_first(members: Iterable[Member]) -> list[Member]:
-    return [node.one for node in Forest(members).walk() if isinstance(node.one, Member)]
+def sort_owners_first(objects: Iterable[ObjectView]) -> list[ObjectView]:
+    return [node.item for node in ObjectTree(objects).walk() if isinstance(node.item, ObjectView)]
 
 
-def _order(one: Member) -> tuple[bool, Key]:
-    return not one.key.is_component, one.key
+def _sort_key(obj: ObjectView) -> tuple[bool, ObjectKey]:
+    return not obj.key.is_component, obj.key

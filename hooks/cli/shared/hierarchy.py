@@ -13,11 +13,11 @@ from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import State
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.objects import Raw
 
 
-class Key(NamedTuple):
+class ObjectKey(NamedTuple):
     """Identifies an object. As text, it has the form that the operators' messages use."""
 
     kind: str
@@ -49,21 +49,21 @@ class Key(NamedTuple):
         return {part: getattr(self, part) for part in ("group", "kind", "namespace", "name", "cluster")}
 
 
-def component_key(namespace: str, name: str) -> Key:
-    return Key(COMPONENT.kind, namespace, name, COMPONENT.group)
+def component_key(namespace: str, name: str) -> ObjectKey:
+    return ObjectKey(COMPONENT.kind, namespace, name, COMPONENT.group)
 
 
-class Member(NamedTuple):
+class ObjectView(NamedTuple):
     """One object: its state, and the objects that its spec names. Those may not exist."""
 
-    key: Key
+    key: ObjectKey
     phase: str
     ready: bool
     reason: str
     """The reason of the condition Ready, or Suspended. Empty until the operator has written a status."""
     message: str
-    owner: Key | None
-    references: tuple[tuple[str, Key], ...]
+    owner: ObjectKey | None
+    references: tuple[tuple[str, ObjectKey], ...]
     """Each reference with its field, the owner included."""
     raw: Raw
 
@@ -75,23 +75,25 @@ class Member(NamedTuple):
     def deletion_sent(self) -> bool:
         """Whether a DELETE may have reached the cloud, as far as the status tells."""
         status = _mapping(self.raw.get("status"))
-        sent = by_type(status.get("conditions")).get(Phase.DELETING, {}).get("reason") == Reason.SYNCHRONIZING
-        shown = classify_state(States.SHOWN, str(status.get("cloudState") or ""))
-        return sent or self.phase == Phase.DELETED or shown in (StateClass.DELETING, StateClass.GONE)
+        sent = (
+            conditions_by_type(status.get("conditions")).get(Phase.DELETING, {}).get("reason") == Reason.SYNCHRONIZING
+        )
+        cloud_state = classify_state(States.SHOWN, str(status.get("cloudState") or ""))
+        return sent or self.phase == Phase.DELETED or cloud_state in (StateClass.DELETING, StateClass.GONE)
 
     @property
     def suspended(self) -> bool:
         return self.reason == "Suspended"
 
     @property
-    def behind(self) -> bool:
+    def is_outdated(self) -> bool:
         """Whether the status describes an older generation of the spec."""
-        seen = _mapping(self.raw.get("status")).get("observedGeneration")
-        return bool(seen != self.raw["metadata"].get("generation"))
+        observed = _mapping(self.raw.get("status")).get("observedGeneration")
+        return bool(observed != self.raw["metadata"].get("generation"))
 
     @property
-    def fine(self) -> bool:
-        return self.ready and not (self.suspended or self.deleting or self.behind)
+    def is_healthy(self) -> bool:
+        return self.ready and not (self.suspended or self.deleting or self.is_outdated)
 
     @property
     def uid(self) -> str:
@@ -106,43 +108,43 @@ class Member(NamedTuple):
         return str(_mapping(self.raw.get("status")).get("resourceID") or "")
 
 
-class Family:
+class OwnerIndex:
     """Objects by key. One whose owner is not among them is a root. Objects of unknown kinds are skipped."""
 
     def __init__(self, catalog: Catalog, objects: Iterable[Raw]) -> None:
-        found = [member(kind, raw) for raw in objects if (kind := catalog.get(str(raw.get("kind"))))]
-        self.members = {one.key: one for one in sorted(found, key=lambda one: one.key)}
-        self._children: dict[Key | None, list[Member]] = defaultdict(list)
-        for one in self.members.values():
-            self._children[one.owner if one.owner in self.members else None].append(one)
+        found = [parse_cloud_object(kind, raw) for raw in objects if (kind := catalog.get(str(raw.get("kind"))))]
+        self.by_key = {obj.key: obj for obj in sorted(found, key=lambda obj: obj.key)}
+        self._children: dict[ObjectKey | None, list[ObjectView]] = defaultdict(list)
+        for obj in self.by_key.values():
+            self._children[obj.owner if obj.owner in self.by_key else None].append(obj)
 
-    def children(self, key: Key | None = None) -> list[Member]:
+    def children(self, key: ObjectKey | None = None) -> list[ObjectView]:
         """Returns the objects that this one owns; without a key, the roots."""
         return self._children.get(key, [])
 
-    def owners(self, key: Key) -> Iterator[Key]:
+    def owners(self, key: ObjectKey) -> Iterator[ObjectKey]:
         """Yields the owner of an object, the owner's owner, and so on."""
-        while key in self.members and (owner := self.members[key].owner) is not None:
+        while key in self.by_key and (owner := self.by_key[key].owner) is not None:
             yield (key := owner)
 
-    def users(self, key: Key) -> list[Member]:
+    def users(self, key: ObjectKey) -> list[ObjectView]:
         """Returns the objects that refer to this one, those that it owns included."""
-        return [one for one in self.members.values() if any(key == named for _, named in one.references)]
+        return [obj for obj in self.by_key.values() if any(key == target for _, target in obj.references)]
 
 
-def member(kind: Kind, raw: Raw) -> Member:
+def parse_cloud_object(kind: Kind, raw: Raw) -> ObjectView:
     """Reads a cloud object."""
     data, spec, status = (_mapping(raw.get(part)) for part in ("metadata", "spec", "status"))
-    key = Key(kind.names.kind, str(data.get("namespace", "")), str(data.get("name", "")))
+    key = ObjectKey(kind.names.kind, str(data.get("namespace", "")), str(data.get("name", "")))
     references = tuple(
-        (field.name, Key(field.to.kind, ref.namespace, ref.name))
+        (field.name, ObjectKey(field.to.kind, ref.namespace, ref.name))
         for field, ref in named_references(kind, spec, key.namespace, status)
         if field.to is not None
     )
-    conditions = by_type(status.get("conditions"))
+    conditions = conditions_by_type(status.get("conditions"))
     ready = conditions.get("Ready", {})
     suspended = conditions.get("Suspended", {}).get("status") == "True"
-    return Member(
+    return ObjectView(
         key=key,
         phase=str(status.get("phase") or Phase.PENDING),
         ready=ready.get("status") == "True",
@@ -154,17 +156,20 @@ def member(kind: Kind, raw: Raw) -> Member:
     )
 
 
-def component_member(raw: Raw) -> Member:
+def parse_component(raw: Raw) -> ObjectView:
     data, status = raw["metadata"], _mapping(raw.get("status"))
-    ready, state = by_type(status.get("conditions")).get("Ready", {}), str(status.get("state") or State.PENDING)
+    ready, state = (
+        conditions_by_type(status.get("conditions")).get("Ready", {}),
+        str(status.get("state") or State.PENDING),
+    )
     reason, message = (str(ready.get(part) or "") for part in ("reason", "message"))
     key = component_key(data["namespace"], data["name"])
-    return Member(key, state, state == State.READY, reason, message, None, (), raw)
+    return ObjectView(key, state, state == State.READY, reason, message, None, (), raw)
 
 
-def member_of(catalog: Catalog, key: Key, raw: Raw) -> Member:
+def parse_object(catalog: Catalog, key: ObjectKey, raw: Raw) -> ObjectView:
     """Reads an object of either operator."""
-    return component_member(raw) if key.is_component else member(catalog[key.kind], raw)
+    return parse_component(raw) if key.is_component else parse_cloud_object(catalog[key.kind], raw)
 
 
 def _mapping(value: object) -> Raw:

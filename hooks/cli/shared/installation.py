@@ -15,33 +15,33 @@ from urllib.parse import unquote, urlsplit
 
 import hooks
 
-NAME = "aruba-cloud-operator"
+DISTRIBUTION = "aruba-cloud-operator"
 PACKAGE = Path(hooks.__file__).parent
 
 
-def top() -> Path:
+def data_root() -> Path:
     """Returns the folder with the CRDs and charts: a checkout, or the copy that pyproject.toml puts in a wheel."""
     return PACKAGE / "carried" if (PACKAGE / "carried").is_dir() else PACKAGE.parent
 
 
 def install_command(extra: str, package: Path = PACKAGE, prefix: Path = Path(sys.prefix)) -> str:
     """Returns the shell command that adds an extra to the environment in `prefix`."""
-    by_uv = re.search(r"(?m)^uv *=", _text(prefix / "pyvenv.cfg"))  # such an environment has no pip
+    by_uv = re.search(r"(?m)^uv *=", _read_text(prefix / "pyvenv.cfg"))  # such an environment has no pip
     python = sys.executable if prefix == Path(sys.prefix) else str(prefix / "bin" / "python")
     pip = ["uv", "pip", "install", "--python", python] if by_uv else [python, "-m", "pip", "install"]
     by_pipx, uv_tool = (prefix / "pipx_metadata.json").exists(), (prefix / "uv-receipt.toml").exists()
-    installed = next(iter(distributions(name=NAME, path=[str(package.parent)])), None)
-    origin = _origin(installed, extra) if installed else None
+    installed = next(iter(distributions(name=DISTRIBUTION, path=[str(package.parent)])), None)
+    origin = _install_source(installed, extra) if installed else None
     if origin is None:
         pinned = str(package.parent / "requirements" / f"{extra}.txt")
-        needs = _dependencies(installed, extra) if installed else ["--requirement", pinned]
+        needs = _extra_requirements(installed, extra) if installed else ["--requirement", pinned]
         return join(["pipx", "runpip", prefix.name, "install", *needs] if by_pipx else [*pip, *needs])
     if by_pipx or uv_tool:
         return join([*(["pipx"] if by_pipx else ["uv", "tool"]), "install", "--force", origin])
     return join([*pip, origin])
 
 
-def _origin(installed: Distribution, extra: str) -> str | None:
+def _install_source(installed: Distribution, extra: str) -> str | None:
     """Returns the folder, wheel or URL that the installer has recorded, unless it is gone."""
     record = json.loads(installed.read_text("direct_url.json") or "{}")
     url, git = record.get("url", ""), record.get("vcs_info")
@@ -54,13 +54,13 @@ def _origin(installed: Distribution, extra: str) -> str | None:
         url = url.replace("file:///", "file://localhost/", 1)  # pip 23 refuses a URL without a host after a name
         url = f"{git['vcs']}+{url}@{git['commit_id']}"
     folder = f"#subdirectory={record['subdirectory']}" if "subdirectory" in record else ""
-    return f"{NAME}[{extra}] @ {url}{folder}"
+    return f"{DISTRIBUTION}[{extra}] @ {url}{folder}"
 
 
-def _dependencies(installed: Distribution, extra: str) -> list[str]:
+def _extra_requirements(installed: Distribution, extra: str) -> list[str]:
     lines = (line.partition(";") for line in installed.requires or ())
     return [needed.strip() for needed, _, marker in lines if re.search(rf"extra == ['\"]{extra}['\"]", marker)]
 
 
-def _text(file: Path) -> str:
+def _read_text(file: Path) -> str:
     return file.read_text("utf-8", "replace") if file.is_file() else ""

@@ -14,72 +14,80 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from hooks.kube.kubeconfig import FILES, Access, Unsupported, Unusable, access_of, load, selected
+from hooks.kube.kubeconfig import (
+    FILE_FIELDS,
+    KubeconfigError,
+    RestConfig,
+    UnsupportedFieldError,
+    load_kubeconfig,
+    select_context,
+    to_rest_config,
+)
 from hooks.meta.objects import Raw
 from hooks.meta.text import one_line
 
 
-class Context(NamedTuple):
-    access: Access
+class KubeContext(NamedTuple):
+    access: RestConfig
     namespace: str
 
 
-def find_files(given: Path | None, environ: Mapping[str, str]) -> list[Path]:
+def find_kubeconfigs(explicit: Path | None, environ: Mapping[str, str]) -> list[Path]:
     """Returns the kubeconfig files to read. Without any, the pod's service account applies."""
-    if given is not None:
-        return [given]
-    if named := [Path(part) for part in environ.get("KUBECONFIG", "").split(os.pathsep) if part]:
-        return [file for file in named if file.exists() and file.stat().st_size] or named[:1]
+    if explicit is not None:
+        return [explicit]
+    if from_env := [Path(part) for part in environ.get("KUBECONFIG", "").split(os.pathsep) if part]:
+        return [file for file in from_env if file.exists() and file.stat().st_size] or from_env[:1]
     default = Path(environ.get("HOME") or "/") / ".kube" / "config"
     return [default] if default.is_file() else []
 
 
-def merge(files: Sequence[Path]) -> Raw:
-    """Joins kubeconfigs. The first file that has a name or a current context wins. Raises `Unusable`."""
-    whole: Raw = {"clusters": [], "users": [], "contexts": []}
+def merge_kubeconfigs(files: Sequence[Path]) -> Raw:
+    """Joins kubeconfigs. The first file that has a name or a current context wins. Raises `KubeconfigError`."""
+    merged: Raw = {"clusters": [], "users": [], "contexts": []}
     for file in files:
-        one = load(file)
-        whole["current-context"] = whole.get("current-context") or one.get("current-context")
-        for member in ("cluster", "user", "context"):
-            for entry in _mappings(one.get(f"{member}s")):
-                if isinstance(entry.get(member), dict):
-                    _resolve_paths(entry[member], file.absolute().parent)
-                whole[f"{member}s"].append(entry)
-    return whole
+        config = load_kubeconfig(file)
+        merged["current-context"] = merged.get("current-context") or config.get("current-context")
+        for field in ("cluster", "user", "context"):
+            for entry in _mappings(config.get(f"{field}s")):
+                if isinstance(entry.get(field), dict):
+                    _resolve_paths(entry[field], file.absolute().parent)
+                merged[f"{field}s"].append(entry)
+    return merged
 
 
-def read_context(files: Sequence[Path], name: str, environ: Mapping[str, str]) -> Context:
-    """Returns the context of this name, or the current one. Runs its credential plugin. Raises `Unusable`."""
-    whole, label = merge(files), Path(os.pathsep.join(map(str, files)))
-    whole["current-context"] = name or whole["current-context"]
-    context, cluster, user = selected(whole, label)
+def read_context(files: Sequence[Path], name: str, environ: Mapping[str, str]) -> KubeContext:
+    """Returns the context of this name, or the current one. Runs its credential plugin. Raises `KubeconfigError`."""
+    merged, label = merge_kubeconfigs(files), Path(os.pathsep.join(map(str, files)))
+    merged["current-context"] = name or merged["current-context"]
+    context, cluster, user = select_context(merged, label)
     plugin = user.pop("exec", None)
     try:
-        access = access_of(whole, label)
-    except Unsupported as fault:
-        raise Unusable(f"{fault}, or run `kubectl proxy` and pass a kubeconfig with its URL") from None
+        access = to_rest_config(merged, label)
+    except UnsupportedFieldError as error:
+        raise KubeconfigError(f"{error}, or run `kubectl proxy` and pass a kubeconfig with its URL") from None
     if plugin and not access.token and not access.certificate:
         access = _log_in(plugin, access, cluster, environ)
-    return Context(access, str(context.get("namespace") or "default"))
+    return KubeContext(access, str(context.get("namespace") or "default"))
 
 
 def _mappings(value: Any) -> list[Raw]:
-    return [one for one in value if isinstance(one, dict)] if isinstance(value, list) else []
+    return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else []
 
 
 def _resolve_paths(part: Raw, folder: Path) -> None:
-    part.update({member: str(folder / str(part[member])) for member in FILES if part.get(member)})
+    part.update({field: str(folder / str(part[field])) for field in FILE_FIELDS if part.get(field)})
     plugin = part.get("exec")
     if isinstance(plugin, dict) and os.sep in str(plugin.get("command")):
         plugin["command"] = str(folder / str(plugin["command"]))
 
 
-def _log_in(plugin: Any, access: Access, cluster: Raw, environ: Mapping[str, str]) -> Access:
+def _log_in(plugin: Any, access: RestConfig, cluster: Raw, environ: Mapping[str, str]) -> RestConfig:
     if not isinstance(plugin, dict) or not plugin.get("command"):
-        raise Unusable("the user of the kubeconfig has no exec.command: add it")
+        raise KubeconfigError("the user of the kubeconfig has no exec.command: add it")
     spec: Raw = {"interactive": plugin.get("interactiveMode") != "Never" and sys.stdin.isatty()}
     if plugin.get("provideClusterInfo"):
-        extensions = {one.get("name"): one.get("extension") for one in _mappings(cluster.get("extensions"))}
+        extensions = {item.get("name"): item.get("extension") for item in _mappings(cluster.get("extensions"))}
         spec["cluster"] = {
             "server": access.server,
             "certificate-authority-data": b64encode(access.authority.encode()).decode(),
@@ -95,14 +103,14 @@ def _log_in(plugin: Any, access: Access, cluster: Raw, environ: Mapping[str, str
     except (ValueError, LookupError, TypeError, AttributeError):  # their texts may quote the credentials
         token = certificate = key = b""
     if not token and not certificate:
-        raise Unusable(f"the credential plugin {plugin['command']} printed no token or certificate: try kubectl")
+        raise KubeconfigError(f"the credential plugin {plugin['command']} printed no token or certificate: try kubectl")
     return access._replace(token=token.decode().strip(), certificate=certificate, key=key)
 
 
 def _run_plugin(plugin: Raw, spec: Raw, environ: Mapping[str, str]) -> bytes:
     """Returns the plugin's output. It shares stderr and has no time limit, because a person may have to log in."""
     request = {"apiVersion": plugin.get("apiVersion"), "kind": "ExecCredential", "spec": spec}
-    variables = {str(one.get("name")): str(one.get("value", "")) for one in _mappings(plugin.get("env"))}
+    variables = {str(item.get("name")): str(item.get("value", "")) for item in _mappings(plugin.get("env"))}
     name = f"the credential plugin {plugin['command']}"
     try:
         return subprocess.check_output(  # noqa: S603 - the user's own kubeconfig names the program
@@ -110,8 +118,8 @@ def _run_plugin(plugin: Raw, spec: Raw, environ: Mapping[str, str]) -> bytes:
             env={**environ, **variables, "KUBERNETES_EXEC_INFO": json.dumps(request, default=str)},
             stdin=None if spec["interactive"] else subprocess.DEVNULL,
         )
-    except OSError as fault:
+    except OSError as error:
         hint = one_line(str(plugin.get("installHint") or "install it"))
-        raise Unusable(f"{name} cannot be started ({fault.strerror}): {hint}") from None
-    except subprocess.CalledProcessError as fault:
-        raise Unusable(f"{name} ended with exit code {fault.returncode}: log in again") from None
+        raise KubeconfigError(f"{name} cannot be started ({error.strerror}): {hint}") from None
+    except subprocess.CalledProcessError as error:
+        raise KubeconfigError(f"{name} ended with exit code {error.returncode}: log in again") from None

@@ -16,26 +16,26 @@ from pathlib import Path
 from shlex import quote
 from typing import IO
 
-from hooks.cli.shared.kubeconfigs import find_files
+from hooks.cli.shared.kubeconfigs import find_kubeconfigs
 
 Variables = Mapping[str, str]
 """The environment that leads a command to a local cluster and its simulated cloud."""
 
 
-def default_state(environ: Mapping[str, str]) -> Path:
+def default_state_dir(environ: Mapping[str, str]) -> Path:
     """The same in every folder. The current one could be a chart, or a repository."""
-    given = Path(environ.get("XDG_STATE_HOME", ""))
-    base = given if given.is_absolute() else Path(environ.get("HOME") or "/") / ".local" / "state"
+    xdg_home = Path(environ.get("XDG_STATE_HOME", ""))
+    base = xdg_home if xdg_home.is_absolute() else Path(environ.get("HOME") or "/") / ".local" / "state"
     return base / "aruba-hooks" / "local"
 
 
 @contextmanager
-def claimed(state: Path) -> Iterator[Callable[[Variables], None]]:
+def lock_state_dir(state: Path) -> Iterator[Callable[[Variables], None]]:
     """Yields the function that announces the cluster. Raises ValueError if another process has this directory."""
     state.mkdir(parents=True, exist_ok=True)
     with (state / "starting").open("a") as starting, (state / "running").open("a", encoding="utf-8") as running:
         flock(starting, LOCK_EX)
-        if not _locks(running):
+        if not _try_lock(running):
             raise ValueError(
                 f"it is already running in {state}. To use it, run: source {quote(str(state.absolute() / 'env'))}. "
                 "To start anew, stop it first; for a second one, pass another --state-dir"
@@ -49,23 +49,23 @@ def claimed(state: Path) -> Iterator[Callable[[Variables], None]]:
         yield announce
 
 
-def find(state: Path) -> Variables | None:
+def find_running(state: Path) -> Variables | None:
     """Returns None if no `local` runs there. Waits for one that is starting."""
     try:
         with (state / "starting").open() as starting, (state / "running").open(encoding="utf-8") as running:
             flock(starting, LOCK_SH)
-            return None if _locks(running, LOCK_SH) else dict(json.load(running))
+            return None if _try_lock(running, LOCK_SH) else dict(json.load(running))
     except (OSError, ValueError):
         return None
 
 
-def choose(args: Namespace, environ: MutableMapping[str, str]) -> str:
+def select_cluster(args: Namespace, environ: MutableMapping[str, str]) -> str:
     """Leads a command to the local cluster: with `--local`, or if nothing else is configured. Returns what is wrong."""
     if args.local and (args.kubeconfig or args.context):
         return "--local excludes --kubeconfig and --context: remove one of them"
     if not args.local and (args.kubeconfig or args.context or environ.get("KUBECONFIG")):
         return ""
-    variables = find(default_state(environ))
+    variables = find_running(default_state_dir(environ))
     if variables is None:
         return "--local: no local cluster is running. Start it with: aruba-hooks local" if args.local else ""
     if not args.local and _is_configured(args, environ):
@@ -84,10 +84,10 @@ def _is_configured(args: Namespace, environ: Mapping[str, str]) -> bool:
     cloud = hasattr(args, "secret_dir") and (
         args.secret_dir or args.config_dir or any(name.startswith("ARUBA_") for name in environ)
     )
-    return bool(cloud or find_files(None, environ) or environ.get("KUBERNETES_SERVICE_HOST"))
+    return bool(cloud or find_kubeconfigs(None, environ) or environ.get("KUBERNETES_SERVICE_HOST"))
 
 
-def _locks(file: IO[str], kind: int = LOCK_EX) -> bool:
+def _try_lock(file: IO[str], kind: int = LOCK_EX) -> bool:
     try:
         flock(file, kind | LOCK_NB)
     except BlockingIOError:

@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping
 from hooks.aruba.model.annotations import RECONCILE_AT
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.shared.cluster import OURS, Cluster, at
-from hooks.cli.shared.hierarchy import Family, Key, Member, member_of
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig
+from hooks.cli.shared.hierarchy import ObjectKey, ObjectView, OwnerIndex, parse_object
 from hooks.component.model import names
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason, State
@@ -17,36 +17,36 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched
 from hooks.meta.times import format_precise
 
-MANAGER = "kubectl-aruba"
-POLL = 0.25
-ATTEMPTS = 10
+FIELD_MANAGER = "kubectl-aruba"
+POLL_INTERVAL = 0.25
+MAX_ATTEMPTS = 10
 
 
 class CommandError(Exception):
     """Ends a command with this text and the exit code 1."""
 
 
-class Objects:
+class ObjectClient:
     """The objects of one cluster. `timeout`: the seconds after which one wait for the operator fails."""
 
-    def __init__(self, cluster: Cluster, catalog: Catalog, timeout: float) -> None:
+    def __init__(self, cluster: ApiClient, catalog: Catalog, timeout: float) -> None:
         self.cluster = cluster
         self.catalog = catalog
         self.timeout = timeout
 
-    def knows(self, key: Key) -> bool:
+    def supports(self, key: ObjectKey) -> bool:
         """Says whether the object is one of our operators', in this cluster."""
         return key.is_component or (key.group == GROUP and not key.cluster and self.catalog.get(key.kind) is not None)
 
-    def path(self, key: Key) -> str:
+    def path(self, key: ObjectKey) -> str:
         """Returns the path of an object or, for an empty name, of its collection."""
         if key.is_component:
             return path_of(f"/apis/{COMPONENT.api_version}", COMPONENT.plural, key.namespace, key.name or None)
-        return path_of(OURS, self.catalog[key.kind].names.plural, key.namespace, key.name or None)
+        return path_of(ARUBA_API, self.catalog[key.kind].names.plural, key.namespace, key.name or None)
 
-    async def family(self, namespace: str, *, slim: bool = False) -> Family:
+    async def list_cloud_objects(self, namespace: str, *, slim: bool = False) -> OwnerIndex:
         """Lists the cloud objects of one namespace, or of all."""
-        listed = await self.cluster.objects(self.catalog, namespace, slim=slim)
+        listed = await self.cluster.list_kinds(self.catalog, namespace, slim=slim)
         if all(items is None for items in listed.values()):
             raise CommandError(f"{self.cluster.server} has no CRDs of this operator: install it, or pass --context")
         found: list[Raw] = []
@@ -54,9 +54,9 @@ class Objects:
             if isinstance(items, KubeFailure):
                 raise CommandError(f"cannot list the kind {kind}: {items.text}")
             found += [{**item, "kind": kind} for item in items or ()]
-        return Family(self.catalog, found)
+        return OwnerIndex(self.catalog, found)
 
-    async def get(self, key: Key) -> Member | None:
+    async def get(self, key: ObjectKey) -> ObjectView | None:
         try:
             path = self.path(key)
         except ValueError:  # a reference with a name that no object can have
@@ -64,68 +64,70 @@ class Objects:
         raw = await self.cluster.get(path)
         if isinstance(raw, KubeFailure):
             raise CommandError(f"cannot read {key}: {raw.text}")
-        return None if raw is None else member_of(self.catalog, key, raw)
+        return None if raw is None else parse_object(self.catalog, key, raw)
 
-    async def change(self, one: Member, metadata: Callable[[Member], Raw]) -> None:
-        await self.patch(one, lambda live: {"metadata": wanted} if (wanted := metadata(live)) else {}, MANAGER)
+    async def patch_metadata(self, obj: ObjectView, metadata: Callable[[ObjectView], Raw]) -> None:
+        await self.patch(obj, lambda live: {"metadata": desired} if (desired := metadata(live)) else {}, FIELD_MANAGER)
 
-    async def patch(self, one: Member, change: Callable[[Member], Raw], manager: str) -> None:
+    async def patch(self, obj: ObjectView, change: Callable[[ObjectView], Raw], manager: str) -> None:
         """Merges what `change` returns for the live object into that very version, unless the object is gone."""
-        for _ in range(ATTEMPTS):
-            live = await self.get(one.key)
-            if live is None or live.uid != one.uid or not (wanted := change(live)):
+        for _ in range(MAX_ATTEMPTS):
+            live = await self.get(obj.key)
+            if live is None or live.uid != obj.uid or not (desired := change(live)):
                 return
-            fence = {"uid": one.uid, "resourceVersion": live.raw["metadata"]["resourceVersion"]}
-            answer = await self.cluster.patch(
-                self.path(one.key), wanted | {"metadata": wanted["metadata"] | fence}, manager
+            preconditions = {"uid": obj.uid, "resourceVersion": live.raw["metadata"]["resourceVersion"]}
+            response = await self.cluster.patch(
+                self.path(obj.key), desired | {"metadata": desired["metadata"] | preconditions}, manager
             )
-            if isinstance(answer, KubeFailure):
-                raise CommandError(f"cannot change {one.key}: {answer.text}")
-            if isinstance(answer, Patched):
+            if isinstance(response, KubeFailure):
+                raise CommandError(f"cannot change {obj.key}: {response.text}")
+            if isinstance(response, Patched):
                 return
-        raise CommandError(f"another program keeps changing {one.key}: run the command again")
+        raise CommandError(f"another program keeps changing {obj.key}: run the command again")
 
-    async def annotate(self, one: Member, annotations: Mapping[str, str | None]) -> None:
-        await self.change(one, lambda _: {"annotations": dict(annotations)})
+    async def annotate(self, obj: ObjectView, annotations: Mapping[str, str | None]) -> None:
+        await self.patch_metadata(obj, lambda _: {"annotations": dict(annotations)})
 
-    def new_pass(self, key: Key) -> dict[str, str]:
+    def reconcile_annotation(self, key: ObjectKey) -> dict[str, str]:
         """Returns the annotation that asks for a new reading of the cloud, or to apply a Component's objects again."""
-        return {_reconcile_at(key): format_precise(self.cluster.clock.now())}
+        return {_reconcile_annotation_key(key): format_precise(self.cluster.clock.now())}
 
-    async def until(self, key: Key, done: Callable[[Member], bool]) -> Member | None:
-        """Returns the object as soon as `done` holds for it, or None if it is gone."""
+    async def wait_until(self, key: ObjectKey, is_done: Callable[[ObjectView], bool]) -> ObjectView | None:
+        """Returns the object as soon as `is_done` holds for it, or None if it is gone."""
         clock = self.cluster.clock
-        end = clock.monotonic() + self.timeout
-        while (live := await self.get(key)) is not None and not done(live):
-            if clock.monotonic() >= end:
-                hint = _doubt(live)
+        deadline = clock.monotonic() + self.timeout
+        while (live := await self.get(key)) is not None and not is_done(live):
+            if clock.monotonic() >= deadline:
+                hint = _timeout_hint(live)
                 raise CommandError(f"the operator did not confirm {key} within {self.timeout:g}s. {hint}")
-            await clock.sleep(POLL)
+            await clock.sleep(POLL_INTERVAL)
         return live
 
 
-def reconciled(one: Member) -> bool:
-    """Whether the status is from the pass that `new_pass` asked for, or from a later one.
+def is_reconciled(obj: ObjectView) -> bool:
+    """Whether the status is from the pass that `reconcile_annotation` asked for, or from a later one.
 
     A Component takes several passes: it is through when it is no longer Processing, or only waits for its objects.
     """
-    if not _seen(one):
+    if not _is_request_handled(obj):
         return False
-    busy = one.key.is_component and one.phase == State.PROCESSING
-    return not busy or (one.reason != Reason.RESTARTING and bool(at(one.raw, "status", "processingSince")))
+    busy = obj.key.is_component and obj.phase == State.PROCESSING
+    return not busy or (obj.reason != Reason.RESTARTING and bool(dig(obj.raw, "status", "processingSince")))
 
 
-def _seen(one: Member) -> bool:
-    handled = at(one.raw, "status", "lastHandledReconcileAt") or ""
-    return handled == one.annotations.get(_reconcile_at(one.key), "") and not (one.key.is_component and one.behind)
+def _is_request_handled(obj: ObjectView) -> bool:
+    handled = dig(obj.raw, "status", "lastHandledReconcileAt") or ""
+    return handled == obj.annotations.get(_reconcile_annotation_key(obj.key), "") and not (
+        obj.key.is_component and obj.is_outdated
+    )
 
 
-def _reconcile_at(key: Key) -> str:
+def _reconcile_annotation_key(key: ObjectKey) -> str:
     return names.RECONCILE_AT if key.is_component else RECONCILE_AT
 
 
-def _doubt(one: Member) -> str:
+def _timeout_hint(obj: ObjectView) -> str:
     """A Component always has a message, but an old one says nothing about the delay."""
-    if one.key.is_component and not _seen(one):
+    if obj.key.is_component and not _is_request_handled(obj):
         return "Run: kubectl component doctor"
-    return f"Its status says: {one.message}" if one.message else "Run: kubectl aruba doctor"
+    return f"Its status says: {obj.message}" if obj.message else "Run: kubectl aruba doctor"

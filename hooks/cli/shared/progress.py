@@ -9,24 +9,24 @@ from contextlib import contextmanager
 from importlib.util import find_spec
 from threading import Event, Thread
 
-DELAY = 2.0
+START_DELAY = 2.0
 """Seconds. A command that ends sooner shows nothing."""
-EVERY = 0.1
+REFRESH_INTERVAL = 0.1
 
 
-class Progress:
+class ProgressLine:
     """One line on stderr, which is erased at the end. `text` is its content."""
 
     def __init__(self, text: str = "Working") -> None:
         self.text = text
         self._counts: Counter[str] = Counter()
 
-    def count(self, what: str, more: int = 1, of: int | None = None) -> None:
-        self._counts[what] += more
-        self.text = f"{what}: {self._counts[what]:,}" + ("" if of is None else f" of {of:,}")
+    def count(self, label: str, amount: int = 1, total: int | None = None) -> None:
+        self._counts[label] += amount
+        self.text = f"{label}: {self._counts[label]:,}" + ("" if total is None else f" of {total:,}")
 
     @contextmanager
-    def shown(self) -> Iterator[None]:
+    def display(self) -> Iterator[None]:
         """Shows the line during a block, which must not write to stdout."""
         if not (sys.stderr.isatty() and find_spec("rich")):  # the image of the Aruba operator lacks it
             yield
@@ -41,7 +41,7 @@ class Progress:
             thread.join()
 
     def _draw(self, ended: Event) -> None:
-        if ended.wait(DELAY):
+        if ended.wait(START_DELAY):
             return
         from rich.console import Console  # noqa: PLC0415 - quick commands do not pay for the import
         from rich.live import Live  # noqa: PLC0415 - as above
@@ -52,6 +52,6 @@ class Progress:
             return
         with Live(spinner, console=console, auto_refresh=False, transient=True, redirect_stdout=False) as live:
             console.show_cursor()  # a command that is killed could not show it again
-            while not ended.wait(EVERY):
+            while not ended.wait(REFRESH_INTERVAL):
                 spinner.update(text=self.text)
                 live.refresh()

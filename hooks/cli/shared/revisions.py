@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from hooks.cli.shared.objects import CommandError
-from hooks.component.engine.decide.history import find
+from hooks.component.engine.decide.history import find_revision
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.status import Revision
 from hooks.meta.objects import Raw
 
 
-def with_history(raw: Raw) -> Component:
+def require_history(raw: Raw) -> Component:
     """Raises `CommandError` if the Component has no history and asks for none."""
     component, name = read_component(raw), f"Component {raw['metadata']['namespace']}/{raw['metadata']['name']}"
     if not isinstance(component, Component):
@@ -19,14 +19,16 @@ def with_history(raw: Raw) -> Component:
     return component
 
 
-def kept(component: Component) -> list[Revision]:
+def kept_revisions(component: Component) -> list[Revision]:
     """Returns the latest entry of each revision, the oldest revision first."""
-    return sorted({one.revision: one for one in component.status.history}.values(), key=lambda one: one.revision)
+    return sorted(
+        {entry.revision: entry for entry in component.status.history}.values(), key=lambda entry: entry.revision
+    )
 
 
-def in_use(component: Component) -> Revision | None:
+def current_revision(component: Component) -> Revision | None:
     """Returns None during an upgrade."""
     operation = component.status.operation
     if operation is None:
         return None
-    return find(component.status.history, operation.rollback.to if operation.rollback else operation.revision)
+    return find_revision(component.status.history, operation.rollback.to if operation.rollback else operation.revision)

@@ -6,7 +6,7 @@ import re
 import shutil
 import textwrap
 
-from hooks.cli.shared.hierarchy import Member
+from hooks.cli.shared.hierarchy import ObjectView
 from hooks.meta.text import one_line
 
 _PREAMBLE = re.compile(
@@ -17,27 +17,27 @@ _PREAMBLE = re.compile(
 """What the operators put before the field and the cause. The reason says the same."""
 
 
-def width() -> int:
+def terminal_width() -> int:
     return shutil.get_terminal_size((120, 24)).columns
 
 
-def gist(message: str, room: int) -> str:
+def shorten_message(message: str, max_width: int) -> str:
     """Fits a message into one cell. One that is too long starts at its field and its cause."""
     text, before = one_line(message, 4096), ""
-    while len(text) > room and text != before:
+    while len(text) > max_width and text != before:
         text, before = _PREAMBLE.sub("", text), text
-    return one_line(text, room)
+    return one_line(text, max_width)
 
 
-def state(one: Member) -> str:
+def format_state(obj: ObjectView) -> str:
     """Returns for example `VPC shop/main is Pending (WaitingForReferences)`."""
-    reason = "" if one.reason == one.phase else f" ({one.reason or 'no status yet'})"
-    return one_line(f"{one.key} is {one.phase}{reason}")
+    reason = "" if obj.reason == obj.phase else f" ({obj.reason or 'no status yet'})"
+    return one_line(f"{obj.key} is {obj.phase}{reason}")
 
 
-def paragraph(text: str, indent: str = "  ") -> list[str]:
+def wrap_message(text: str, indent: str = "  ") -> list[str]:
     """Breaks a message into lines. A command at its end stays on one line, so that it can be copied."""
     prose, found, command = one_line(text, 4096).partition(": kubectl ")
-    room = max(40, width() - len(indent))
-    lines = textwrap.wrap(prose + found[:1], room, break_long_words=False, break_on_hyphens=False)
+    max_width = max(40, terminal_width() - len(indent))
+    lines = textwrap.wrap(prose + found[:1], max_width, break_long_words=False, break_on_hyphens=False)
     return [indent + line for line in (*lines, *([f"  kubectl {command}"] if found else []))]

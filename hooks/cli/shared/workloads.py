@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from hooks.cli.shared.cluster import Cluster, at, path_name
+from hooks.cli.shared.cluster import ApiClient, dig, path_name
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
@@ -25,21 +25,21 @@ class Workload(NamedTuple):
 
     @property
     def namespace(self) -> str:
-        return str(at(self.raw, "metadata", "namespace") or "")
+        return str(dig(self.raw, "metadata", "namespace") or "")
 
     @property
     def name(self) -> str:
-        return str(at(self.raw, "metadata", "name") or "")
+        return str(dig(self.raw, "metadata", "name") or "")
 
     @property
     def labels(self) -> Raw:
         """Labels of its pods."""
-        found = at(self.raw, "spec", "template", "metadata", "labels")
+        found = dig(self.raw, "spec", "template", "metadata", "labels")
         return found if isinstance(found, dict) else {}
 
     @property
     def containers(self) -> list[Raw]:
-        found = at(self.raw, "spec", "template", "spec", "containers")
+        found = dig(self.raw, "spec", "template", "spec", "containers")
         return [item for item in found if isinstance(item, dict)] if isinstance(found, list) else []
 
     @property
@@ -49,17 +49,17 @@ class Workload(NamedTuple):
     @property
     def account(self) -> str:
         """Service account of its pods."""
-        return str(at(self.raw, "spec", "template", "spec", "serviceAccountName") or "default")
+        return str(dig(self.raw, "spec", "template", "spec", "serviceAccountName") or "default")
 
     @property
-    def wanted(self) -> int:
+    def replicas(self) -> int:
         """Desired replicas."""
-        replicas = at(self.raw, "spec", "replicas")
+        replicas = dig(self.raw, "spec", "replicas")
         return replicas if isinstance(replicas, int) else 1
 
     @property
-    def ready(self) -> int:
-        replicas = at(self.raw, "status", "readyReplicas")
+    def ready_replicas(self) -> int:
+        replicas = dig(self.raw, "status", "readyReplicas")
         return replicas if isinstance(replicas, int) else 0
 
     @property
@@ -70,7 +70,7 @@ class Workload(NamedTuple):
     @property
     def stop_command(self) -> str:
         """Stops the Go operator permanently: the next upgrade of its Helm release would revert `kubectl scale`."""
-        release = at(self.raw, "metadata", "annotations", "meta.helm.sh/release-name")
+        release = dig(self.raw, "metadata", "annotations", "meta.helm.sh/release-name")
         if not isinstance(release, str):
             return f"{self.scale_command}0"
         command = f"helm -n {self.namespace} upgrade {release} {GO_CHART}"
@@ -80,19 +80,23 @@ class Workload(NamedTuple):
         return f"{self.kind} {self.path}"
 
 
-async def workloads(cluster: Cluster) -> list[Workload] | KubeFailure | None:
+async def list_workloads(cluster: ApiClient) -> list[Workload] | KubeFailure | None:
     """Returns all of them, or None if the API server does not serve these kinds, as in local mode."""
     found: list[Workload] = []
     for kind in ("Deployment", "StatefulSet"):
-        items = await cluster.items(f"/apis/apps/v1/{kind.lower()}s")
+        items = await cluster.list_items(f"/apis/apps/v1/{kind.lower()}s")
         if not isinstance(items, list):
             return items
         found += [Workload(kind, item) for item in items]
     return found
 
 
-def go_operators(found: list[Workload]) -> list[Workload]:
+def find_go_operators(workloads: list[Workload]) -> list[Workload]:
     """Returns the Deployments of the Go operator, including those scaled to 0."""
     label, value = GO_LABEL
-    labelled = [w for w in found if value in (w.labels.get(label), at(w.raw, "metadata", "labels", label))]
-    return [w for w in labelled if any(GO_IMAGE in image for image in w.images)]
+    labelled = [
+        workload
+        for workload in workloads
+        if value in (workload.labels.get(label), dig(workload.raw, "metadata", "labels", label))
+    ]
+    return [workload for workload in labelled if any(GO_IMAGE in image for image in workload.images)]

@@ -8,14 +8,21 @@ from pathlib import Path
 
 from hooks.aruba.model.annotations import MODE, SUSPEND
 from hooks.aruba.model.phases import Phase
-from hooks.cli.shared.arguments import NAMES, add_scope, add_timeout, run_with, select
-from hooks.cli.shared.hierarchy import Key, Member
-from hooks.cli.shared.objects import CommandError, Objects, reconciled
-from hooks.cli.shared.text import paragraph, state
-from hooks.cli.undelete.holding import check_possible, hold, in_time, relatives, too_late, without_hold
-from hooks.cli.undelete.journal import Journal
-from hooks.cli.undelete.replacing import check_replaceable, relabel, replace
-from hooks.meta.text import sentence
+from hooks.cli.shared.arguments import NAME_FORMS, add_scope, add_timeout, run_with_objects, select_cloud_objects
+from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
+from hooks.cli.shared.objects import CommandError, ObjectClient, is_reconciled
+from hooks.cli.shared.text import format_state, wrap_message
+from hooks.cli.undelete.holding import (
+    annotations_before_hold,
+    check_possible,
+    hold_deletions,
+    list_visible_objects,
+    too_late_message,
+    try_hold,
+)
+from hooks.cli.undelete.journal import UndeleteJournal
+from hooks.cli.undelete.replacing import check_replaceable, recreate_object, relabel_user
+from hooks.meta.text import capitalize
 
 EXAMPLES = """
 %(prog)s blockstorage/web1-data
@@ -24,103 +31,114 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="OBJECT", help=NAMES)
+    parser.add_argument("names", nargs="+", metavar="OBJECT", help=NAME_FORMS)
     add_timeout(parser)
     add_scope(parser)
 
 
 def run(args: Namespace) -> int:
     """Returns 0 if every object has its resource back, else 1."""
-    return run_with("undelete", args, work)
+    return run_with_objects("undelete", args, undelete_objects)
 
 
-async def work(objects: Objects, namespace: str, args: Namespace) -> int:
-    journal = Journal(objects.cluster.server, os.environ)
-    saved = {one.key: one for held in journal.unfinished(objects.catalog).values() for one in held}
-    known = saved | (await objects.family(namespace)).members
-    chosen = select(objects.catalog, known.values(), args.names, namespace, unique=True)
-    results = [await _undelete(objects, journal, one.key) for one in chosen]
+async def undelete_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    journal = UndeleteJournal(objects.cluster.server, os.environ)
+    saved = {obj.key: obj for held in journal.load_unfinished(objects.catalog).values() for obj in held}
+    candidates = saved | (await objects.list_cloud_objects(namespace)).by_key
+    selected = select_cloud_objects(objects.catalog, candidates.values(), args.names, namespace, unique=True)
+    results = [await _undelete(objects, journal, obj.key) for obj in selected]
     return 0 if all(results) else 1
 
 
-async def _undelete(objects: Objects, journal: Journal, key: Key) -> bool:
+async def _undelete(objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey) -> bool:
     """Finishes an interrupted run, and takes back a deletion that is left."""
-    earlier = journal.unfinished(objects.catalog).items()
+    earlier = journal.load_unfinished(objects.catalog).items()
     results = [
-        await _resume(objects, journal, file, held) for file, held in earlier if key in (one.key for one in held)
+        await _resume_interrupted(objects, journal, file, held)
+        for file, held in earlier
+        if key in (obj.key for obj in held)
     ]
     target = await objects.get(key)
     if target is None:
-        raise CommandError(too_late(key))
+        raise CommandError(too_late_message(key))
     if not target.deleting:
         if not results:
             print(f"{key} is not being deleted.")
         return all(results)
     await check_possible(objects, target)
     try:
-        held, lost = await hold(objects, target)
-        for one in held:
-            await check_replaceable(objects, one)
+        held, lost = await hold_deletions(objects, target)
+        for obj in held:
+            await check_replaceable(objects, obj)
         file = journal.save(held)
-    except CommandError as fault:
-        way_out = f"Objects with {MODE}: observe stay on hold. Run the command again, or remove that to delete them"
-        raise CommandError(f"{fault}. {way_out}") from None
-    for gone in lost:
-        print(*paragraph(sentence(too_late(gone)), ""), sep="\n")
+    except CommandError as error:
+        advice = f"Objects with {MODE}: observe stay on hold. Run the command again, or remove that to delete them"
+        raise CommandError(f"{error}. {advice}") from None
+    for lost_key in lost:
+        print(*wrap_message(capitalize(too_late_message(lost_key)), ""), sep="\n")
     if target.reason == "ChildrenExist":
         print("The deletion of its dependents had begun. Apply your manifests again to create those that are gone.")
-    return await _finish(objects, file, held) and not lost
+    return await _replace_held(objects, file, held) and not lost
 
 
-async def _resume(objects: Objects, journal: Journal, file: Path, held: list[Member]) -> bool:
+async def _resume_interrupted(
+    objects: ObjectClient, journal: UndeleteJournal, file: Path, held: list[ObjectView]
+) -> bool:
     """Confirms the holds again, because anything may have happened since the interruption."""
-    left: list[Member] = []
+    remaining: list[ObjectView] = []
     for old in held:
         live = await objects.get(old.key)
         if live is None or live.uid != old.uid:
-            left.append(old)
-        elif await in_time(objects, [live]):
-            left.append(live)  # with the edits since then
+            remaining.append(old)
+        elif await try_hold(objects, [live]):
+            remaining.append(live)  # with the edits since then
         else:
-            print(*paragraph(sentence(too_late(old.key)), ""), sep="\n")
-    return await _finish(objects, journal.save(left, file), left) and len(left) == len(held)
+            print(*wrap_message(capitalize(too_late_message(old.key)), ""), sep="\n")
+    return await _replace_held(objects, journal.save(remaining, file), remaining) and len(remaining) == len(held)
 
 
-async def _finish(objects: Objects, file: Path, held: list[Member]) -> bool:
+async def _replace_held(objects: ObjectClient, file: Path, held: list[ObjectView]) -> bool:
     try:
         for old in held:
-            await replace(objects, old)
+            await recreate_object(objects, old)
         for old in held:
             await _relabel_users(objects, old)
-    except CommandError as fault:
-        raise CommandError(f"{fault}. Run the command again to finish; the objects are saved in {file}") from None
-    Journal.forget(file)
-    results = [await _confirm(objects, old) for old in held]
+    except CommandError as error:
+        raise CommandError(f"{error}. Run the command again to finish; the objects are saved in {file}") from None
+    UndeleteJournal.remove(file)
+    results = [await _wait_and_report(objects, old) for old in held]
     return all(results)
 
 
-async def _relabel_users(objects: Objects, old: Member) -> None:
+async def _relabel_users(objects: ObjectClient, old: ObjectView) -> None:
     """The operator does this for all dependents except those that are suspended or being deleted."""
-    family = await relatives(objects, old.key.namespace)
-    for user in family.users(old.key):
-        if (user.suspended or user.deleting) and old.key in family.members:
-            await relabel(objects, user, old, family.members[old.key])
+    index = await list_visible_objects(objects, old.key.namespace)
+    for user in index.users(old.key):
+        if (user.suspended or user.deleting) and old.key in index.by_key:
+            await relabel_user(objects, user, old, index.by_key[old.key])
 
 
-async def _confirm(objects: Objects, old: Member) -> bool:
+async def _wait_and_report(objects: ObjectClient, old: ObjectView) -> bool:
     """Waits until the new object shows the resource or a failure, and prints that."""
-    suspended = without_hold(old).get(SUSPEND) not in (None, "false")
+    suspended = annotations_before_hold(old).get(SUSPEND) not in (None, "false")
 
-    def settled(new: Member) -> bool:
+    def is_settled(new: ObjectView) -> bool:
         found = bool(new.resource_id) or not old.resource_id or new.phase == Phase.FAILED
-        return new.suspended if suspended else reconciled(new) and found
+        return new.suspended if suspended else is_reconciled(new) and found
 
     if not suspended and (live := await objects.get(old.key)):
-        await objects.annotate(live, objects.new_pass(live.key))
-    new = await objects.until(old.key, settled)
+        await objects.annotate(live, objects.reconcile_annotation(live.key))
+    new = await objects.wait_until(old.key, is_settled)
     if new is None:
         print(f"{old.key} was deleted again: stop the program that deletes it.")
         return False
-    back = not new.deleting and new.phase != Phase.FAILED and (suspended or old.resource_id in ("", new.resource_id))
-    print(f"{'Undeleted' if back else 'Needs attention'}: {state(new)}", *paragraph(new.message), sep="\n", flush=True)
-    return back
+    restored = (
+        not new.deleting and new.phase != Phase.FAILED and (suspended or old.resource_id in ("", new.resource_id))
+    )
+    print(
+        f"{'Undeleted' if restored else 'Needs attention'}: {format_state(new)}",
+        *wrap_message(new.message),
+        sep="\n",
+        flush=True,
+    )
+    return restored

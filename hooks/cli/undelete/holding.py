@@ -12,97 +12,101 @@ from collections.abc import Iterator
 from types import MappingProxyType
 
 from hooks.aruba.model.annotations import DELETE_POLICY, MODE, SUSPEND, UNDELETE
-from hooks.cli.shared.hierarchy import Family, Key, Member
-from hooks.cli.shared.objects import CommandError, Objects, reconciled
+from hooks.cli.shared.hierarchy import ObjectKey, ObjectView, OwnerIndex
+from hooks.cli.shared.objects import CommandError, ObjectClient, is_reconciled
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
-HOLD = MappingProxyType({MODE: "observe", SUSPEND: "false"})
+HOLD_ANNOTATIONS = MappingProxyType({MODE: "observe", SUSPEND: "false"})
 
 
-async def relatives(objects: Objects, namespace: str) -> Family:
+async def list_visible_objects(objects: ObjectClient, namespace: str) -> OwnerIndex:
     """Lists all namespaces, or only this one if the user may not see more."""
-    path = objects.path(Key("Project", "", ""))
-    answer = await objects.cluster.ask("GET", path, query={"limit": "1"})
-    forbidden = not isinstance(answer, KubeFailure) and answer.status_code == 403
-    return await objects.family(namespace if forbidden else "")
+    path = objects.path(ObjectKey("Project", "", ""))
+    response = await objects.cluster.request("GET", path, query={"limit": "1"})
+    forbidden = not isinstance(response, KubeFailure) and response.status_code == 403
+    return await objects.list_cloud_objects(namespace if forbidden else "")
 
 
-async def check_possible(objects: Objects, target: Member) -> None:
+async def check_possible(objects: ObjectClient, target: ObjectView) -> None:
     """Refuses what is certain to fail, before anything is changed."""
     if target.deletion_sent and UNDELETE not in target.annotations:
-        raise CommandError(too_late(target.key))
+        raise CommandError(too_late_message(target.key))
     if target.annotations.get(DELETE_POLICY, "delete") != "delete":
         raise CommandError(
             f"{target.key} has {DELETE_POLICY}: orphan, so its resource stays and its deletion cannot be held. "
             "When it is gone, adopt the resource with: kubectl aruba import"
         )
-    top = one = target
-    while one.owner is not None and (owner := await objects.get(one.owner)) is not None:
-        one, top = owner, owner if owner.deleting else top
-    if top is not target:
+    topmost = obj = target
+    while obj.owner is not None and (owner := await objects.get(obj.owner)) is not None:
+        obj, topmost = owner, owner if owner.deleting else topmost
+    if topmost is not target:
         raise CommandError(
-            f"{top.key} would delete {target.key} again. Run: kubectl aruba undelete {top.key.arguments}"
+            f"{topmost.key} would delete {target.key} again. Run: kubectl aruba undelete {topmost.key.arguments}"
         )
 
 
-def too_late(key: Key) -> str:
+def too_late_message(key: ObjectKey) -> str:
     return f"too late for {key}: the DELETE was sent to the cloud. Apply its manifest again for a new resource"
 
 
-async def hold(objects: Objects, target: Member) -> tuple[list[Member], list[Key]]:
+async def hold_deletions(objects: ObjectClient, target: ObjectView) -> tuple[list[ObjectView], list[ObjectKey]]:
     """Returns the objects on hold, owners first, and those whose deletion continues because it was too late."""
-    held: dict[Key, Member] = {}
-    lost: list[Key] = []
+    held: dict[ObjectKey, ObjectView] = {}
+    lost: list[ObjectKey] = []
     while True:  # an owner deletes more children until it has seen its hold
-        family = await relatives(objects, target.key.namespace)
-        concerned = {target.key: target} | {one.key: one for one in _concerned(family, target.key, set())}
-        new = [one for key, one in concerned.items() if key not in held and key not in lost]
+        index = await list_visible_objects(objects, target.key.namespace)
+        affected = {target.key: target} | {obj.key: obj for obj in _find_terminating(index, target.key, set())}
+        new = [obj for key, obj in affected.items() if key not in held and key not in lost]
         if not new:
-            return sorted(held.values(), key=lambda one: len(list(family.owners(one.key)))), lost
-        held |= await in_time(objects, new)
-        lost += [one.key for one in new if one.key not in held]
+            return sorted(held.values(), key=lambda obj: len(list(index.owners(obj.key)))), lost
+        held |= await try_hold(objects, new)
+        lost += [obj.key for obj in new if obj.key not in held]
 
 
-async def in_time(objects: Objects, deleting: list[Member]) -> dict[Key, Member]:
+async def try_hold(objects: ObjectClient, deleting: list[ObjectView]) -> dict[ObjectKey, ObjectView]:
     """Puts these on hold, and returns those for which no DELETE was sent. The others continue."""
-    for one in deleting:
-        await objects.change(one, lambda live: _on_hold(live, objects.new_pass(live.key)))
-    held: dict[Key, Member] = {}
-    for one in deleting:
-        live = await objects.until(one.key, reconciled)
-        if live is not None and live.uid == one.uid and not live.deletion_sent:
-            held[one.key] = live
+    for obj in deleting:
+        await objects.patch_metadata(obj, lambda live: _hold_metadata(live, objects.reconcile_annotation(live.key)))
+    held: dict[ObjectKey, ObjectView] = {}
+    for obj in deleting:
+        live = await objects.wait_until(obj.key, is_reconciled)
+        if live is not None and live.uid == obj.uid and not live.deletion_sent:
+            held[obj.key] = live
         else:
-            await objects.change(one, lambda live: {"annotations": without_hold(live)})
+            await objects.patch_metadata(obj, lambda live: {"annotations": annotations_before_hold(live)})
     return held
 
 
-def _concerned(family: Family, key: Key, seen: set[Key]) -> Iterator[Member]:
+def _find_terminating(index: OwnerIndex, key: ObjectKey, visited: set[ObjectKey]) -> Iterator[ObjectView]:
     """Yields what is being deleted of this object, its dependents, and what they refer to.
 
     A volume that only waits for its server would be deleted in the moment in which the server's object is replaced.
     """
-    if key in seen or key not in family.members:
+    if key in visited or key not in index.by_key:
         return
-    seen.add(key)
-    one = family.members[key]
-    if one.deleting:
-        yield one
-    needed = [named for _, named in one.references if named in family.members and family.members[named].deleting]
-    for other in (*(child.key for child in family.children(key)), *needed):
-        yield from _concerned(family, other, seen)
+    visited.add(key)
+    obj = index.by_key[key]
+    if obj.deleting:
+        yield obj
+    needed = [
+        target_key
+        for _, target_key in obj.references
+        if target_key in index.by_key and index.by_key[target_key].deleting
+    ]
+    for other in (*(child.key for child in index.children(key)), *needed):
+        yield from _find_terminating(index, other, visited)
 
 
-def _on_hold(one: Member, new_pass: dict[str, str]) -> Raw:
-    before = one.annotations.get(UNDELETE) or json.dumps({name: one.annotations.get(name) for name in HOLD})
-    return {"annotations": {**HOLD, **new_pass, UNDELETE: before}}
+def _hold_metadata(obj: ObjectView, request: dict[str, str]) -> Raw:
+    before = obj.annotations.get(UNDELETE) or json.dumps({name: obj.annotations.get(name) for name in HOLD_ANNOTATIONS})
+    return {"annotations": {**HOLD_ANNOTATIONS, **request, UNDELETE: before}}
 
 
-def without_hold(one: Member) -> dict[str, str | None]:
+def annotations_before_hold(obj: ObjectView) -> dict[str, str | None]:
     """Returns the annotations that restore the policies from before the hold."""
     try:
-        before = dict(json.loads(one.annotations.get(UNDELETE, "")))
+        before = dict(json.loads(obj.annotations.get(UNDELETE, "")))
     except (ValueError, TypeError):  # edited by hand: the hold stays, which is the safe choice
         return {UNDELETE: None}
-    return {UNDELETE: None, **{name: before.get(name) for name in HOLD}}
+    return {UNDELETE: None, **{name: before.get(name) for name in HOLD_ANNOTATIONS}}

@@ -10,48 +10,50 @@ from tempfile import NamedTemporaryFile
 from urllib.parse import quote
 
 from hooks.aruba.model.catalog import Catalog
-from hooks.cli.shared.hierarchy import Member, member
+from hooks.cli.shared.hierarchy import ObjectView, parse_cloud_object
 from hooks.cli.shared.objects import CommandError
 from hooks.reading.documents import read_json
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 from hooks.reading.files import read_file
 
 
-class Journal:
+class UndeleteJournal:
     """The unfinished runs for one cluster, a file for each."""
 
     def __init__(self, server: str, environ: Mapping[str, str]) -> None:
         state = Path(environ.get("XDG_STATE_HOME") or Path.home() / ".local" / "state")
         self._folder = state / "aruba-hooks" / "undelete" / quote(server, safe="")
 
-    def unfinished(self, catalog: Catalog) -> dict[Path, list[Member]]:
+    def load_unfinished(self, catalog: Catalog) -> dict[Path, list[ObjectView]]:
         found = {}
-        faults: list[str] = []
+        problems: list[str] = []
         for file in sorted(self._folder.glob("*.json")):
             try:
-                found[file] = [member(catalog[raw["kind"]], raw) for raw in read_json(str(file), read_file(file))]
-            except Unreadable as fault:
-                faults += fault.args
+                found[file] = [
+                    parse_cloud_object(catalog[raw["kind"]], raw) for raw in read_json(str(file), read_file(file))
+                ]
+            except InvalidFileError as error:
+                problems += error.args
             except (LookupError, TypeError, ValueError, AttributeError):
-                faults.append(f"{file} is no list of this operator's objects")
-        if faults:
+                problems.append(f"{file} is no list of this operator's objects")
+        if problems:
             raise CommandError(
-                f"{'; '.join(faults)}. It may have the only copy of an object: repair it, or move it away"
+                f"{'; '.join(problems)}. It may have the only copy of an object: repair it, or move it away"
             )
         return found
 
     @staticmethod
-    def forget(file: Path) -> None:
+    def remove(file: Path) -> None:
         file.unlink(missing_ok=True)
 
-    def save(self, held: list[Member], replacing: Path | None = None) -> Path:
+    def save(self, held: list[ObjectView], replacing: Path | None = None) -> Path:
         """Writes the whole file or none. Only the user can read it."""
         try:
             self._folder.mkdir(parents=True, exist_ok=True)
             with NamedTemporaryFile("w", dir=self._folder, delete=False) as file:
-                json.dump([one.raw for one in held], file)
+                json.dump([obj.raw for obj in held], file)
                 file.flush()
                 os.fsync(file.fileno())
             return Path(file.name).replace(replacing or f"{file.name}.json")
-        except OSError as fault:
-            raise CommandError(f"cannot save the objects ({fault}): set XDG_STATE_HOME to a writable folder") from None
+        except OSError as error:
+            raise CommandError(f"cannot save the objects ({error}): set XDG_STATE_HOME to a writable folder") from None

@@ -10,62 +10,66 @@ from __future__ import annotations
 from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.phases import API_VERSION
-from hooks.cli.release.one_object import parts
-from hooks.cli.shared.cluster import at
-from hooks.cli.shared.hierarchy import Member, member
-from hooks.cli.shared.objects import ATTEMPTS, MANAGER, CommandError, Objects
-from hooks.cli.undelete.holding import HOLD, without_hold
-from hooks.kube.answers import body, trouble
+from hooks.cli.release.one_object import read_metadata
+from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.hierarchy import ObjectView, parse_cloud_object
+from hooks.cli.shared.objects import FIELD_MANAGER, MAX_ATTEMPTS, CommandError, ObjectClient
+from hooks.cli.undelete.holding import HOLD_ANNOTATIONS, annotations_before_hold
+from hooks.kube.answers import json_body, to_failure
 from hooks.kube.wire import JSON
 from hooks.meta.objects import ObjectMeta, Raw
 from hooks.meta.outcomes import KubeFailure
 
-KEPT = frozenset({"origin", "account", "installation", "appliedSpec", "defaultedFields"})
-KEPT_ENDINGS = ("ID", "IDs", "Reference")
+COPIED_STATUS_FIELDS = frozenset({"origin", "account", "installation", "appliedSpec", "defaultedFields"})
+COPIED_STATUS_SUFFIXES = ("ID", "IDs", "Reference")
 
 
-async def check_replaceable(objects: Objects, old: Member) -> None:
+async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
     """Makes sure that the old object can go, and that rights, schema and admission allow the new one."""
-    if others := parts(objects.catalog[old.key.kind], old.raw).others:
+    if others := read_metadata(objects.catalog[old.key.kind], old.raw).foreign_finalizers:
         raise CommandError(f"{old.key} has finalizers of other programs: remove {', '.join(others)} first")
     await _create(objects, old, dryRun="All")
 
 
-async def replace(objects: Objects, old: Member) -> None:
+async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
     """Removes the old object, and hands its resource to a new one, even if a GitOps tool creates that first."""
-    await objects.change(old, _released)
+    await objects.patch_metadata(old, _without_finalizers)
     new = await _create(objects, old) or await objects.get(old.key)
     if new is None or new.uid == old.uid:
         raise CommandError(f"{old.key} changed while it was being replaced")
     if old.resource_id and names.UNDELETE in new.annotations and not new.deleting:
         await _copy_status(objects, old, new)
-    await objects.change(new, lambda live: _inheritance(old, live))
+    await objects.patch_metadata(new, lambda live: _inherited_metadata(old, live))
 
 
-async def _copy_status(objects: Objects, old: Member, new: Member) -> None:
+async def _copy_status(objects: ObjectClient, old: ObjectView, new: ObjectView) -> None:
     """Copies what only the status knows, if the user may. Without it, the operator acts as after a lost status."""
-    known = {name: value for name, value in old.raw["status"].items() if name in KEPT or name.endswith(KEPT_ENDINGS)}
-    for _ in range(ATTEMPTS):
-        live = await objects.until(new.key, lambda one: one.suspended)
+    status = {
+        name: value
+        for name, value in old.raw["status"].items()
+        if name in COPIED_STATUS_FIELDS or name.endswith(COPIED_STATUS_SUFFIXES)
+    }
+    for _ in range(MAX_ATTEMPTS):
+        live = await objects.wait_until(new.key, lambda obj: obj.suspended)
         if live is None or live.uid != new.uid or live.resource_id:
             return
-        fence = {"resourceVersion": live.raw["metadata"]["resourceVersion"]}
-        answer = await objects.cluster.patch(
-            f"{objects.path(new.key)}/status", {"metadata": fence, "status": known}, MANAGER
+        precondition = {"resourceVersion": live.raw["metadata"]["resourceVersion"]}
+        response = await objects.cluster.patch(
+            f"{objects.path(new.key)}/status", {"metadata": precondition, "status": status}, FIELD_MANAGER
         )
-        if isinstance(answer, KubeFailure) and answer.permanent:
+        if isinstance(response, KubeFailure) and response.permanent:
             return
         await objects.cluster.clock.sleep(1)  # the reply of a pass that is still running can replace the status
     raise CommandError(f"cannot write the status of {new.key}")
 
 
-def _released(live: Member) -> Raw:
-    if live.deletion_sent or live.annotations.get(names.MODE) != HOLD[names.MODE]:
+def _without_finalizers(live: ObjectView) -> Raw:
+    if live.deletion_sent or live.annotations.get(names.MODE) != HOLD_ANNOTATIONS[names.MODE]:
         raise CommandError(f"somebody removed {names.MODE} from {live.key}, so its deletion continues")
     return {"finalizers": []}
 
 
-async def _create(objects: Objects, old: Member, **query: str) -> Member | None:
+async def _create(objects: ObjectClient, old: ObjectView, **query: str) -> ObjectView | None:
     """Returns the new object, or None if the name is taken. The API server checks the name last.
 
     Kubernetes' own owner references are left out: if such an owner is gone, the new object would be deleted at once.
@@ -74,24 +78,26 @@ async def _create(objects: Objects, old: Member, **query: str) -> Member | None:
     metadata = {name: data[name] for name in ("name", "namespace", "labels", "finalizers") if name in data}
     metadata["annotations"] = {**old.annotations, names.SUSPEND: "true"}
     content = {"apiVersion": API_VERSION, "kind": old.key.kind, "metadata": metadata, "spec": old.raw.get("spec")}
-    path, query = objects.path(old.key._replace(name="")), {"fieldManager": MANAGER, **query}
-    answer = await objects.cluster.ask("POST", path, query=query, content=content, media=JSON)
-    if not isinstance(answer, KubeFailure):
-        if answer.status_code == 409:
+    path, query = objects.path(old.key._replace(name="")), {"fieldManager": FIELD_MANAGER, **query}
+    response = await objects.cluster.request("POST", path, query=query, content=content, media=JSON)
+    if not isinstance(response, KubeFailure):
+        if response.status_code == 409:
             return None
-        if answer.is_success:
-            return member(objects.catalog[old.key.kind], body(answer))
-        answer = trouble(answer)
-    raise CommandError(f"cannot create {old.key} again: {answer.text}")
+        if response.is_success:
+            return parse_cloud_object(objects.catalog[old.key.kind], json_body(response))
+        response = to_failure(response)
+    raise CommandError(f"cannot create {old.key} again: {response.text}")
 
 
-def _inheritance(old: Member, new: Member) -> Raw:
+def _inherited_metadata(old: ObjectView, new: ObjectView) -> Raw:
     """Returns the metadata that makes the new object the owner of the resource; nothing if it has another one."""
-    before, after = (ObjectMeta.model_validate(one.raw["metadata"]) for one in (old, new))
+    before, after = (ObjectMeta.model_validate(obj.raw["metadata"]) for obj in (old, new))
     if names.create_attempt(after).at or names.created_id(after) or new.resource_id not in ("", old.resource_id):
         return {}
-    values = {name: value for name in names.WRITTEN if (value := names.recorded_value(before, name)) is not None}
-    if old.resource_id and at(old.raw, "status", "origin") == CREATED:
+    values = {
+        name: value for name in names.OPERATOR_ANNOTATIONS if (value := names.recorded_value(before, name)) is not None
+    }
+    if old.resource_id and dig(old.raw, "status", "origin") == CREATED:
         values.setdefault(names.CREATED_ID, old.resource_id)
     if names.CREATED_ID in values or names.create_attempt(before).at:
         values[names.OWNER_TAG] = names.tag_of(before)
@@ -102,15 +108,15 @@ def _inheritance(old: Member, new: Member) -> Raw:
         return {"annotations": records}
     # With the earlier field managers, the next server-side apply has no conflict with this command.
     managers = [entry for entry in old.raw["metadata"].get("managedFields") or () if not entry.get("subresource")]
-    return {"annotations": {**records, **without_hold(old)}, "managedFields": managers}
+    return {"annotations": {**records, **annotations_before_hold(old)}, "managedFields": managers}
 
 
-async def relabel(objects: Objects, user: Member, old: Member, new: Member) -> None:
+async def relabel_user(objects: ObjectClient, user: ObjectView, old: ObjectView, new: ObjectView) -> None:
     """Points the labels of a dependent to the new object, whose next deletion finds it only by them."""
     owner, uses = f"{names.OWNER_LABEL}{old.key.kind.lower()}", names.user_label(old.uid)
-    present = user.raw["metadata"].get("labels") or {}
-    labels: Raw = {owner: new.uid} if present.get(owner) == old.uid else {}
-    if uses in present:
-        labels |= {uses: None, names.user_label(new.uid): present[uses]}
+    current = user.raw["metadata"].get("labels") or {}
+    labels: Raw = {owner: new.uid} if current.get(owner) == old.uid else {}
+    if uses in current:
+        labels |= {uses: None, names.user_label(new.uid): current[uses]}
     if labels:
-        await objects.change(user, lambda _: {"labels": labels})
+        await objects.patch_metadata(user, lambda _: {"labels": labels})

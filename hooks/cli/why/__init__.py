@@ -5,13 +5,13 @@ from __future__ import annotations
 import json
 from argparse import ArgumentParser, Namespace
 
-from hooks.cli.shared.arguments import NAMES, add_output, add_scope, run_with
-from hooks.cli.shared.choosing import named
-from hooks.cli.shared.hierarchy import Key, member_of
-from hooks.cli.shared.objects import Objects
-from hooks.cli.shared.reader import Reader
+from hooks.cli.shared.arguments import NAME_FORMS, add_output, add_scope, run_with_objects
+from hooks.cli.shared.choosing import find_named_objects
+from hooks.cli.shared.hierarchy import ObjectKey, parse_object
+from hooks.cli.shared.objects import ObjectClient
+from hooks.cli.shared.reader import CachedReader
 from hooks.cli.why import cloud, component, output, workload
-from hooks.cli.why.finding import Cause, Finding, Inquiry, Suspect
+from hooks.cli.why.finding import Candidate, Cause, Diagnosis, SearchContext
 
 EXAMPLES = """
 %(prog)s shop
@@ -21,44 +21,44 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="OBJECT", help=NAMES)
+    parser.add_argument("names", nargs="+", metavar="OBJECT", help=NAME_FORMS)
     add_scope(parser)
     add_output(parser)
 
 
 def run(args: Namespace) -> int:
-    return run_with("why", args, work)
+    return run_with_objects("why", args, explain)
 
 
-async def work(objects: Objects, namespace: str, args: Namespace) -> int:
-    reader = Reader(objects)
-    with objects.cluster.progress.shown():
-        chosen = await named(reader, namespace, args)
-        chosen = [one for one in chosen if not one.fine] or chosen
-        findings = await search(Inquiry(reader), [Suspect(one.key, one.raw) for one in chosen])
-    asked = [one.key for one in chosen]
+async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    reader = CachedReader(objects)
+    with objects.cluster.progress.display():
+        selected = await find_named_objects(reader, namespace, args)
+        selected = [obj for obj in selected if not obj.is_healthy] or selected
+        diagnoses = await find_root_causes(SearchContext(reader), [Candidate(obj.key, obj.raw) for obj in selected])
+    requested = [obj.key for obj in selected]
     if args.output == "json":
-        print(json.dumps(output.as_json(asked, findings), indent=2))
+        print(json.dumps(output.as_json(requested, diagnoses), indent=2))
     else:
-        print(*output.as_text(asked, findings), sep="\n")
+        print(*output.as_text(requested, diagnoses), sep="\n")
     return 0
 
 
-async def search(inquiry: Inquiry, suspects: list[Suspect]) -> dict[Key, Finding]:
+async def find_root_causes(context: SearchContext, candidates: list[Candidate]) -> dict[ObjectKey, Diagnosis]:
     """Examines each object once, so that shared causes cost nothing more and cycles end."""
-    findings: dict[Key, Finding] = {}
-    stack: list[Cause] = [*reversed(suspects)]
+    diagnoses: dict[ObjectKey, Diagnosis] = {}
+    stack: list[Cause] = [*reversed(candidates)]
     while stack:
-        if (one := stack.pop()).key not in findings:
-            findings[one.key] = one if isinstance(one, Finding) else await _examine(inquiry, one)
-            inquiry.reader.objects.cluster.progress.count("Objects examined")
-            stack += reversed(findings[one.key].causes)
-    return findings
+        if (obj := stack.pop()).key not in diagnoses:
+            diagnoses[obj.key] = obj if isinstance(obj, Diagnosis) else await _diagnose(context, obj)
+            context.reader.objects.cluster.progress.count("Objects examined")
+            stack += reversed(diagnoses[obj.key].causes)
+    return diagnoses
 
 
-async def _examine(inquiry: Inquiry, one: Suspect) -> Finding:
-    objects = inquiry.reader.objects
-    if not objects.knows(one.key):
-        return await workload.examine(inquiry, one)
-    examine = component.examine if one.key.is_component else cloud.examine
-    return await examine(inquiry, member_of(objects.catalog, *one))
+async def _diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
+    objects = context.reader.objects
+    if not objects.supports(obj.key):
+        return await workload.diagnose(context, obj)
+    diagnose = component.diagnose if obj.key.is_component else cloud.diagnose
+    return await diagnose(context, parse_object(objects.catalog, *obj))

@@ -2,63 +2,65 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.report.wording import named_objects
+from hooks.aruba.engine.report.wording import objects_in_message
 from hooks.aruba.model.annotations import SUSPEND, UNDELETE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import Phase
-from hooks.cli.shared.cluster import at
-from hooks.cli.shared.hierarchy import Key, Member
-from hooks.cli.why.finding import Cause, Finding, Inquiry, Suspect, of_member, unreadable
+from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
+from hooks.cli.why.finding import Candidate, Cause, Diagnosis, SearchContext, diagnosis_of, unreadable_diagnosis
 from hooks.meta.outcomes import KubeFailure
 
-WAITS = frozenset({"WaitingForReferences", "DependencyFailed", "ChildrenExist", "InUse", "Timeout"})
+WAITING_REASONS = frozenset({"WaitingForReferences", "DependencyFailed", "ChildrenExist", "InUse", "Timeout"})
 """Reasons whose message names the objects that one waits for."""
-UNDER_WAY = frozenset({"Creating", "Created", "Provisioning", "Updating", "Deleting", "Deleted"})
+IN_PROGRESS_REASONS = frozenset({"Creating", "Created", "Provisioning", "Updating", "Deleting", "Deleted"})
 
 
-async def examine(inquiry: Inquiry, one: Member) -> Finding:
-    causes: dict[Key, Cause] = {}
-    for key in _awaited(inquiry.reader.objects.catalog, one):
-        other = await inquiry.reader.member(key)
+async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
+    causes: dict[ObjectKey, Cause] = {}
+    for key in _possible_causes(context.reader.objects.catalog, obj):
+        other = await context.reader.get_view(key)
         if isinstance(other, KubeFailure):
-            causes[key] = unreadable(key, other, one.message)
-        elif other is None and not one.deleting:
-            field = next(name for name, named in one.references if named == key)
-            causes[key] = await inquiry.missing(key, f"spec.{field}", one.key)
-        elif other is not None and (other.deleting or (not one.deleting and _in_the_way(one, other))):
-            causes[key] = Suspect(key, other.raw)
-    return of_member(one, "" if causes else _advice(one), list(causes.values()))
+            causes[key] = unreadable_diagnosis(key, other, obj.message)
+        elif other is None and not obj.deleting:
+            field = next(name for name, target in obj.references if target == key)
+            causes[key] = await context.diagnose_missing(key, f"spec.{field}", obj.key)
+        elif other is not None and (other.deleting or (not obj.deleting and _is_blocked_by(obj, other))):
+            causes[key] = Candidate(key, other.raw)
+    return diagnosis_of(obj, "" if causes else _advice(obj), list(causes.values()))
 
 
-def _awaited(catalog: Catalog, one: Member) -> list[Key]:
+def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
     """Returns the possible causes. A missing reference is one even if the status complains about a mismatch."""
-    if one.fine or one.suspended or not one.reason:
+    if obj.is_healthy or obj.suspended or not obj.reason:
         return []
-    if not one.deleting:
-        keys = [key for _, key in one.references]
-        return keys if one.reason in WAITS or one.reason.endswith("Mismatch") else []
-    named = [Key(*text.replace("/", " ").split()) for text in sorted(named_objects(one.message))]
-    return [key for key in named if one.reason in WAITS and catalog.get(key.kind)]
+    if not obj.deleting:
+        keys = [key for _, key in obj.references]
+        return keys if obj.reason in WAITING_REASONS or obj.reason.endswith("Mismatch") else []
+    mentioned = [ObjectKey(*text.replace("/", " ").split()) for text in sorted(objects_in_message(obj.message))]
+    return [key for key in mentioned if obj.reason in WAITING_REASONS and catalog.get(key.kind)]
 
 
-def _in_the_way(one: Member, other: Member) -> bool:
+def _is_blocked_by(obj: ObjectView, other: ObjectView) -> bool:
     """An Active reference holds nobody up, even if it is not Ready, unless the operator says so."""
-    named = str(other.key) in named_objects(one.message)
+    is_mentioned = str(other.key) in objects_in_message(obj.message)
     return (
-        one.reason in WAITS and not other.ready and (named or (other.phase != Phase.ACTIVE and one.reason != "Timeout"))
+        obj.reason in WAITING_REASONS
+        and not other.ready
+        and (is_mentioned or (other.phase != Phase.ACTIVE and obj.reason != "Timeout"))
     )
 
 
-def _advice(one: Member) -> str:
+def _advice(obj: ObjectView) -> str:
     """Returns the command that helps. The operator's message says what to correct."""
-    if UNDELETE in one.annotations:
-        return f"An undelete has not finished. Run: {one.key.command('undelete')}"
-    if one.suspended:
-        return f"To continue, run: {one.key.command('resume')}" if SUSPEND in one.annotations else ""
-    if one.behind:
+    if UNDELETE in obj.annotations:
+        return f"An undelete has not finished. Run: {obj.key.command('undelete')}"
+    if obj.suspended:
+        return f"To continue, run: {obj.key.command('resume')}" if SUSPEND in obj.annotations else ""
+    if obj.is_outdated:
         return "The operator has not reported on this version yet. If that lasts, run: kubectl aruba doctor"
-    if one.deleting and not one.deletion_sent:
-        return f"To take the deletion back, run: {one.key.command('undelete')}"
-    if at(one.raw, "status", "nextAttemptTime") and one.reason not in UNDER_WAY:
-        return f"To retry now, run: {one.key.command('reconcile')}"
-    return "No action is needed." if one.reason in UNDER_WAY or (one.ready and not one.message) else ""
+    if obj.deleting and not obj.deletion_sent:
+        return f"To take the deletion back, run: {obj.key.command('undelete')}"
+    if dig(obj.raw, "status", "nextAttemptTime") and obj.reason not in IN_PROGRESS_REASONS:
+        return f"To retry now, run: {obj.key.command('reconcile')}"
+    return "No action is needed." if obj.reason in IN_PROGRESS_REASONS or (obj.ready and not obj.message) else ""

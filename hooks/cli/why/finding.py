@@ -5,25 +5,25 @@ from __future__ import annotations
 from difflib import get_close_matches
 from typing import NamedTuple
 
-from hooks.cli.shared.hierarchy import Key, Member
-from hooks.cli.shared.reader import Reader
+from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
+from hooks.cli.shared.reader import CachedReader
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 NOT_FOUND, NOT_READY, UNREADABLE = "NotFound", "NotReady", "Unreadable"
-GUESSES = 10
+MAX_SUGGESTIONS = 10
 """Missing objects for which a similar name is searched. Each search compares all names of the kind."""
 
 
-class Suspect(NamedTuple):
+class Candidate(NamedTuple):
     """An object that is still to be examined."""
 
-    key: Key
+    key: ObjectKey
     raw: Raw
 
 
-class Finding(NamedTuple):
-    key: Key
+class Diagnosis(NamedTuple):
+    key: ObjectKey
     phase: str
     reason: str = ""
     message: str = ""
@@ -33,36 +33,38 @@ class Finding(NamedTuple):
     ready: bool = False
 
 
-Cause = Finding | Suspect
+Cause = Diagnosis | Candidate
 
 
-def of_member(one: Member, advice: str, causes: list[Cause]) -> Finding:
-    return Finding(one.key, one.phase, one.reason, one.message, advice, tuple(causes), one.fine)
+def diagnosis_of(obj: ObjectView, advice: str, causes: list[Cause]) -> Diagnosis:
+    return Diagnosis(obj.key, obj.phase, obj.reason, obj.message, advice, tuple(causes), obj.is_healthy)
 
 
-def unreadable(key: Key, failure: KubeFailure, known: str = "") -> Finding:
-    """`known` is what others say about the object."""
-    return Finding(key, UNREADABLE, message=f"{known} ({failure.text})" if known else failure.text)
+def unreadable_diagnosis(key: ObjectKey, failure: KubeFailure, message: str = "") -> Diagnosis:
+    """`message` is what others say about the object."""
+    return Diagnosis(key, UNREADABLE, message=f"{message} ({failure.text})" if message else failure.text)
 
 
-class Inquiry:
+class SearchContext:
     """What the examinations of one command share."""
 
-    def __init__(self, reader: Reader) -> None:
+    def __init__(self, reader: CachedReader) -> None:
         self.reader = reader
-        self._guesses: dict[Key, str] = {}
+        self._suggestions: dict[ObjectKey, str] = {}
 
-    async def missing(self, key: Key, field: str, user: Key) -> Finding:
+    async def diagnose_missing(self, key: ObjectKey, field: str, user: ObjectKey) -> Diagnosis:
         """Returns the finding for an object that a field of another one names in vain."""
-        if key not in self._guesses and len(self._guesses) < GUESSES:
-            self._guesses[key] = await self._guess(key)
-        advice = f"Create it, or correct {field} of {user}.{self._guesses.get(key, '')}"
-        return Finding(key, NOT_FOUND, advice=advice)
+        if key not in self._suggestions and len(self._suggestions) < MAX_SUGGESTIONS:
+            self._suggestions[key] = await self._suggest_name(key)
+        advice = f"Create it, or correct {field} of {user}.{self._suggestions.get(key, '')}"
+        return Diagnosis(key, NOT_FOUND, advice=advice)
 
-    async def _guess(self, key: Key) -> str:
-        known = await self.reader.listed(key._replace(namespace="", name=""))
-        if isinstance(known, KubeFailure):  # few people may list all namespaces
-            known = await self.reader.listed(key._replace(name=""))
-        others = sorted(known if isinstance(known, dict) else (), key=lambda other: other.namespace == key.namespace)
+    async def _suggest_name(self, key: ObjectKey) -> str:
+        listing = await self.reader.list_collection(key._replace(namespace="", name=""))
+        if isinstance(listing, KubeFailure):  # few people may list all namespaces
+            listing = await self.reader.list_collection(key._replace(name=""))
+        others = sorted(
+            listing if isinstance(listing, dict) else (), key=lambda other: other.namespace == key.namespace
+        )
         names = {other.name: other for other in others}
         return "".join(f" Did you mean {names[name]}?" for name in get_close_matches(key.name, names, 1))

@@ -5,53 +5,61 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.shared.hierarchy import Key
-from hooks.cli.shared.inventory import without_waits
-from hooks.cli.shared.text import paragraph
-from hooks.cli.why.finding import NOT_FOUND, NOT_READY, UNREADABLE, Finding
+from hooks.cli.shared.hierarchy import ObjectKey
+from hooks.cli.shared.inventory import strip_object_states
+from hooks.cli.shared.text import wrap_message
+from hooks.cli.why.finding import NOT_FOUND, NOT_READY, UNREADABLE, Diagnosis
 from hooks.meta.objects import Raw
-from hooks.meta.text import one_line, some_of
+from hooks.meta.text import list_first, one_line
 
-DEEPEST = 12
+MAX_INDENT = 12
 """Levels of indentation. A long chain of dependencies goes on at the last one."""
 
 
-def as_json(asked: list[Key], findings: dict[Key, Finding]) -> Raw:
+def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> Raw:
     """The list is flat, because causes can be shared and can form a cycle."""
     objects = [
-        one.key.as_json()
-        | {"phase": one.phase, "ready": one.ready, "reason": one.reason, "message": one.message, "advice": one.advice}
-        | {"causes": [cause.key.as_json() for cause in one.causes]}
-        for one in findings.values()
+        item.key.as_json()
+        | {
+            "phase": item.phase,
+            "ready": item.ready,
+            "reason": item.reason,
+            "message": item.message,
+            "advice": item.advice,
+        }
+        | {"causes": [cause.key.as_json() for cause in item.causes]}
+        for item in diagnoses.values()
     ]
-    roots = [one.key for one in findings.values() if not one.causes and not (one.ready and one.key in asked)]
+    roots = [item.key for item in diagnoses.values() if not item.causes and not (item.ready and item.key in requested)]
     return {
-        "asked": [key.as_json() for key in asked],
+        "asked": [key.as_json() for key in requested],
         "objects": objects,
         "rootCauses": [key.as_json() for key in roots],
     }
 
 
-def as_text(asked: list[Key], findings: dict[Key, Finding]) -> Iterator[str]:
+def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> Iterator[str]:
     """Yields each object once, with its causes or what to do below it."""
-    seen: set[Key] = set()
-    stack: list[tuple[Key | list[str], int, list[str] | None]] = [(key, 0, None) for key in reversed(asked)]
+    printed: set[ObjectKey] = set()
+    stack: list[tuple[ObjectKey | list[str], int, list[str] | None]] = [(key, 0, None) for key in reversed(requested)]
     while stack:
-        key, depth, alike = stack.pop()
-        indent = "  " * min(depth, DEEPEST)
+        key, depth, same_causes = stack.pop()
+        indent = "  " * min(depth, MAX_INDENT)
         if isinstance(key, list):
-            yield from paragraph(f"for the same causes, {len(key)} more wait: {some_of(key)}", indent) if key else ()
+            yield from (
+                wrap_message(f"for the same causes, {len(key)} more wait: {list_first(key)}", indent) if key else ()
+            )
             continue
-        if key in seen:
+        if key in printed:
             continue
-        seen.add(key)
-        one, causes = findings[key], [cause.key for cause in findings[key].causes]
-        nothing_new = bool(causes) and seen.issuperset(causes)
-        if nothing_new and alike is not None:
-            alike.append(str(key))
+        printed.add(key)
+        item, causes = diagnoses[key], [cause.key for cause in diagnoses[key].causes]
+        nothing_new = bool(causes) and printed.issuperset(causes)
+        if nothing_new and same_causes is not None:
+            same_causes.append(str(key))
             continue
-        yield f"{indent}{'because ' if depth else ''}{_headline(one)}"
-        yield from _body(one, f"{indent}  ")
+        yield f"{indent}{'because ' if depth else ''}{_format_headline(item)}"
+        yield from _format_details(item, f"{indent}  ")
         if nothing_new:
             yield f"{indent}  because of {one_line(str(causes[0]))}: see above"
         # A Component can have thousands of objects that wait for the same thing. One line sums them up.
@@ -60,20 +68,20 @@ def as_text(asked: list[Key], findings: dict[Key, Finding]) -> Iterator[str]:
         stack += ((cause, depth + 1, others if key.is_component and causes[1:] else None) for cause in reversed(causes))
 
 
-def _headline(one: Finding) -> str:
-    if one.phase in (NOT_FOUND, UNREADABLE):
-        return one_line(f"{one.key} {'does not exist' if one.phase == NOT_FOUND else 'may not be Ready'}")
-    new = not one.key.cluster and (one.key.group == GROUP or one.key.is_component) and "no status yet"
-    reason = "" if one.reason == one.phase else one.reason or new
+def _format_headline(item: Diagnosis) -> str:
+    if item.phase in (NOT_FOUND, UNREADABLE):
+        return one_line(f"{item.key} {'does not exist' if item.phase == NOT_FOUND else 'may not be Ready'}")
+    no_status = not item.key.cluster and (item.key.group == GROUP or item.key.is_component) and "no status yet"
+    reason = "" if item.reason == item.phase else item.reason or no_status
     return one_line(
-        f"{one.key} is {'not ready' if one.phase == NOT_READY else one.phase}" + f" ({reason})" * bool(reason)
+        f"{item.key} is {'not ready' if item.phase == NOT_READY else item.phase}" + f" ({reason})" * bool(reason)
     )
 
 
-def _body(one: Finding, indent: str) -> Iterator[str]:
+def _format_details(item: Diagnosis, indent: str) -> Iterator[str]:
     """Leaves out what the causes repeat. Only a Component and a Pod say more than they do."""
-    if one.causes and one.key.is_component:
-        yield from paragraph(without_waits(one.message), indent)
-    elif not one.causes or one.key.kind == "Pod":
-        yield from paragraph(one.message, indent)
-    yield from paragraph(one.advice, indent)
+    if item.causes and item.key.is_component:
+        yield from wrap_message(strip_object_states(item.message), indent)
+    elif not item.causes or item.key.kind == "Pod":
+        yield from wrap_message(item.message, indent)
+    yield from wrap_message(item.advice, indent)

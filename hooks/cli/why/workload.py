@@ -5,156 +5,162 @@ from __future__ import annotations
 import re
 from shlex import quote
 
-from hooks.cli.shared.cluster import at, meta
-from hooks.cli.shared.hierarchy import Key
+from hooks.cli.shared.cluster import dig, meta
+from hooks.cli.shared.hierarchy import ObjectKey
 from hooks.cli.why import pod
-from hooks.cli.why.finding import NOT_FOUND, NOT_READY, Cause, Finding, Inquiry, Suspect
-from hooks.component.engine.observe.kstatus import Assessment, waiting
-from hooks.component.engine.observe.readiness import assess
+from hooks.cli.why.finding import NOT_FOUND, NOT_READY, Candidate, Cause, Diagnosis, SearchContext
+from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
+from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.model.status import Readiness
 from hooks.component.sources import flux
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import sentence, some_of
+from hooks.meta.text import capitalize, list_first
 
-POD, CLAIM, JOB = ("", "Pod"), ("", "PersistentVolumeClaim"), ("batch", "Job")
+POD, PVC, JOB = ("", "Pod"), ("", "PersistentVolumeClaim"), ("batch", "Job")
 DEPLOYMENT, REPLICA_SET = ("apps", "Deployment"), ("apps", "ReplicaSet")
-WITH_PODS = (REPLICA_SET, ("apps", "StatefulSet"), ("apps", "DaemonSet"), JOB)
-REVISION = "deployment.kubernetes.io/revision"
+POD_OWNERS = (REPLICA_SET, ("apps", "StatefulSet"), ("apps", "DaemonSet"), JOB)
+REVISION_ANNOTATION = "deployment.kubernetes.io/revision"
 _DENIED = re.compile(r"\b40[13]\b|authoriz|denied", re.IGNORECASE)
 
 
-def assessed(inquiry: Inquiry, one: Suspect) -> Assessment:
+def readiness_of(context: SearchContext, obj: Candidate) -> ReadinessResult:
     """Returns the readiness as the operator computes it. The items of a list may lack their kind."""
-    typed = {"apiVersion": f"{one.key.group}/v1", "kind": one.key.kind, **one.raw}
-    found = assess(typed, inquiry.reader.objects.cluster.now())
-    return found if isinstance(found, Assessment) else waiting(found.text)
+    typed = {"apiVersion": f"{obj.key.group}/v1", "kind": obj.key.kind, **obj.raw}
+    found = assess_readiness(typed, context.reader.objects.cluster.now())
+    return found if isinstance(found, ReadinessResult) else in_progress(found.text)
 
 
-async def examine(inquiry: Inquiry, one: Suspect) -> Finding:
-    key, raw = one
+async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
+    key, raw = obj
     kind = (key.group, key.kind)
     if kind == POD:
-        return await _pod(inquiry, one, [])
-    found = assessed(inquiry, one)
+        return await _diagnose_pod(context, obj, [])
+    found = readiness_of(context, obj)
     phase = "Failed" if found.readiness is Readiness.FAILED else NOT_READY
-    finding = Finding(key, phase, _condition(raw, "Failed").get("reason", ""), sentence(found.text))
+    diagnosis = Diagnosis(key, phase, _true_condition(raw, "Failed").get("reason", ""), capitalize(found.text))
     if meta(raw).get("deletionTimestamp"):
-        holding = some_of(meta(raw).get("finalizers") or [])
-        return Finding(key, "Terminating", message=f"It waits for its finalizers {holding}" if holding else "")
-    if kind == REPLICA_SET and (refusal := _condition(raw, "ReplicaFailure")):  # the others only record an Event
-        return finding._replace(reason=refusal.get("reason", ""), message=refusal.get("message", ""))
-    if kind == DEPLOYMENT and at(raw, "spec", "paused"):
-        return finding._replace(reason="Paused", advice=f"To continue, run: {_kubectl('rollout resume', key)}")
-    causes = await _causes(inquiry, one)
+        finalizers = list_first(meta(raw).get("finalizers") or [])
+        return Diagnosis(key, "Terminating", message=f"It waits for its finalizers {finalizers}" if finalizers else "")
+    if kind == REPLICA_SET and (refusal := _true_condition(raw, "ReplicaFailure")):  # the others only record an Event
+        return diagnosis._replace(reason=refusal.get("reason", ""), message=refusal.get("message", ""))
+    if kind == DEPLOYMENT and dig(raw, "spec", "paused"):
+        return diagnosis._replace(
+            reason="Paused", advice=f"To continue, run: {_kubectl_command('rollout resume', key)}"
+        )
+    causes = await _find_causes(context, obj)
     if isinstance(causes, KubeFailure):
-        return finding._replace(message=f"{finding.message}. The search ends here, because {causes.text}")
+        return diagnosis._replace(message=f"{diagnosis.message}. The search ends here, because {causes.text}")
     if causes:
-        return finding._replace(causes=tuple(causes))
+        return diagnosis._replace(causes=tuple(causes))
     # The volume controller reports a claim without a volume in Events of the type Normal.
-    events = await _events(inquiry, one, only_warnings=kind != CLAIM)
-    message = ". ".join([finding.message, *(f"Last Event: {event.get('message')}" for event in events[:1])])
-    return finding._replace(message=message, advice=f"For more, run: {_kubectl('describe', key)}")
+    events = await _list_events(context, obj, only_warnings=kind != PVC)
+    message = ". ".join([diagnosis.message, *(f"Last Event: {event.get('message')}" for event in events[:1])])
+    return diagnosis._replace(message=message, advice=f"For more, run: {_kubectl_command('describe', key)}")
 
 
-def _condition(raw: Raw, name: str) -> Raw:
+def _true_condition(raw: Raw, name: str) -> Raw:
     """Returns a condition if it is True."""
-    condition = dict(by_type(at(raw, "status", "conditions")).get(name, {}))
+    condition = dict(conditions_by_type(dig(raw, "status", "conditions")).get(name, {}))
     return condition if condition.get("status") == "True" else {}
 
 
-async def _causes(inquiry: Inquiry, one: Suspect) -> list[Cause] | KubeFailure:
-    kind = (one.key.group, one.key.kind)
+async def _find_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
+    kind = (obj.key.group, obj.key.kind)
     if kind == DEPLOYMENT:
-        return await _replica_sets(inquiry, one)
-    if kind in WITH_PODS:
-        return await _pods(inquiry, one)
-    if kind == (flux.GROUP, "HelmChart") and isinstance(ref := at(one.raw, "spec", "sourceRef"), dict):
-        key = one.key._replace(kind=ref.get("kind", ""), name=ref.get("name", ""))
-        found = await inquiry.reader.get(key)
+        return await _replica_set_causes(context, obj)
+    if kind in POD_OWNERS:
+        return await _pod_causes(context, obj)
+    if kind == (flux.GROUP, "HelmChart") and isinstance(ref := dig(obj.raw, "spec", "sourceRef"), dict):
+        key = obj.key._replace(kind=ref.get("kind", ""), name=ref.get("name", ""))
+        found = await context.reader.get(key)
         if found is None:
-            return [await inquiry.missing(key, "spec.sourceRef", one.key)]
-        if isinstance(found, dict) and not assessed(inquiry, Suspect(key, found)).ready:
-            return [Suspect(key, found)]
+            return [await context.diagnose_missing(key, "spec.sourceRef", obj.key)]
+        if isinstance(found, dict) and not readiness_of(context, Candidate(key, found)).ready:
+            return [Candidate(key, found)]
     return []
 
 
-async def _replica_sets(inquiry: Inquiry, one: Suspect) -> list[Cause] | KubeFailure:
+async def _replica_set_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
     """Returns the newest ReplicaSet that is not ready. What is wrong with the older ones goes with them."""
-    collection = one.key._replace(kind="ReplicaSet", name="")
-    owned = await inquiry.reader.related(collection, one.raw)
+    collection = obj.key._replace(kind="ReplicaSet", name="")
+    owned = await context.reader.list_related(collection, obj.raw)
     if isinstance(owned, KubeFailure):
         return owned
-    owned = sorted(owned, key=lambda raw: str(at(raw, "metadata", "annotations", REVISION) or "").zfill(20))
-    sets = (Suspect(collection._replace(name=meta(raw)["name"]), raw) for raw in reversed(owned))
-    newest = next((each for each in sets if not assessed(inquiry, each).ready), None)
+    owned = sorted(owned, key=lambda raw: str(dig(raw, "metadata", "annotations", REVISION_ANNOTATION) or "").zfill(20))
+    sets = (Candidate(collection._replace(name=meta(raw)["name"]), raw) for raw in reversed(owned))
+    newest = next((item for item in sets if not readiness_of(context, item).ready), None)
     return [newest] if newest else []
 
 
-async def _pods(inquiry: Inquiry, one: Suspect) -> list[Cause] | KubeFailure:
+async def _pod_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
     """Returns the newest Pod for each kind of trouble."""
-    collection, job = Key("Pod", one.key.namespace, "", ""), (one.key.group, one.key.kind) == JOB
-    owned = await inquiry.reader.related(collection, one.raw)
+    collection, job = ObjectKey("Pod", obj.key.namespace, "", ""), (obj.key.group, obj.key.kind) == JOB
+    owned = await context.reader.list_related(collection, obj.raw)
     if isinstance(owned, KubeFailure):
         return owned
-    alike: dict[tuple[str, str], list[Suspect]] = {}
+    similar: dict[tuple[str, str], list[Candidate]] = {}
     for raw in sorted(owned, key=lambda raw: meta(raw).get("creationTimestamp") or "", reverse=True):
-        if pod.holds_up(raw, job=job):
-            trouble = pod.trouble(raw)
-            suspect = Suspect(collection._replace(name=meta(raw)["name"]), raw)
-            alike.setdefault((trouble.reason, trouble.container), []).append(suspect)
-    return [await _pod(inquiry, first, others) for first, *others in alike.values()]
+        if pod.blocks_workload(raw, job=job):
+            problem = pod.find_problem(raw)
+            candidate = Candidate(collection._replace(name=meta(raw)["name"]), raw)
+            similar.setdefault((problem.reason, problem.container), []).append(candidate)
+    return [await _diagnose_pod(context, first, others) for first, *others in similar.values()]
 
 
-async def _pod(inquiry: Inquiry, one: Suspect, alike: list[Suspect]) -> Finding:
-    key, trouble = one.key, pod.trouble(one.raw)
-    texts = [trouble.text]
-    if trouble.event:
-        told = (str(event.get("message")) for event in await _events(inquiry, one))
-        texts += [f"Last Event: {text}" for text in told if re.search(trouble.event, text)][:1]
-    causes = await _needs(inquiry, one, trouble.reason, " ".join(texts))
-    if alike:
-        texts.append(f"{len(alike)} more {'Pods are' if alike[1:] else 'Pod is'} in this state")
-    advice = trouble.advice
-    if trouble.log is not None:
-        words = f"logs {key.name} -n {key.namespace} -c {quote(trouble.container)} {trouble.log}"
-        advice = f"{advice} For its log, run: kubectl {words}".strip()
-    phase, message = at(one.raw, "status", "phase") or "Pending", ". ".join(text.rstrip(".") for text in texts)
-    return Finding(key, phase, trouble.reason, message, "" if causes else advice, tuple(causes))
+async def _diagnose_pod(context: SearchContext, obj: Candidate, similar: list[Candidate]) -> Diagnosis:
+    key, problem = obj.key, pod.find_problem(obj.raw)
+    texts = [problem.text]
+    if problem.event_pattern:
+        messages = (str(event.get("message")) for event in await _list_events(context, obj))
+        texts += [f"Last Event: {text}" for text in messages if re.search(problem.event_pattern, text)][:1]
+    causes = await _reference_causes(context, obj, problem.reason, " ".join(texts))
+    if similar:
+        texts.append(f"{len(similar)} more {'Pods are' if similar[1:] else 'Pod is'} in this state")
+    advice = problem.advice
+    if problem.log_flags is not None:
+        arguments = f"logs {key.name} -n {key.namespace} -c {quote(problem.container)} {problem.log_flags}"
+        advice = f"{advice} For its log, run: kubectl {arguments}".strip()
+    phase, message = dig(obj.raw, "status", "phase") or "Pending", ". ".join(text.rstrip(".") for text in texts)
+    return Diagnosis(key, phase, problem.reason, message, "" if causes else advice, tuple(causes))
 
 
-async def _needs(inquiry: Inquiry, one: Suspect, reason: str, said: str) -> list[Cause]:
+async def _reference_causes(context: SearchContext, obj: Candidate, reason: str, message: str) -> list[Cause]:
     """Returns what the Pod refers to in vain, as far as that can explain its state."""
-    if reason in pod.PULL_FAILS:
-        needed = pod.pull_secrets(one.raw) if _DENIED.search(said) else []
+    if reason in pod.PULL_ERRORS:
+        needed = pod.pull_secrets(obj.raw) if _DENIED.search(message) else []
     elif reason == "Unschedulable":
-        needed = pod.claims(one.raw) if "persistentvolumeclaim" in said.lower() else []
+        needed = pod.pvcs(obj.raw) if "persistentvolumeclaim" in message.lower() else []
     else:
-        needed = pod.configuration(one.raw) if reason in pod.NOT_CREATED else []
+        needed = pod.required_config(obj.raw) if reason in pod.NOT_CREATED_REASONS else []
     causes: list[Cause] = []
     for kind, name in dict.fromkeys(needed):
-        key = Key(kind, one.key.namespace, name, "")
-        found = await inquiry.reader.get(key)
+        key = ObjectKey(kind, obj.key.namespace, name, "")
+        found = await context.reader.get(key)
         if found is None:
-            causes.append(Finding(key, NOT_FOUND, advice="Create it, or correct its name in the template of the Pod."))
-        elif isinstance(found, dict) and ("", kind) == CLAIM and not assessed(inquiry, Suspect(key, found)).ready:
-            causes.append(Suspect(key, found))
+            causes.append(
+                Diagnosis(key, NOT_FOUND, advice="Create it, or correct its name in the template of the Pod.")
+            )
+        elif isinstance(found, dict) and ("", kind) == PVC and not readiness_of(context, Candidate(key, found)).ready:
+            causes.append(Candidate(key, found))
     return causes
 
 
-async def _events(inquiry: Inquiry, one: Suspect, *, only_warnings: bool = True) -> list[Raw]:
+async def _list_events(context: SearchContext, obj: Candidate, *, only_warnings: bool = True) -> list[Raw]:
     """Returns the Events about an object, the newest first. They only add detail, so the right to list is optional."""
-    found = await inquiry.reader.related(Key("Event", one.key.namespace or "default", "", ""), one.raw)
+    found = await context.reader.list_related(ObjectKey("Event", obj.key.namespace or "default", "", ""), obj.raw)
     events = [] if isinstance(found, KubeFailure) else found
-    return sorted((each for each in events if each.get("type") == "Warning" or not only_warnings), key=_time)[::-1]
+    return sorted((item for item in events if item.get("type") == "Warning" or not only_warnings), key=_event_time)[
+        ::-1
+    ]
 
 
-def _time(event: Raw) -> str:
-    times = (at(event, "series", "lastObservedTime"), event.get("lastTimestamp"), event.get("eventTime"))
+def _event_time(event: Raw) -> str:
+    times = (dig(event, "series", "lastObservedTime"), event.get("lastTimestamp"), event.get("eventTime"))
     return str(next(filter(None, times), meta(event).get("creationTimestamp")))
 
 
-def _kubectl(verb: str, key: Key) -> str:
+def _kubectl_command(verb: str, key: ObjectKey) -> str:
     kind = ".".join(filter(None, (key.kind.lower(), key.group)))
     return f"kubectl {verb} {quote(f'{kind}/{key.name}')}" + (f" -n {quote(key.namespace)}" if key.namespace else "")

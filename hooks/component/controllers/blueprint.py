@@ -13,33 +13,33 @@ from datetime import timedelta
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
-from hooks.component.sources.versions import Version, belongs
+from hooks.component.sources.versions import BlueprintVersionId, is_version_of
 from hooks.contract.controller import Controller
 from hooks.contract.replies import CustomizeReply, FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.contract.requests import CustomizeCall, Parent, SyncCall
-from hooks.kube import Kube
-from hooks.kube.objects import Objects
+from hooks.kube import KubeClient
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 from hooks.meta.times import parse_time
 from hooks.runtime.requeue import retry_kubernetes
 
-PERIOD = 600.0
+CLEANUP_INTERVAL = 600.0
 """Seconds between two searches for unused versions."""
-GRACE = 60.0
+GRACE_PERIOD = 60.0
 """Seconds for which a new version is kept: the Component that created it may not have stored its status yet."""
-BLOCKED = 10.0
+BLOCKED_INTERVAL = 10.0
 """Seconds until a Blueprint in use is checked again."""
 
 
 @dataclass(frozen=True)
-class Blueprints:
+class BlueprintController:
     """The controller of Blueprints."""
 
-    objects: Objects
-    kube: Kube
+    objects: DynamicClient
+    kube: KubeClient
     cross_namespace: Callable[[], bool] = lambda: True
     """Returns whether Components of other Namespaces may use a Blueprint. If not, they cannot block its deletion."""
 
@@ -62,11 +62,11 @@ class Blueprints:
         """
         meta = call.parent.metadata
         # The versions are listed before the Components, so that a version in a new status is never seen as unused.
-        versions = await self._versions(call.parent, deadline)
+        versions = await self._list_versions(call.parent, deadline)
         if isinstance(versions, KubeFailure):
             return self._retry(call.parent, versions)
-        present = Version.of(meta.namespace or "", meta.name, BlueprintSpec.model_validate(call.parent.spec))
-        others = [version for version in versions if version["metadata"]["name"] != present.object_name]
+        current = BlueprintVersionId.of(meta.namespace or "", meta.name, BlueprintSpec.model_validate(call.parent.spec))
+        others = [version for version in versions if version["metadata"]["name"] != current.object_name]
         edited = (call.parent.status or {}).get("observedGeneration") != meta.generation
         new = [version for version in others if self._is_new(version)]
         if len(new) < len(others):
@@ -77,10 +77,11 @@ class Blueprints:
                 version.object_name for version in _used_versions(components) if version.namespace == meta.namespace
             }
             unused = [item for item in others if item not in new and item["metadata"]["name"] not in used]
-            if failure := await self._delete(unused, deadline):
+            if failure := await self._delete_versions(unused, deadline):
                 return self._retry(call.parent, failure)
         return SyncReply(
-            status={"observedGeneration": meta.generation}, resyncAfterSeconds=GRACE if edited or new else PERIOD
+            status={"observedGeneration": meta.generation},
+            resyncAfterSeconds=GRACE_PERIOD if edited or new else CLEANUP_INTERVAL,
         )
 
     async def finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
@@ -91,37 +92,39 @@ class Blueprints:
         components = await self.objects.list(COMPONENT, deadline, namespace=namespace)
         if isinstance(components, KubeFailure):
             return self._retry(parent, components)
-        if users := sorted(_users(components, parent.metadata.namespace or "", parent.metadata.name)):
+        if users := sorted(_find_users(components, parent.metadata.namespace or "", parent.metadata.name)):
             message = (
-                f"Deletion blocked: this Blueprint is the source of the Components {some_of(users)}. "
-                f"Delete them, or give them another source; the next check is in {BLOCKED:.0f} s"
+                f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. "
+                f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
             )
             self._warn(parent, "DeletionBlocked", message)
-            return FinalizeReply(status={**status, "message": message}, resyncAfterSeconds=BLOCKED, finalized=False)
-        versions = await self._versions(parent, deadline)
-        failure = versions if isinstance(versions, KubeFailure) else await self._delete(versions, deadline)
+            return FinalizeReply(
+                status={**status, "message": message}, resyncAfterSeconds=BLOCKED_INTERVAL, finalized=False
+            )
+        versions = await self._list_versions(parent, deadline)
+        failure = versions if isinstance(versions, KubeFailure) else await self._delete_versions(versions, deadline)
         return self._retry(parent, failure) if failure else FinalizeReply(status=status, finalized=True)
 
-    async def _versions(self, parent: Parent, deadline: Deadline) -> list[Raw] | KubeFailure:
+    async def _list_versions(self, parent: Parent, deadline: Deadline) -> list[Raw] | KubeFailure:
         """Returns the metadata of the Blueprint's versions."""
         meta = parent.metadata
         found = await self.objects.list(BLUEPRINT_VERSION, deadline, namespace=meta.namespace or "", metadata_only=True)
         if isinstance(found, KubeFailure):
             return found
-        return [version for version in found if belongs(version["metadata"]["name"], meta.name)]
+        return [version for version in found if is_version_of(version["metadata"]["name"], meta.name)]
 
-    async def _delete(self, versions: Iterable[Raw], deadline: Deadline) -> KubeFailure | None:
+    async def _delete_versions(self, versions: Iterable[Raw], deadline: Deadline) -> KubeFailure | None:
         for version in versions:
-            answer = await self.objects.delete(BLUEPRINT_VERSION, version, deadline)
-            if isinstance(answer, Stale):
-                return KubeFailure(f"BlueprintVersion {version['metadata']['name']} has changed: {answer.text}")
-            if isinstance(answer, KubeFailure):
-                return answer
+            result = await self.objects.delete(BLUEPRINT_VERSION, version, deadline)
+            if isinstance(result, Stale):
+                return KubeFailure(f"BlueprintVersion {version['metadata']['name']} has changed: {result.text}")
+            if isinstance(result, KubeFailure):
+                return result
         return None
 
     def _is_new(self, version: Raw) -> bool:
         created = parse_time(version["metadata"].get("creationTimestamp"))
-        return created is not None and self.kube.now() < created + timedelta(seconds=GRACE)
+        return created is not None and self.kube.now() < created + timedelta(seconds=GRACE_PERIOD)
 
     def _retry(self, parent: Parent, failure: KubeFailure) -> RetryLater:
         return retry_kubernetes(parent, failure, self.kube.now())
@@ -134,8 +137,8 @@ class Blueprints:
             "uid": meta.uid,
             "resourceVersion": meta.resourceVersion,
         }
-        about = {"apiVersion": parent.apiVersion, "metadata": names}
-        self.kube.record_event(about, parent.kind, True, reason, message)
+        involved = {"apiVersion": parent.apiVersion, "metadata": names}
+        self.kube.record_event(involved, parent.kind, True, reason, message)
 
 
 def _no_rules(_call: CustomizeCall) -> CustomizeReply:
@@ -143,31 +146,31 @@ def _no_rules(_call: CustomizeCall) -> CustomizeReply:
     return CustomizeReply(relatedResources=[])
 
 
-def _users(components: Iterable[Raw], namespace: str, name: str) -> Iterator[str]:
+def _find_users(components: Iterable[Raw], namespace: str, name: str) -> Iterator[str]:
     """Yields the Components that use a Blueprint or one of its versions, as namespace/name."""
-    for component in _alive(components):
-        own = component["metadata"]["namespace"]
-        version = _version(component)
-        ref = (_text(component, "spec", "sourceRef", "blueprint", part) for part in ("namespace", "name"))
-        named = next(ref) or own, next(ref)
-        if (namespace, name) in (named, version and version[:2]):
-            yield f"{own}/{component['metadata']['name']}"
+    for component in _not_deleting(components):
+        own_namespace = component["metadata"]["namespace"]
+        version = _version_in_status(component)
+        ref = (_string_at(component, "spec", "sourceRef", "blueprint", part) for part in ("namespace", "name"))
+        in_spec = next(ref) or own_namespace, next(ref)
+        if (namespace, name) in (in_spec, version and version[:2]):
+            yield f"{own_namespace}/{component['metadata']['name']}"
 
 
-def _used_versions(components: Iterable[Raw]) -> Iterator[Version]:
-    return (version for component in _alive(components) if (version := _version(component)))
+def _used_versions(components: Iterable[Raw]) -> Iterator[BlueprintVersionId]:
+    return (version for component in _not_deleting(components) if (version := _version_in_status(component)))
 
 
-def _alive(components: Iterable[Raw]) -> Iterator[Raw]:
+def _not_deleting(components: Iterable[Raw]) -> Iterator[Raw]:
     return (component for component in components if not component["metadata"].get("deletionTimestamp"))
 
 
-def _version(component: Raw) -> Version | None:
+def _version_in_status(component: Raw) -> BlueprintVersionId | None:
     """Returns the version of a Blueprint that the Component's status names."""
-    return Version.parse(_text(component, "status", "sourceRef", "artifact", "url"))
+    return BlueprintVersionId.parse(_string_at(component, "status", "sourceRef", "artifact", "url"))
 
 
-def _text(value: object, *path: str) -> str:
+def _string_at(value: object, *path: str) -> str:
     """Reads one field, so that a Component whose other fields are wrong still counts, and fails no list."""
     for name in path:
         value = value.get(name) if isinstance(value, dict) else None

@@ -18,7 +18,7 @@ from hooks.component.model.kinds import may_hold_data
 from hooks.component.model.names import PREFIX
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.model.status import State
-from hooks.kube.objects import Objects
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
@@ -34,11 +34,11 @@ class Propagation(Enum):
     UNKNOWN = auto()
 
 
-class Cascade:
-    def __init__(self, objects: Objects) -> None:
+class CascadeDetector:
+    def __init__(self, objects: DynamicClient) -> None:
         self._objects = objects
 
-    async def prepare(self, component: Component, deadline: Deadline) -> str | None:
+    async def ensure_markers(self, component: Component, deadline: Deadline) -> str | None:
         """Creates what is missing of the two proofs. Returns a warning if the API server refuses the Lease."""
         if component.deleting:
             return None
@@ -46,9 +46,11 @@ class Cascade:
             await self._add_entry(component, deadline)
         if component.status.state is State.PROCESSING:  # these passes are frequent, and another one follows
             return None
-        seen = component.status.observedGeneration > 0
-        found = await self._objects.get(LEASES, component.namespace, _name(component), deadline) if seen else None
-        lease = found or await self._objects.create(LEASES, _manifest(component), deadline)
+        observed = component.status.observedGeneration > 0
+        found = (
+            await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline) if observed else None
+        )
+        lease = found or await self._objects.create(LEASES, _lease_manifest(component), deadline)
         if isinstance(lease, KubeFailure) and lease.permanent:
             return (
                 f"--cascade=orphan may delete objects without data until the operator can create a Lease: {lease.text}"
@@ -69,19 +71,19 @@ class Cascade:
         change = {"metadata": {"managedFields": entries, "resourceVersion": meta["resourceVersion"]}}
         await self._objects.patch(COMPONENT, component.raw, change, deadline)
 
-    async def propagation(self, component: Component, deadline: Deadline) -> Propagation | KubeFailure:
-        if "orphan" in component.finalizers:
+    async def read_propagation(self, component: Component, deadline: Deadline) -> Propagation | KubeFailure:
+        if "orphan" in component.foreign_finalizers:
             return Propagation.ORPHAN
-        lease = await self._objects.get(LEASES, component.namespace, _name(component), deadline)
+        lease = await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline)
         if isinstance(lease, KubeFailure):
             return lease._replace(text=f"cannot check for --cascade=orphan: {lease.text}")
         if lease is None:
             return Propagation.DELETE if _has_entry(component) else Propagation.UNKNOWN
         return Propagation.DELETE if lease["metadata"].get("ownerReferences") else Propagation.ORPHAN
 
-    async def clean_up(self, component: Component, deadline: Deadline) -> None:
+    async def delete_lease(self, component: Component, deadline: Deadline) -> None:
         """Deletes the Lease, which no garbage collector does once it has no owner."""
-        lease = await self._objects.get(LEASES, component.namespace, _name(component), deadline)
+        lease = await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline)
         if isinstance(lease, dict) and not lease["metadata"].get("ownerReferences"):
             await self._objects.delete(LEASES, lease, deadline)
 
@@ -97,10 +99,14 @@ def _has_entry(component: Component) -> bool:
     return any(entry.get("manager") == _MANAGER for entry in component.raw["metadata"].get("managedFields") or ())
 
 
-def _manifest(component: Component) -> Raw:
-    meta = {"name": _name(component), "namespace": component.namespace, "ownerReferences": [component.as_owner]}
+def _lease_manifest(component: Component) -> Raw:
+    meta = {
+        "name": _lease_name(component),
+        "namespace": component.namespace,
+        "ownerReferences": [component.owner_reference],
+    }
     return {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": meta}
 
 
-def _name(component: Component) -> str:
+def _lease_name(component: Component) -> str:
     return f"component-{component.uid}"

@@ -15,42 +15,44 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import may_hold_data
 from hooks.component.model.names import HOOK
 from hooks.component.model.status import Key
-from hooks.component.render.process import Rendered
+from hooks.component.render.process import RenderResult
 from hooks.meta.objects import Raw
 
 
-def found_by_lookups(component: Component, rendered: Rendered) -> set[Key]:
+def find_created_once(component: Component, rendered: RenderResult) -> set[Key]:
     """Returns the recorded objects that the render lacks, possibly because a lookup has found an own object.
 
     An object without data counts only if the lookup can have found that very object. Others follow the lookups.
     """
-    lookups = [question for question in rendered.questions if question[0] in ("object", "list")]
+    lookups = [query for query in rendered.queries if query[0] in ("object", "list")]
     if not lookups:
         return set()
     recorded = [item.key for item in component.status.inventory]
     looked_up = {key for key in recorded if any(_can_find(lookup, key) for lookup in lookups)}
-    present = {key for manifest in rendered.objects for key in _possible_keys(manifest, component)}
-    return {key for key in recorded if looked_up and key not in present and (key in looked_up or may_hold_data(key))}
+    in_render = {key for manifest in rendered.objects for key in _possible_keys(manifest, component)}
+    return {key for key in recorded if looked_up and key not in in_render and (key in looked_up or may_hold_data(key))}
 
 
 def with_created_once(
-    component: Component, rendered: Rendered, blind: Rendered | Fault, found: Container[Key]
-) -> Rendered:
-    """Adds the manifests of those found objects that the `blind` render has. They are never updated, as with Helm."""
-    if isinstance(blind, Fault):
+    component: Component, rendered: RenderResult, fresh_render: RenderResult | Fault, found: Container[Key]
+) -> RenderResult:
+    """Adds the manifests of those found objects that the `fresh_render` render has. They are never updated, as with Helm."""
+    if isinstance(fresh_render, Fault):
         return rendered
     added = [
         manifest | {"metadata": manifest["metadata"] | {"annotations": annotations_of(manifest) | CREATE_ONLY}}
-        for manifest in blind.objects
+        for manifest in fresh_render.objects
         if HOOK not in annotations_of(manifest) and any(key in found for key in _possible_keys(manifest, component))
     ]
     return rendered._replace(objects=[*rendered.objects, *added])
 
 
 def _can_find(lookup: tuple[str, ...], key: Key) -> bool:
-    subject, api_version, kind, namespace, which, _ = lookup
-    same_place = not namespace or key.namespace in (namespace, "")
-    return key[:2] == (api_version.rpartition("/")[0], kind) and same_place and (subject == "list" or which == key.name)
+    subject, api_version, kind, namespace, name, _ = lookup
+    same_namespace = not namespace or key.namespace in (namespace, "")
+    return (
+        key[:2] == (api_version.rpartition("/")[0], kind) and same_namespace and (subject == "list" or name == key.name)
+    )
 
 
 def _possible_keys(manifest: Raw, component: Component) -> Iterator[Key]:

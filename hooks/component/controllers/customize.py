@@ -7,20 +7,20 @@ from datetime import datetime
 
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide import drift
-from hooks.component.engine.decide.dependencies import Name
+from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.report.outcome import Outcome
-from hooks.component.engine.report.status import poll_after
+from hooks.component.engine.report.status import poll_delay
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT, WORKLOADS
-from hooks.component.sources.resolve import DISCOVERY_TIME, POLL, is_polled
-from hooks.component.sources.secrets import KINDS, referred
+from hooks.component.sources.resolve import DISCOVERY_TIMEOUT, SOURCE_POLL, is_polled
+from hooks.component.sources.secrets import KINDS, referenced_objects
 from hooks.contract.replies import CustomizeReply, RelatedRule
 from hooks.contract.requests import CustomizeCall, Related
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import Resource
+from hooks.meta.resources import ApiResource
 
 DRIFT_POLL = 5.0
 """Seconds between two passes if `drift: correct` is set for a kind that is not watched."""
@@ -31,61 +31,72 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
     component = read_component({"metadata": call.parent.metadata.model_dump(), "spec": call.parent.spec})
     if not isinstance(component, Component) or component.spec is None:
         return CustomizeReply(relatedResources=[])
-    spec, deadline = component.spec, Deadline(ports.clock.monotonic() + DISCOVERY_TIME)
-    rules = [] if spec.kubeConfig else await _dependents(component, ports, deadline)
+    spec, deadline = component.spec, Deadline(ports.clock.monotonic() + DISCOVERY_TIMEOUT)
+    rules = [] if spec.kubeConfig else await _rules_for_dependents(component, ports, deadline)
     if call.parent.metadata.deleting:
-        rules += _by_name(COMPONENT, await ports.dependencies.dependers(component.raw, deadline))
+        rules += _rules_by_name(COMPONENT, await ports.dependencies.list_dependers(component.raw, deadline))
     else:
-        rules += await ports.sources.watched(component.namespace, spec.sourceRef)
-        rules += _by_name(COMPONENT, ports.dependencies.of(component.raw))
-        for kind in (one for one in KINDS.values() if one.plural in ports.options().watched):
-            rules += _by_name(kind, (Name(component.namespace, name) for of, name in referred(spec) if of == kind.kind))
+        rules += await ports.sources.watch_rules(component.namespace, spec.sourceRef)
+        rules += _rules_by_name(COMPONENT, ports.dependencies.allowed_names(component.raw))
+        for kind in (resource for resource in KINDS.values() if resource.plural in ports.options().watched):
+            rules += _rules_by_name(
+                kind,
+                (
+                    ComponentName(component.namespace, name)
+                    for ref_kind, name in referenced_objects(spec)
+                    if ref_kind == kind.kind
+                ),
+            )
     return CustomizeReply(relatedResources=rules)
 
 
-async def _dependents(component: Component, ports: Ports, deadline: Deadline) -> list[RelatedRule]:
+async def _rules_for_dependents(component: Component, ports: Ports, deadline: Deadline) -> list[RelatedRule]:
     """Selects by the owner label. A rule for a kind that is not served would stop all passes of the Component."""
     cluster, kinds = await ports.kube.cluster_id(deadline), list(WORKLOADS)
     if isinstance(cluster, KubeFailure):
         return []
-    if named := ports.options().watched:
+    if watched := ports.options().watched:
         served = await ports.objects.resources(deadline)
         if not isinstance(served, KubeFailure):
             kinds += [
-                one for one in served if f"{one.plural}.{one.group}".rstrip(".") in named and "watch" in one.verbs
+                kind
+                for kind in served
+                if f"{kind.plural}.{kind.group}".rstrip(".") in watched and "watch" in kind.verbs
             ]
     selector = {"matchLabels": {OWNER_ID: owner_id(cluster, component.namespace, component.name).label}}
-    return [RelatedRule(apiVersion=one.api_version, resource=one.plural, labelSelector=selector) for one in kinds]
+    return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, labelSelector=selector) for kind in kinds]
 
 
-def _by_name(kind: Resource, names: Iterable[Name]) -> Iterator[RelatedRule]:
+def _rules_by_name(kind: ApiResource, names: Iterable[ComponentName]) -> Iterator[RelatedRule]:
     by_namespace: dict[str, list[str]] = {}
     for namespace, name in sorted(names):
         by_namespace.setdefault(namespace, []).append(name)
-    for namespace, some in by_namespace.items():
-        yield RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=namespace, names=some)
+    for namespace, group in by_namespace.items():
+        yield RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=namespace, names=group)
 
 
-def announced(outcome: Outcome, related: Related) -> bool:
+def is_wait_watched(outcome: Outcome, related: Related) -> bool:
     """Says whether Metacontroller watches all that the Component waits for. Each poll would read all its objects."""
     return bool(outcome.unready) and all(f"{item.kind}.{item.api_version}" in related for item in outcome.unready)
 
 
-def polls(component: Component, outcome: Outcome, related: Related, now: datetime) -> Iterator[float]:
+def poll_delays(component: Component, outcome: Outcome, related: Related, now: datetime) -> Iterator[float]:
     """Yields the seconds until the next pass for each change that no event would announce.
 
     Metacontroller keeps the rules for 20 minutes, so only the objects in its call show what it watches (mc §4.1).
     """
     if component.spec and not component.deleting and is_polled(component.spec.sourceRef, related):
-        yield POLL
+        yield SOURCE_POLL
     watched = related.get(f"{COMPONENT.kind}.{COMPONENT.api_version}", {})
-    if outcome.awaited and watched.keys().isdisjoint(outcome.awaited):
-        yield max(0.5, poll_after((now - (component.status.lastObservedAt or now)).total_seconds(), 0))
+    if outcome.blockers and watched.keys().isdisjoint(outcome.blockers):
+        yield max(0.5, poll_delay((now - (component.status.lastObservedAt or now)).total_seconds(), 0))
     for item in outcome.inventory or ():
-        if item.key not in outcome.corrected:
+        if item.key not in outcome.drift_corrected:
             continue
-        shown = related.get(f"{item.kind}.{item.api_version}", {})
-        if item.lastAppliedAt and now < item.lastAppliedAt + 2 * drift.PAUSE:  # the plan may have postponed it
-            yield drift.PAUSE.total_seconds()
-        elif f"{item.namespace}/{item.name}".lstrip("/") not in shown:
+        in_call = related.get(f"{item.kind}.{item.api_version}", {})
+        if (
+            item.lastAppliedAt and now < item.lastAppliedAt + 2 * drift.CORRECTION_INTERVAL
+        ):  # the plan may have postponed it
+            yield drift.CORRECTION_INTERVAL.total_seconds()
+        elif f"{item.namespace}/{item.name}".lstrip("/") not in in_call:
             yield DRIFT_POLL

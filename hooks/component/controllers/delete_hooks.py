@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from hooks.component.controllers.home import home_goes
-from hooks.component.controllers.hook_store import secret_name
+from hooks.component.controllers.home import namespace_is_terminating
+from hooks.component.controllers.hook_store import hooks_secret_name
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.hook_steps import Event
-from hooks.component.engine.decide.protection import wishes_of
+from hooks.component.engine.decide.hook_steps import HookEvent
+from hooks.component.engine.decide.protection import delete_policies
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.release import Divided, read_hooks
+from hooks.component.engine.read.release import SplitManifests, read_hooks
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.resources import COMPONENT, NAMESPACES
@@ -27,41 +27,45 @@ def has_hooks_to_run(component: Component) -> bool:
     operation, spec = component.status.operation, component.raw.get("spec") or {}
     if operation is None or (operation.type, operation.stage) == (OperationType.DELETE, OperationStage.DONE):
         return False
-    return bool(operation.deleteHooksIn) and not spec.get("skipHooks") and not wishes_of(component).orphan
+    return bool(operation.deleteHooksIn) and not spec.get("skipHooks") and not delete_policies(component).orphan
 
 
 async def run_delete_hooks(
     component: Component, operation: Operation, rollout: Rollout, ports: Ports
 ) -> Plan | Fault | KubeFailure:
     """Runs the hooks of the operation's stage. Without any, it still ends the runs of earlier operations."""
-    name = operation.event("pre" if operation.stage is OperationStage.PRE_HOOKS else "post")
-    hooks = await _hooks(component, operation, name, rollout, ports) if has_hooks_to_run(component) else ()
+    name = operation.hook_event("pre" if operation.stage is OperationStage.PRE_HOOKS else "post")
+    hooks = await _load_hooks(component, operation, name, rollout, ports) if has_hooks_to_run(component) else ()
     if isinstance(hooks, Fault | KubeFailure):
         return hooks
-    plan = await rollout.run_hooks(component, Event(name, operation.revision, hooks, component.uid, component.timeout))
+    plan = await rollout.run_hooks(
+        component, HookEvent(name, operation.revision, hooks, component.uid, component.timeout)
+    )
     return refused(plan.text) if isinstance(plan, KubeFailure) and plan.permanent and hooks else plan
 
 
-async def _hooks(
+async def _load_hooks(
     component: Component, operation: Operation, event: str, rollout: Rollout, ports: Ports
 ) -> tuple[Dependent, ...] | Fault | KubeFailure:
-    closed = await _closed(operation.deleteHooksIn, rollout)
-    if isinstance(closed, KubeFailure):
-        return closed
-    if closed:
-        return _skipped(component, event, closed, ports)
+    terminating = await _find_terminating(operation.deleteHooksIn, rollout)
+    if isinstance(terminating, KubeFailure):
+        return terminating
+    if terminating:
+        return _skip_hooks(component, event, terminating, ports)
     stored = await ports.hook_store.read(component, operation.storedHooks or "", rollout.deadline)
     if isinstance(stored, KubeFailure):
         return refused(f"cannot read the {event} hooks: {stored.text}") if stored.permanent else stored
-    if stored is None and await home_goes(component, ports, rollout.deadline):
-        return _skipped(component, event, component.namespace, ports)
+    if stored is None and await namespace_is_terminating(component, ports, rollout.deadline):
+        return _skip_hooks(component, event, component.namespace, ports)
     if stored is None:
-        return refused(f"the Secret {secret_name(component)} with the {event} hooks is missing or changed: restore it")
-    component.hider.learn(stored)
-    return await _validated(component, stored, event, rollout)
+        return refused(
+            f"the Secret {hooks_secret_name(component)} with the {event} hooks is missing or changed: restore it"
+        )
+    component.redactor.learn(stored)
+    return await _validate_hooks(component, stored, event, rollout)
 
 
-async def _validated(
+async def _validate_hooks(
     component: Component, stored: list[Raw], event: str, rollout: Rollout
 ) -> tuple[Dependent, ...] | Fault | KubeFailure:
     if component.spec is None:
@@ -72,18 +76,18 @@ async def _validated(
     resources = await rollout.objects.resources(rollout.deadline, fresh=True)
     if isinstance(resources, KubeFailure):
         return resources
-    hooks = read_hooks(Divided([], stored), (event,), defaults, resources)
+    hooks = read_hooks(SplitManifests([], stored), (event,), defaults, resources)
     return hooks if isinstance(hooks, Fault) else hooks.get(event, ())
 
 
-def _skipped(component: Component, event: str, namespace: str, ports: Ports) -> tuple[()]:
+def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) -> tuple[()]:
     """Otherwise the Namespace and the Component could wait for each other."""
     text = f"No {event} hook runs, because the Namespace {namespace} is gone or being deleted"
     ports.kube.record_event(component.raw, COMPONENT.kind, True, "HooksSkipped", text)
     return ()
 
 
-async def _closed(namespaces: Iterable[str], rollout: Rollout) -> str | KubeFailure | None:
+async def _find_terminating(namespaces: Iterable[str], rollout: Rollout) -> str | KubeFailure | None:
     """Returns a Namespace in which nothing can be created any more. One that may not be read counts as open."""
     for name in filter(None, namespaces):
         found = await rollout.objects.get(NAMESPACES, "", name, rollout.deadline)

@@ -16,23 +16,23 @@ from typing import NamedTuple
 
 from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, refused
-from hooks.component.model.hiding import Hider, is_secret
+from hooks.component.model.hiding import Redactor, is_secret
 from hooks.component.model.kinds import CRD
 from hooks.component.model.names import NAME
 from hooks.component.model.status import Revision
 from hooks.component.sources.secrets import SECRET
-from hooks.kube.objects import Objects
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
 
-TYPE = f"{NAME}/revision"
-MOST = 1000 * 2**10
+SECRET_TYPE = f"{NAME}/revision"
+MAX_PACKED_BYTES = 1000 * 2**10
 """Bytes of the compressed manifests of one revision."""
-_KEY = "manifests"
+_DATA_KEY = "manifests"
 
 
-class Manifests(NamedTuple):
+class StoredManifests(NamedTuple):
     """What a source has rendered. `namespace` is for objects that name none."""
 
     objects: list[Raw]
@@ -41,44 +41,54 @@ class Manifests(NamedTuple):
 
 
 class HistoryStore:
-    def __init__(self, objects: Objects) -> None:
+    def __init__(self, objects: DynamicClient) -> None:
         self._objects = objects
 
-    async def read(self, component: Component, entry: Revision, deadline: Deadline) -> Manifests | Fault | KubeFailure:
-        packed = await self.packed(component, entry, deadline)
+    async def read(
+        self, component: Component, entry: Revision, deadline: Deadline
+    ) -> StoredManifests | Fault | KubeFailure:
+        packed = await self.read_packed(component, entry, deadline)
         if not isinstance(packed, bytes):
             return packed
         content = json.loads(zlib.decompress(packed))
-        component.hider.learn_texts(content.pop("secrets", ()))
-        stored = Manifests(**content)
-        component.hider.learn(stored.objects)
+        component.redactor.learn_texts(content.pop("secrets", ()))
+        stored = StoredManifests(**content)
+        component.redactor.learn(stored.objects)
         return stored
 
-    async def packed(self, component: Component, entry: Revision, deadline: Deadline) -> bytes | Fault | KubeFailure:
+    async def read_packed(
+        self, component: Component, entry: Revision, deadline: Deadline
+    ) -> bytes | Fault | KubeFailure:
         """Returns the content of the Secret, if it is still what the status says."""
         if not entry.secret:
             return refused(f"revision {entry.revision} was not stored: {entry.message}")
         found = await self._objects.get(SECRET, component.namespace, entry.secret, deadline)
         if isinstance(found, KubeFailure):
             return found
-        packed = b64decode(((found or {}).get("data") or {}).get(_KEY) or "")
+        packed = b64decode(((found or {}).get("data") or {}).get(_DATA_KEY) or "")
         if sha256(packed).hexdigest() != entry.digest:
             return refused(f"the Secret {entry.secret} of revision {entry.revision} is missing or changed: restore it")
         return packed
 
     async def write(
-        self, component: Component, manifests: Manifests, deadline: Deadline
+        self, component: Component, manifests: StoredManifests, deadline: Deadline
     ) -> tuple[str, str] | Fault | KubeFailure:
         """Returns the name of the Secret and the digest of its content."""
-        packed = await asyncio.to_thread(_pack, manifests, component.hider)
-        if len(packed) > MOST:
+        packed = await asyncio.to_thread(_pack, manifests, component.redactor)
+        if len(packed) > MAX_PACKED_BYTES:
             return refused(
-                f"its manifests have {len(packed) >> 10} KiB when compressed, but a Secret has room for {MOST >> 10}: "
+                f"its manifests have {len(packed) >> 10} KiB when compressed, but a Secret has room for {MAX_PACKED_BYTES >> 10}: "
                 "divide them among several Components"
             )
-        name, data = free_name(component), {_KEY: b64encode(packed).decode()}
-        meta = {"name": name, "namespace": component.namespace, "ownerReferences": [component.as_owner]}
-        secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta, "type": TYPE, "data": data}
+        name, data = next_secret_name(component), {_DATA_KEY: b64encode(packed).decode()}
+        meta = {"name": name, "namespace": component.namespace, "ownerReferences": [component.owner_reference]}
+        secret = {
+            "apiVersion": SECRET.api_version,
+            "kind": SECRET.kind,
+            "metadata": meta,
+            "type": SECRET_TYPE,
+            "data": data,
+        }
         found = await self._objects.get(SECRET, component.namespace, name, deadline)
         if isinstance(found, KubeFailure):
             return found
@@ -96,7 +106,7 @@ class HistoryStore:
         found = await self._objects.get(SECRET, component.namespace, name, deadline)
         if not isinstance(found, dict):
             return found
-        result = await self._objects.delete(SECRET, found, deadline) if found.get("type") == TYPE else None
+        result = await self._objects.delete(SECRET, found, deadline) if found.get("type") == SECRET_TYPE else None
         if isinstance(result, Stale):
             return KubeFailure(result.text)
         return result if isinstance(result, KubeFailure) else None
@@ -106,21 +116,23 @@ class HistoryStore:
         history = component.status.history
         if not history and not (component.spec and component.spec.rollback):
             return None
-        for name in (*(entry.secret for entry in history if entry.secret), free_name(component)):
+        for name in (*(entry.secret for entry in history if entry.secret), next_secret_name(component)):
             if failure := await self.remove(component, name, deadline):
                 return failure
         return None
 
 
-def _pack(manifests: Manifests, hider: Hider) -> bytes:
+def _pack(manifests: StoredManifests, redactor: Redactor) -> bytes:
     """A refusal can quote a password whose Secret has changed since. Definitions are large, and have none."""
     packed = zlib.compress(json.dumps(manifests._asdict()).encode())
-    others = [one for one in manifests.objects if not is_secret(one) and one["kind"] != CRD[1]]
-    if len(packed) <= MOST and (secrets := hider.among(others)):  # each pass finds out anew that it is too large
+    others = [obj for obj in manifests.objects if not is_secret(obj) and obj["kind"] != CRD[1]]
+    if len(packed) <= MAX_PACKED_BYTES and (
+        secrets := redactor.secrets_in(others)
+    ):  # each pass finds out anew that it is too large
         return zlib.compress(json.dumps(manifests._asdict() | {"secrets": secrets}).encode())
     return packed
 
 
-def free_name(component: Component) -> str:
+def next_secret_name(component: Component) -> str:
     used = {entry.secret for entry in component.status.history}
     return next(name for number in count(1) if (name := f"component-history-{component.uid}-{number}") not in used)

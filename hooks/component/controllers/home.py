@@ -3,22 +3,22 @@
 from __future__ import annotations
 
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.observe.ownership import is_deleting, is_ours, owner_id
+from hooks.component.engine.observe.ownership import is_deleting, is_owned_by, owner_id
 from hooks.component.engine.read.component import Component
-from hooks.component.model.kinds import RUNS
-from hooks.component.model.names import RESULT
+from hooks.component.model.kinds import RUN_KINDS
+from hooks.component.model.names import RESULT_FINALIZER
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Stale
 
 
-async def home_goes(component: Component, ports: Ports, deadline: Deadline) -> bool:
+async def namespace_is_terminating(component: Component, ports: Ports, deadline: Deadline) -> bool:
     namespace = await ports.kube.get_namespace(component.namespace, deadline)
     return isinstance(namespace, dict) and is_deleting(namespace)
 
 
-async def release_runs(component: Component, ports: Ports, deadline: Deadline) -> KubeFailure | None:
+async def remove_result_finalizers(component: Component, ports: Ports, deadline: Deadline) -> KubeFailure | None:
     """Removes the finalizer from Jobs and Pods in the operator's own name. It would hold the Namespace for good."""
-    runs = [item for item in (*component.status.inventory, *component.hooks) if item.key[:2] in RUNS]
+    runs = [item for item in (*component.status.inventory, *component.hooks) if item.key[:2] in RUN_KINDS]
     if not runs:
         return None
     cluster, resources = await ports.kube.cluster_id(deadline), await ports.objects.resources(deadline)
@@ -32,8 +32,13 @@ async def release_runs(component: Component, ports: Ports, deadline: Deadline) -
         live = resource and await ports.objects.get(resource, component.namespace, item.name, deadline)
         if isinstance(live, KubeFailure):
             return live
-        if resource and live and is_ours(live, owner) and RESULT in live["metadata"].get("finalizers", ()):
-            others = [name for name in live["metadata"]["finalizers"] if name != RESULT]
+        if (
+            resource
+            and live
+            and is_owned_by(live, owner)
+            and RESULT_FINALIZER in live["metadata"].get("finalizers", ())
+        ):
+            others = [name for name in live["metadata"]["finalizers"] if name != RESULT_FINALIZER]
             change = {"metadata": {"finalizers": others, "resourceVersion": live["metadata"]["resourceVersion"]}}
             result = await ports.objects.patch(resource, live, change, deadline)
             if not isinstance(result, dict):

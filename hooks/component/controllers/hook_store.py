@@ -18,25 +18,25 @@ from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.names import NAME
 from hooks.component.sources.secrets import SECRET
-from hooks.kube.objects import Objects, Written
+from hooks.kube.objects import DynamicClient, WriteResult
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
 
-TYPE = f"{NAME}/hooks"
-MOST = 500 * 2**10
+SECRET_TYPE = f"{NAME}/hooks"
+MAX_PACKED_BYTES = 500 * 2**10
 """Bytes of the compressed manifests. A Secret has room for two versions."""
 
 
-def secret_name(component: Component) -> str:
+def hooks_secret_name(component: Component) -> str:
     return f"component-hooks-{component.uid}"
 
 
-def pack(hooks: Sequence[Raw]) -> bytes | Fault:
+def pack_hooks(hooks: Sequence[Raw]) -> bytes | Fault:
     packed = zlib.compress(json.dumps(hooks).encode())
-    if len(packed) > MOST:
+    if len(packed) > MAX_PACKED_BYTES:
         return invalid(
-            f"the hooks have {len(packed) >> 10} KiB when compressed, but the operator can store {MOST >> 10} KiB: "
+            f"the hooks have {len(packed) >> 10} KiB when compressed, but the operator can store {MAX_PACKED_BYTES >> 10} KiB: "
             "switch some off in the values, or set spec.skipHooks"
         )
     return packed
@@ -45,7 +45,7 @@ def pack(hooks: Sequence[Raw]) -> bytes | Fault:
 class HookStore:
     """Each key of the Secret is the digest of its content. The status names one, so nobody else can change a hook."""
 
-    def __init__(self, objects: Objects) -> None:
+    def __init__(self, objects: DynamicClient) -> None:
         self._objects = objects
 
     async def read(self, component: Component, digest: str, deadline: Deadline) -> list[Raw] | KubeFailure | None:
@@ -58,7 +58,7 @@ class HookStore:
 
     async def write(self, component: Component, hooks: Sequence[Raw], deadline: Deadline) -> str | Fault | KubeFailure:
         """Returns the digest. The version that the stored status names stays, in case the new status is lost."""
-        packed = pack(hooks)
+        packed = pack_hooks(hooks)
         if isinstance(packed, Fault):
             return packed
         found = await self._get(component, deadline)
@@ -73,14 +73,14 @@ class HookStore:
         result = await self._put(component, found, data, deadline)
         if isinstance(result, dict):
             return digest
-        text = f"cannot store the hooks in the Secret {secret_name(component)}: {result.text}"
+        text = f"cannot store the hooks in the Secret {hooks_secret_name(component)}: {result.text}"
         return KubeFailure(text) if isinstance(result, Stale) else result._replace(text=text)
 
-    async def attach(self, component: Component, deadline: Deadline) -> None:
+    async def set_owner(self, component: Component, deadline: Deadline) -> None:
         """Lets the Secret go with the Component, also if a person removes the finalizer. Each pass tries it."""
         found = await self._get(component, deadline)
         if isinstance(found, dict) and not found["metadata"].get("ownerReferences"):
-            meta = found["metadata"] | {"ownerReferences": [component.as_owner]}
+            meta = found["metadata"] | {"ownerReferences": [component.owner_reference]}
             await self._objects.replace(SECRET, found | {"metadata": meta}, deadline)
 
     async def clear(self, component: Component, deadline: Deadline) -> KubeFailure | None:
@@ -91,11 +91,17 @@ class HookStore:
         return result if isinstance(result, KubeFailure) else None
 
     async def _get(self, component: Component, deadline: Deadline) -> Raw | KubeFailure | None:
-        return await self._objects.get(SECRET, component.namespace, secret_name(component), deadline)
+        return await self._objects.get(SECRET, component.namespace, hooks_secret_name(component), deadline)
 
-    async def _put(self, component: Component, found: Raw | None, data: Raw, deadline: Deadline) -> Written:
+    async def _put(self, component: Component, found: Raw | None, data: Raw, deadline: Deadline) -> WriteResult:
         if found:
             return await self._objects.replace(SECRET, found | {"data": data}, deadline)
-        meta = {"name": secret_name(component), "namespace": component.namespace}
-        secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta, "type": TYPE, "data": data}
+        meta = {"name": hooks_secret_name(component), "namespace": component.namespace}
+        secret = {
+            "apiVersion": SECRET.api_version,
+            "kind": SECRET.kind,
+            "metadata": meta,
+            "type": SECRET_TYPE,
+            "data": data,
+        }
         return await self._objects.create(SECRET, secret, deadline)

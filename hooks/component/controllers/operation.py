@@ -4,50 +4,67 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from hooks.component.clusters.target import Target
+from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rendering import Desired
 from hooks.component.controllers.takeover_check import check_takeover
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.hook_steps import Event, is_settled
+from hooks.component.engine.decide.hook_steps import HookEvent, is_settled
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import is_foreign
-from hooks.component.engine.observe.readiness import Assess, assess
+from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
-from hooks.component.engine.read.hook_waves import PENDING, as_hooks
+from hooks.component.engine.read.hook_waves import HOOKS_PENDING, convert_hook_records
 from hooks.component.engine.read.release import DELETE_EVENTS, HOOK_WAVE
-from hooks.component.engine.report.outcome import STORING, Outcome, Result, after_apply, during_hooks, stopped
+from hooks.component.engine.report.outcome import (
+    STORE_FIRST,
+    Outcome,
+    Result,
+    apply_outcome,
+    fault_result,
+    hooks_outcome,
+)
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import APPLY_ORDER
 from hooks.component.model.status import HookResult, Key, Operation, OperationStage
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 
-async def roll_out(component: Component, desired: Desired, target: Target, ports: Ports, deadline: Deadline) -> Result:
+async def roll_out(
+    component: Component, desired: Desired, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Result:
     """Runs the hooks, applies the objects wave by wave, and prunes, as far as this pass can."""
 
-    async def judges(live: Mapping[Key, Raw]) -> Assess | Fault | KubeFailure:
-        found = await ports.health.readiness(component, deadline, live)
-        return found if isinstance(found, Fault | KubeFailure) else ports.readiness(found)
+    async def evaluate_readiness(live: Mapping[Key, Raw]) -> ReadinessCheck | Fault | KubeFailure:
+        found = await ports.health.build_check(component, deadline, live)
+        return found if isinstance(found, Fault | KubeFailure) else ports.wrap_readiness(found)
 
-    if isinstance(wrong := await judges({}), Fault | KubeFailure):  # before a hook runs
-        return stopped(wrong)
+    if isinstance(error := await evaluate_readiness({}), Fault | KubeFailure):  # before a hook runs
+        return fault_result(error)
     listener, version = ports.recorder.listener(component, target), desired.operation.version
-    rollout = Rollout(target.objects, ports.kube, deadline, version, listener, ports.readiness(assess), judges)
+    rollout = Rollout(
+        target.objects,
+        ports.kube,
+        deadline,
+        version,
+        listener,
+        ports.wrap_readiness(assess_readiness),
+        evaluate_readiness,
+    )
     rollout = rollout._replace(absent=ports.absent.setdefault(component.uid, set()))
     admitted = await _admit_new_objects(component, desired, rollout)
     if isinstance(admitted, Outcome | KubeFailure):
         return admitted
     component, desired = admitted
-    outcome = await _perform(component, desired, rollout, ports)
+    outcome = await _run_operation(component, desired, rollout, ports)
     if isinstance(outcome, KubeFailure) or outcome.inventory is None:
         return outcome
-    corrected = frozenset(key for key, one in desired.objects.items() if one.corrects_drift)
-    return outcome._replace(location=target.location, corrected=corrected, fingerprint=desired.fingerprint)
+    corrected = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
+    return outcome._replace(location=target.location, drift_corrected=corrected, fingerprint=desired.fingerprint)
 
 
 async def _admit_new_objects(
@@ -70,18 +87,18 @@ async def _admit_new_objects(
     return (checked, desired) if isinstance(checked, Component) else checked
 
 
-async def _perform(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
+async def _run_operation(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
     """The outcome has the new operation and all records."""
-    component = with_old_hooks(component, desired)
+    component = migrate_hook_records(component, desired)
     operation = await _store_hooks(component, desired, rollout, ports)
     if not isinstance(operation, Operation):
         return operation
     component = component._replace(status=component.status.model_copy(update={"operation": operation}))
-    work = _Stages(component, desired, operation, rollout)
-    outcome = await work.outcome()
+    stages = _StageRunner(component, desired, operation, rollout)
+    outcome = await stages.run()
     if isinstance(outcome, KubeFailure):
         return outcome
-    component, operation = work.component, work.operation
+    component, operation = stages.component, stages.operation
     hooks = component.hooks
     if operation.stage is OperationStage.DONE:
         hooks = tuple(item for item in hooks if is_settled(item) and (item.kind, item.name) in desired.hook_names)
@@ -97,69 +114,75 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
     if desired.from_store:
         return operation
     # In their final Namespace, which a later edit of the spec must not change.
-    hooks = list({digest(hook.body): hook.body for some in desired.hooks.values() for hook in some}.values())
-    places = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
-    looks_up = any(question[0] in ("object", "list") for question in desired.rendered.questions)
+    hooks = list({digest(hook.body): hook.body for group in desired.hooks.values() for hook in group}.values())
+    namespaces = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
+    looks_up = any(query[0] in ("object", "list") for query in desired.rendered.queries)
     stored: str | Fault | KubeFailure | None = None
     last = component.status.operation
     has_secret = bool(last and last.storedHooks)
-    if (places or (last and last.deleteHooksIn)) and (conflict := await _conflict(component, desired, rollout)):
+    if (namespaces or (last and last.deleteHooksIn)) and (
+        conflict := await _check_conflicts(component, desired, rollout)
+    ):
         return conflict
     # Only the old operation says which old records have run, so they are stored together with the new one.
-    storing = STORING._replace(inventory=component.status.inventory, hooks=component.hooks)
-    if places or (hooks and looks_up):
+    storing = STORE_FIRST._replace(inventory=component.status.inventory, hooks=component.hooks)
+    if namespaces or (hooks and looks_up):
         if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
-            return storing._replace(operation=operation.model_copy(update={"storedHooks": PENDING}))
+            return storing._replace(operation=operation.model_copy(update={"storedHooks": HOOKS_PENDING}))
         stored = await ports.hook_store.write(component, hooks, rollout.deadline)
     elif has_secret:
         stored = await ports.hook_store.clear(component, rollout.deadline)
     if isinstance(stored, Fault | KubeFailure):
-        return stopped(stored)
+        return fault_result(stored)
     # Until the status names them, a pass after a kill would render them again, and look up what this one writes.
-    unnamed = stored and looks_up and operation.storedHooks in (None, PENDING)
-    operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(places)})
-    return storing._replace(operation=operation) if unnamed else operation
+    not_in_status = stored and looks_up and operation.storedHooks in (None, HOOKS_PENDING)
+    operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(namespaces)})
+    return storing._replace(operation=operation) if not_in_status else operation
 
 
-async def _conflict(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
+async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
     """Refuses a render with objects of somebody else, before its delete hooks count. They would clean up for that one.
 
     A plan with new objects writes nothing.
     """
     recorded = {item.key for item in component.status.inventory if item.since is None}
-    if all(key in recorded or one.moved for key, one in desired.objects.items()):
+    if all(key in recorded or dependent.moved for key, dependent in desired.objects.items()):
         return None
-    plan = await rollout.advance(component, desired.objects)
+    plan = await rollout.apply_waves(component, desired.objects)
     if isinstance(plan, KubeFailure):
         return plan
-    return after_apply(plan)._replace(inventory=None) if plan.faults else None
+    return apply_outcome(plan)._replace(inventory=None) if plan.faults else None
 
 
-def with_old_hooks(component: Component, desired: Desired) -> Component:
+def migrate_hook_records(component: Component, desired: Desired) -> Component:
     """Moves the records that another operator has written for hooks to those of hooks."""
     last, inventory = component.status.operation, component.status.inventory
-    found = as_hooks(inventory, desired.hook_names, desired.objects, last) if last and desired.hook_names else ()
+    found = (
+        convert_hook_records(inventory, desired.hook_names, desired.objects, last)
+        if last and desired.hook_names
+        else ()
+    )
     if not found:
         return component
     hooks = {item.key: item for item in (*found, *component.hooks)}
-    others = tuple(item for item in inventory if item.key not in {one.key for one in found})
+    others = tuple(item for item in inventory if item.key not in {hook.key for hook in found})
     return component.with_inventory(others)._replace(hooks=tuple(hooks.values()))
 
 
-def due_hooks(component: Component, desired: Desired) -> list[str]:
+def pending_hooks(component: Component, desired: Desired) -> list[str]:
     """Names the hooks that have still to run in the present operation."""
     operation = desired.operation
     runs = {item.key: item.hook for item in component.hooks if item.hook and item.hook.operation == operation.revision}
     moments = {OperationStage.PRE_HOOKS: ("pre", "post"), OperationStage.DONE: ()}.get(operation.stage, ("post",))
     return [
         str(hook.key)
-        for event in map(operation.event, moments)
+        for event in map(operation.hook_event, moments)
         for hook in desired.hooks.get(event, ())
         if not ((run := runs.get(hook.key)) and run.event in ("", event) and run.result is HookResult.SUCCEEDED)
     ]
 
 
-class _Stages:
+class _StageRunner:
     """`component` and `operation` follow the work. A plan that must be stored ends it, like one that waits."""
 
     def __init__(self, component: Component, desired: Desired, operation: Operation, rollout: Rollout) -> None:
@@ -167,72 +190,74 @@ class _Stages:
         self.operation = operation
         self._desired = desired
         self._rollout = rollout
-        self._pre, self._post = (self._event(operation.event(moment)) for moment in ("pre", "post"))
+        self._pre, self._post = (self._hook_event(operation.hook_event(moment)) for moment in ("pre", "post"))
 
-    async def outcome(self) -> Result:
-        for stage, work, following in (
-            (OperationStage.PRE_HOOKS, self._before, OperationStage.OBJECTS),
-            (OperationStage.OBJECTS, self._objects, OperationStage.POST_HOOKS),
-            (OperationStage.POST_HOOKS, self._after, OperationStage.POST_HOOKS),
+    async def run(self) -> Result:
+        for stage, run_stage, next_stage in (
+            (OperationStage.PRE_HOOKS, self._run_pre_hooks, OperationStage.OBJECTS),
+            (OperationStage.OBJECTS, self._apply_objects, OperationStage.POST_HOOKS),
+            (OperationStage.POST_HOOKS, self._run_post_hooks, OperationStage.POST_HOOKS),
         ):
             if self.operation.stage is stage:
-                if unfinished := await work():
+                if unfinished := await run_stage():
                     return unfinished
-                self.operation = self.operation.at(following)
-        return await self._rest()
+                self.operation = self.operation.with_stage(next_stage)
+        return await self._apply_rest_and_prune()
 
-    async def _before(self) -> Result | None:
+    async def _run_pre_hooks(self) -> Result | None:
         """The first plan also finds conflicts with other owners, before any hook has run."""
         if self._pre.hooks:
-            plan = await self._advance(-HOOK_WAVE - 1)
+            plan = await self._apply_waves(-HOOK_WAVE - 1)
             if isinstance(plan, KubeFailure) or not _is_applied(plan):
-                return plan if isinstance(plan, KubeFailure) else after_apply(plan)
-        return await self._run(self._pre)
+                return plan if isinstance(plan, KubeFailure) else apply_outcome(plan)
+        return await self._run_hooks(self._pre)
 
-    async def _objects(self) -> Result | None:
+    async def _apply_objects(self) -> Result | None:
         if not self._post.hooks:
-            return await self._rest()
-        plan = await self._advance(HOOK_WAVE)
+            return await self._apply_rest_and_prune()
+        plan = await self._apply_waves(HOOK_WAVE)
         if isinstance(plan, KubeFailure) or _is_applied(plan):
             return plan if isinstance(plan, KubeFailure) else None
-        hooks = some_of([str(hook.key) for hook in self._post.hooks])
+        hooks = list_first([str(hook.key) for hook in self._post.hooks])
         held_back = (
             f"Held back until all objects are ready, as {self._post.name} hooks: {hooks}. "
             f"If an object needs one of them, patch the annotation {APPLY_ORDER} of that hook to 0"
         )
-        return after_apply(plan._replace(held_back=". ".join(filter(None, (plan.held_back, held_back)))))
+        return apply_outcome(plan._replace(held_back=". ".join(filter(None, (plan.held_back, held_back)))))
 
-    async def _after(self) -> Result | None:
-        unfinished = await self._run(self._post)
-        lasts = isinstance(unfinished, Outcome) and unfinished.after is None and not unfinished.throttled
-        if lasts and not any(hook.key in self._desired.objects for hook in self._post.hooks):
-            await self._advance(HOOK_WAVE)  # a hook that hangs or has failed must not end the repair of drift
+    async def _run_post_hooks(self) -> Result | None:
+        unfinished = await self._run_hooks(self._post)
+        is_stuck = isinstance(unfinished, Outcome) and unfinished.requeue_after is None and not unfinished.throttled
+        if is_stuck and not any(hook.key in self._desired.objects for hook in self._post.hooks):
+            await self._apply_waves(HOOK_WAVE)  # a hook that hangs or has failed must not end the repair of drift
         return unfinished
 
-    async def _rest(self) -> Result:
-        plan = await self._advance(None)
+    async def _apply_rest_and_prune(self) -> Result:
+        plan = await self._apply_waves(None)
         if isinstance(plan, KubeFailure):
             return plan
         if _is_applied(plan):
-            self.operation = self.operation.at(OperationStage.DONE)
-        return after_apply(plan)
+            self.operation = self.operation.with_stage(OperationStage.DONE)
+        return apply_outcome(plan)
 
-    async def _advance(self, until: int | None) -> Plan | KubeFailure:
-        plan = await self._rollout.advance(self.component, self._desired.objects, until)
+    async def _apply_waves(self, until: int | None) -> Plan | KubeFailure:
+        plan = await self._rollout.apply_waves(self.component, self._desired.objects, until)
         if isinstance(plan, Plan):
             self.component = self.component.with_inventory(plan.inventory)
         return plan
 
-    async def _run(self, event: Event) -> Result | None:
+    async def _run_hooks(self, event: HookEvent) -> Result | None:
         plan = await self._rollout.run_hooks(self.component, event)
         if isinstance(plan, KubeFailure):
             return plan
         self.component = self.component._replace(hooks=plan.inventory)
-        return None if plan.done else during_hooks(plan)
+        return None if plan.done else hooks_outcome(plan)
 
-    def _event(self, name: str) -> Event:
+    def _hook_event(self, name: str) -> HookEvent:
         component = self.component
-        return Event(name, self.operation.revision, self._desired.hooks.get(name, ()), component.uid, component.timeout)
+        return HookEvent(
+            name, self.operation.revision, self._desired.hooks.get(name, ()), component.uid, component.timeout
+        )
 
 
 def _is_applied(plan: Plan) -> bool:

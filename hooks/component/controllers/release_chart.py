@@ -13,73 +13,73 @@ from codecs import BOM_UTF8
 from collections.abc import Mapping
 from typing import Any
 
-from hooks.component.render.helm.ignore import not_helmignored
+from hooks.component.render.helm.ignore import apply_helmignore
 from hooks.meta.objects import Raw
 from hooks.reading.documents import read_map
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 
 _TEMPLATE = re.compile(r"templates/(?!\.)")
-_LARGEST = 2**20
+_MAX_PARSED_BYTES = 2**20
 """Bytes of a file that is parsed for the comparison."""
 
 
 def is_same_chart(recorded: Any, source: Mapping[str, str | bytes]) -> bool | None:
     """Says whether the chart in the source is the recorded one. Returns None if either cannot be read."""
-    files = {name: _as_loaded(content) for name, content in source.items()}
+    files = {name: _without_bom(content) for name, content in source.items()}
     try:
         return (
             _has_same_files(recorded, files)
             and _has_same_metadata(recorded, files)
             and _has_same_defaults(recorded, files)
         )
-    except (KeyError, TypeError, ValueError, AttributeError, RecursionError, Unreadable):
+    except (KeyError, TypeError, ValueError, AttributeError, RecursionError, InvalidFileError):
         return None
 
 
-def _as_loaded(content: str | bytes) -> bytes:
+def _without_bom(content: str | bytes) -> bytes:
     return (content.encode() if isinstance(content, str) else content).removeprefix(BOM_UTF8)
 
 
 def _has_same_files(recorded: Raw, files: Mapping[str, bytes]) -> bool:
     """Sources omit files such as pictures, so only a template counts as added or removed."""
     entries = (*(recorded["templates"] or ()), *(recorded.get("files") or ()))
-    theirs = {entry["name"]: b64decode(entry.get("data") or "") for entry in entries}
+    in_release = {entry["name"]: b64decode(entry.get("data") or "") for entry in entries}
     if any(
         files[name] != content
-        for name, content in theirs.items()
+        for name, content in in_release.items()
         if name in files and not name.startswith("requirements.")
     ):
         return False
-    added, removed = not_helmignored(files).keys() - theirs.keys(), theirs.keys() - files.keys()
+    added, removed = apply_helmignore(files).keys() - in_release.keys(), in_release.keys() - files.keys()
     schemas = b64decode(recorded.get("schema") or ""), files.get("values.schema.json", b"")
     return not any(map(_TEMPLATE.match, added | removed)) and schemas[0] == schemas[1]
 
 
 def _has_same_metadata(recorded: Raw, files: Mapping[str, bytes]) -> bool:
     """Flux appends build metadata to the version, and Helm replaces line breaks in texts."""
-    ours, theirs = _parse(files, "Chart.yaml"), recorded["metadata"]
+    in_source, in_release = _parse_yaml(files, "Chart.yaml"), recorded["metadata"]
 
-    def normalized(name: str, value: object) -> list[str]:
+    def normalize(name: str, value: object) -> list[str]:
         return (str(value).partition("+")[0] if name == "version" else str(value)).split()
 
-    compared = (name for name, value in ours.items() if isinstance(value, str) and name in theirs)
-    return all(normalized(name, ours[name]) == normalized(name, theirs[name]) for name in compared)
+    compared = (name for name, value in in_source.items() if isinstance(value, str) and name in in_release)
+    return all(normalize(name, in_source[name]) == normalize(name, in_release[name]) for name in compared)
 
 
 def _has_same_defaults(recorded: Raw, files: Mapping[str, bytes]) -> bool:
     """Helm merges the defaults of subcharts into the recorded ones, so those may have more."""
-    ours, theirs = json.loads(json.dumps(_parse(files, "values.yaml"))), recorded.get("values") or {}
+    in_source, in_release = json.loads(json.dumps(_parse_yaml(files, "values.yaml"))), recorded.get("values") or {}
     has_subcharts = any(name.startswith("charts/") for name in files)
-    return _is_within(ours, theirs) and (has_subcharts or _is_within(theirs, ours))
+    return _is_subset(in_source, in_release) and (has_subcharts or _is_subset(in_release, in_source))
 
 
-def _is_within(part: Any, whole: Any) -> bool:
+def _is_subset(part: Any, whole: Any) -> bool:
     if isinstance(part, dict) and isinstance(whole, dict):
-        return all(_is_within(value, whole.get(name)) for name, value in part.items())
+        return all(_is_subset(value, whole.get(name)) for name, value in part.items())
     return part is None or bool(part == whole) or (isinstance(part, int) and float(part) == whole)
 
 
-def _parse(files: Mapping[str, bytes], name: str) -> Raw:
-    if len(content := files.get(name, b"")) > _LARGEST:
+def _parse_yaml(files: Mapping[str, bytes], name: str) -> Raw:
+    if len(content := files.get(name, b"")) > _MAX_PARSED_BYTES:
         raise ValueError(name)
     return read_map(name, content)

@@ -12,7 +12,7 @@ from secrets import token_bytes
 
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import Confirmation, confirmed
+from hooks.component.engine.read.confirmation import Confirmation, confirmed_tokens
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.fault import BadInput
@@ -20,72 +20,78 @@ from hooks.component.sources.secrets import SECRET
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.resources import Resource
+from hooks.meta.resources import ApiResource
 
 KEY_BYTES = 32
 NEW_KEY = "new-key"
-RESTORED = "restored:"
+RESTORED_PREFIX = "restored:"
 """In the annotation, before the fingerprint from a backup."""
 
 
-class Seed:
+class RandomSeed:
     """The seed of one pass. `fingerprint` is set as soon as `read` has returned it."""
 
     def __init__(self, component: Component, ports: Ports, deadline: Deadline) -> None:
         self._component = component
         self._ports = ports
         self._deadline = deadline
-        self._secret = f"the Secret {ports.namespace}/{KEY_SECRET}"
-        self._restored = [one.removeprefix(RESTORED) for one in confirmed(component) if one.startswith(RESTORED)]
+        self._secret_label = f"the Secret {ports.namespace}/{KEY_SECRET}"
+        self._restored = [
+            token.removeprefix(RESTORED_PREFIX)
+            for token in confirmed_tokens(component)
+            if token.startswith(RESTORED_PREFIX)
+        ]
         self.expected = component.status.keyFingerprint or next(iter(self._restored), None)
         """The fingerprint of the seed that made the present values, if it is known."""
         self.fingerprint: str | None = None
 
     async def read(self) -> bytes | KubeFailure:
         """Returns the seed. Raises BadInput if it is not the expected one, unless the user has confirmed that."""
-        renewal = Confirmation(NEW_KEY, self.expected)
-        bound = self.expected is not None and not renewal.given(self._component)
-        otherwise = f"Or, to replace all generated passwords and keys, {renewal.advice}"
+        confirmation = Confirmation(NEW_KEY, self.expected)
+        must_match = self.expected is not None and not confirmation.is_given(self._component)
+        otherwise = f"Or, to replace all generated passwords and keys, {confirmation.advice}"
         found = await self._ports.objects.get(SECRET, self._ports.namespace, KEY_SECRET, self._deadline)
-        if found is None and bound:  # a new key would be in the way of the backup
-            raise BadInput(f"{self._secret} with the random key is missing: restore it from a backup. {otherwise}")
-        found = found or await self._create()
+        if found is None and must_match:  # a new key would be in the way of the backup
+            raise BadInput(
+                f"{self._secret_label} with the random key is missing: restore it from a backup. {otherwise}"
+            )
+        found = found or await self._create_key()
         if isinstance(found, KubeFailure):
             return found
         key = b64decode((found.get("data") or {}).get("key", ""))
         if len(key) < KEY_BYTES:
-            raise BadInput(f"{self._secret} needs {KEY_BYTES} random bytes in its key `key`: restore it")
+            raise BadInput(f"{self._secret_label} needs {KEY_BYTES} random bytes in its key `key`: restore it")
         # A backup wins over a seed that the Component got before it was annotated.
-        known = (*self._restored, self.expected)
-        proven = next((one for one in known if one and one == self._signed(key, _uid(one))), None)
-        if bound and not proven and self._ports.knows_key():
+        candidates = (*self._restored, self.expected)
+        verified = next((value for value in candidates if value and value == self._sign(key, _uid_of(value))), None)
+        if must_match and not verified and self._ports.knows_key():
             raise BadInput(
-                f"{self._secret} has another random key than the one that made the passwords of this Component "
+                f"{self._secret_label} has another random key than the one that made the passwords of this Component "
                 f"(fingerprint {self.expected}): delete that Secret and restore it from a backup. {otherwise}"
             )
-        uid = _uid(proven) if proven else self._component.uid
-        self.fingerprint = self._signed(key, uid)
+        uid = _uid_of(verified) if verified else self._component.uid
+        self.fingerprint = self._sign(key, uid)
         return hmac.digest(key, uid.encode(), "sha256")
 
-    def _signed(self, key: bytes, uid: str) -> str:
+    def _sign(self, key: bytes, uid: str) -> str:
         seed = hmac.digest(key, uid.encode(), "sha256")
         name = f"fingerprint of {self._component.namespace}/{self._component.name}"
         return f"{uid}.{hmac.digest(seed, name.encode(), 'sha256').hex()[:32]}"
 
-    async def _create(self) -> Raw | KubeFailure:
+    async def _create_key(self) -> Raw | KubeFailure:
         """Creates the key. The first replica that needs it wins."""
         objects, namespace = self._ports.objects, self._ports.namespace
         # Hooks outside the cluster have no Namespace yet. If this fails, the next request says why.
         await objects.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self._deadline)
         content = {"immutable": True, "data": {"key": b64encode(token_bytes(KEY_BYTES)).decode()}}
         secret = _manifest(SECRET, name=KEY_SECRET, namespace=namespace) | content
-        made = await objects.create(SECRET, secret, self._deadline)
-        return KubeFailure(made.text) if isinstance(made, Stale) else made
+        result = await objects.create(SECRET, secret, self._deadline)
+        return KubeFailure(result.text) if isinstance(result, Stale) else result
 
 
-def _uid(fingerprint: str) -> str:
+def _uid_of(fingerprint: str) -> str:
     return fingerprint.partition(".")[0]
 
 
-def _manifest(resource: Resource, **metadata: str) -> Raw:
+def _manifest(resource: ApiResource, **metadata: str) -> Raw:
     return {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata}

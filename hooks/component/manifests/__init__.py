@@ -3,8 +3,8 @@
 `hooks.cli.generate` writes the files; local mode applies the same CustomResourceDefinitions.
 """
 
-from hooks.component.manifests.files import BANNER, FOLDERS, generated
-from hooks.component.manifests.kinds import crds, served
+from hooks.component.manifests.files import BANNER, FOLDERS, generate_files
+from hooks.component.manifests.kinds import crds, served_kinds
 from hooks.component.names import operator_names as names
 
-__all__ = ["BANNER", "FOLDERS", "crds", "generated", "names", "served"]
+__all__ = ["BANNER", "FOLDERS", "crds", "generate_files", "names", "served_kinds"]

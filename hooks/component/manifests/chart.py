@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from hooks.component.manifests.kinds import crds
-from hooks.component.manifests.rights import hooks_rights, metacontroller_rights, narrow_rules
+from hooks.component.manifests.rights import narrow_rules, operator_rbac, watch_rbac
 from hooks.component.manifests.values import VALUES
 from hooks.component.names import NAME, operator_names
-from hooks.manifests.chart import readme, schema, values
-from hooks.manifests.chart_parts import SHARED, role_rules, shared_files
+from hooks.manifests.chart import render_readme, render_schema, render_values
+from hooks.manifests.chart_parts import SHARED_FOLDER, role_rules, shared_chart_files
 from hooks.manifests.text import banner
 
 CHART = f"helm/{NAME}"
-FOLDERS = (f"{CHART}/generated", f"{CHART}/{SHARED}")
+FOLDERS = (f"{CHART}/generated", f"{CHART}/{SHARED_FOLDER}")
 _BANNER = banner("hooks/component/manifests")
-_BEFORE = """# Helm chart of the Component operator
+_README_INTRO = """# Helm chart of the Component operator
 
 This chart installs the webhooks, the three CRDs, the RBAC objects and the CompositeControllers. A cluster can have only
 one release of it. [Install the Component operator](../../docs/how-to/component-install.md) describes all steps.
@@ -27,7 +27,7 @@ helm install component-operator ./helm/component-operator --namespace component-
   --set hookAuth.token.existingSecret=component-hook-token
 ```
 """
-_AFTER = """## Good to know
+_README_NOTES = """## Good to know
 
 - The chart generates no secrets. The same values always give the same manifests.
 - A change of `options` replaces the Pods. [Settings](../../docs/reference/component-operator/settings.md) describes
@@ -36,13 +36,13 @@ _AFTER = """## Good to know
 """
 
 
-def files() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     names = operator_names()
-    rules = role_rules(names, hooks_rights(names), metacontroller_rights(names)) | {"narrow": narrow_rules(names)}
+    rules = role_rules(names, operator_rbac(names), watch_rbac(names)) | {"narrow": narrow_rules(names)}
     return {
-        **shared_files(_BANNER, CHART, "component", names, crds(), rules, VALUES),
-        f"{CHART}/values.yaml": values(_BANNER, VALUES),
-        f"{CHART}/values.schema.json": schema(_BANNER, VALUES),
-        f"{CHART}/README.md": readme(_BANNER, _BEFORE, VALUES, _AFTER),
+        **shared_chart_files(_BANNER, CHART, "component", names, crds(), rules, VALUES),
+        f"{CHART}/values.yaml": render_values(_BANNER, VALUES),
+        f"{CHART}/values.schema.json": render_schema(_BANNER, VALUES),
+        f"{CHART}/README.md": render_readme(_BANNER, _README_INTRO, VALUES, _README_NOTES),
     }

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from hooks.component.manifests import chart
-from hooks.component.manifests.kinds import served
-from hooks.component.manifests.pages import pages
-from hooks.component.manifests.rights import hooks_rights, metacontroller_rights
+from hooks.component.manifests.kinds import served_kinds
+from hooks.component.manifests.pages import generate_pages
+from hooks.component.manifests.rights import operator_rbac, watch_rbac
 from hooks.component.names import operator_names
-from hooks.manifests.files import Folders, Operator, operator_files
+from hooks.manifests.files import OperatorManifests, OutputFolders, operator_files
 from hooks.manifests.text import banner
 
 BANNER = banner("hooks/component/model")
-_FOLDERS = Folders(
+_FOLDERS = OutputFolders(
     "component-operator/crds",
     "component-operator/metacontroller",
     "docs/reference/component-operator/kinds",
@@ -20,8 +20,8 @@ _FOLDERS = Folders(
 FOLDERS = (*_FOLDERS, *chart.FOLDERS)
 
 
-def generated() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
-    names, kinds = operator_names(), served()
-    operator = Operator(names, kinds, hooks_rights(names), metacontroller_rights(names), pages(BANNER, kinds))
-    return operator_files(BANNER, _FOLDERS, operator) | chart.files()
+    names, kinds = operator_names(), served_kinds()
+    operator = OperatorManifests(names, kinds, operator_rbac(names), watch_rbac(names), generate_pages(BANNER, kinds))
+    return operator_files(BANNER, _FOLDERS, operator) | chart.generate_files()

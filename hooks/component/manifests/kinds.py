@@ -9,53 +9,53 @@ from hooks.component.model.blueprint import BlueprintSpec, BlueprintStatus, Blue
 from hooks.component.model.names import GROUP, VERSION
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import ComponentStatus
-from hooks.manifests import Served, custom_resource_definition
-from hooks.manifests.schema import Schema, structural, without
-from hooks.manifests.served import column
+from hooks.manifests import ServedKind, custom_resource_definition
+from hooks.manifests.schema import Schema, strip_keyword, structural_schema
+from hooks.manifests.served import printer_column
 from hooks.meta.objects import Raw
 
-_AGE = column("Age", ".metadata.creationTimestamp", "date")
+_AGE = printer_column("Age", ".metadata.creationTimestamp", "date")
 
 
 def crds() -> list[Raw]:
     """Returns the CustomResourceDefinition of each kind."""
-    return [custom_resource_definition(GROUP, VERSION, kind) for kind in served()]
+    return [custom_resource_definition(GROUP, VERSION, kind) for kind in served_kinds()]
 
 
-def served() -> tuple[Served, ...]:
+def served_kinds() -> tuple[ServedKind, ...]:
     """Returns the description of each kind.
 
     Blueprints need a status subresource: without one, Metacontroller does not start their controller.
     """
-    component = Served(
-        names=_names("Component"),
+    component = ServedKind(
+        names=_crd_names("Component"),
         columns=[
-            column("State", ".status.state"),
-            column("Reason", '.status.conditions[?(@.type=="Ready")].reason'),
+            printer_column("State", ".status.state"),
+            printer_column("Reason", '.status.conditions[?(@.type=="Ready")].reason'),
             _AGE,
-            column("Message", '.status.conditions[?(@.type=="Ready")].message', priority=1),
+            printer_column("Message", '.status.conditions[?(@.type=="Ready")].message', priority=1),
         ],
-        spec=without(structural(ComponentSpec), "default"),
+        spec=strip_keyword(structural_schema(ComponentSpec), "default"),
         status=_component_status(),
         samples=samples.COMPONENTS,
     )
-    blueprint = Served(
-        names=_names("Blueprint"),
+    blueprint = ServedKind(
+        names=_crd_names("Blueprint"),
         columns=[_AGE],
-        spec=structural(BlueprintSpec),
-        status=structural(BlueprintStatus),
+        spec=structural_schema(BlueprintSpec),
+        status=structural_schema(BlueprintStatus),
         samples=samples.BLUEPRINTS,
     )
-    version = Served(
-        names=_names("BlueprintVersion"),
+    version = ServedKind(
+        names=_crd_names("BlueprintVersion"),
         columns=[_AGE],
-        spec=structural(BlueprintVersionSpec),
+        spec=structural_schema(BlueprintVersionSpec),
         selectable=[".spec.blueprint"],
     )
     return component, blueprint, version
 
 
-def _names(kind: str) -> dict[str, Any]:
+def _crd_names(kind: str) -> dict[str, Any]:
     singular = kind.lower()
     return {"kind": kind, "listKind": f"{kind}List", "plural": f"{singular}s", "singular": singular}
 
@@ -66,7 +66,7 @@ def _component_status() -> Schema:
     `observedGeneration` is -1 by default. Otherwise some tools regard a new Component without a status as ready.
     Inventory and operation have no enums: they must stay valid if another version of the operator wrote them.
     """
-    schema = without(structural(ComponentStatus), "default")
+    schema = strip_keyword(structural_schema(ComponentStatus), "default")
     fields = schema["properties"]
-    fields = fields | {name: without(fields[name], "enum") for name in ("inventory", "operation")}
+    fields = fields | {name: strip_keyword(fields[name], "enum") for name in ("inventory", "operation")}
     return {**schema, "properties": fields, "default": {"observedGeneration": -1}}

@@ -13,23 +13,23 @@ from hooks.meta.objects import Raw
 
 _WATCHED = (("apps", ["deployments", "statefulsets", "daemonsets"]), ("batch", ["jobs"]))
 """Workloads of a Component. Their changes trigger a pass, so that it notices at once when they are ready."""
-_REASON = "A Component can contain objects of any kind, and the webhooks read, write and delete them."
+_WILDCARD_REASON = "A Component can contain objects of any kind, and the webhooks read, write and delete them."
 
 
-def hooks_rights(names: OperatorNames, namespaces: Sequence[str] = ()) -> list[Raw]:
+def operator_rbac(names: OperatorNames, namespaces: Sequence[str] = ()) -> list[Raw]:
     """Returns the webhooks' ServiceAccount with all rights, because the objects of a Component are of any kind.
 
     With `namespaces`, it can reach such objects only as one of the ServiceAccounts in these Namespaces.
     """
     if namespaces:
         rules = narrow_rules(names)
-        places = [(names.namespace, "key"), *((namespace, "components") for namespace in namespaces)]
-        roles = (namespace_rbac(names, place, f"{names.account}-{role}", rules[role]) for place, role in places)
+        scopes = [(names.namespace, "key"), *((namespace, "components") for namespace in namespaces)]
+        roles = (namespace_rbac(names, scope, f"{names.service_account}-{role}", rules[role]) for scope, role in scopes)
         return [*account_rbac(names, rules["cluster"]), *(item for pair in roles for item in pair)]
     everything = {"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]}
     account, role, binding = account_rbac(names, [everything])
-    explained = {**role["metadata"], "annotations": {"kubernetes.io/description": _REASON}}
-    return [account, {**role, "metadata": explained}, binding]
+    annotated = {**role["metadata"], "annotations": {"kubernetes.io/description": _WILDCARD_REASON}}
+    return [account, {**role, "metadata": annotated}, binding]
 
 
 def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
@@ -58,5 +58,5 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
     }
 
 
-def metacontroller_rights(names: OperatorNames) -> list[Raw]:
+def watch_rbac(names: OperatorNames) -> list[Raw]:
     return metacontroller_rbac(names, (*_WATCHED, (flux.GROUP, [kind.plural for kind in flux.KINDS])))

@@ -2,21 +2,21 @@
 
 from __future__ import annotations
 
-from hooks.component.model.spec import Part, Texts
+from hooks.component.model.spec import ApiModel, StringMap
 
 
-class BlueprintSpec(Part):
+class BlueprintSpec(ApiModel):
     """Files that Components can use as their source."""
 
-    files: Texts = None
+    files: StringMap = None
     """Text of each file by its path."""
-    binaryFiles: Texts = None
+    binaryFiles: StringMap = None
     """Further files by their path, in base64: packed subcharts, pictures, and text that is not UTF-8."""
     secretFilesDigest: str | None = None
     """Set by deploy --secret-files: further files are in the Secret blueprint-files-NAME, and have this digest."""
 
 
-class BlueprintStatus(Part):
+class BlueprintStatus(ApiModel):
     """Observed state of a Blueprint."""
 
     observedGeneration: int | None = None
@@ -25,7 +25,7 @@ class BlueprintStatus(Part):
     """What the deletion waits for."""
 
 
-class BlueprintVersionSpec(Part):
+class BlueprintVersionSpec(ApiModel):
     """A version of a Blueprint. The operator creates it and deletes it when no Component uses it."""
 
     blueprint: str

@@ -6,12 +6,12 @@ import json
 from enum import Enum, auto
 from typing import NamedTuple
 
-from hooks.meta.text import NAMED, one_line, sentence
+from hooks.meta.text import MAX_LISTED, capitalize, one_line
 
-_LONGEST = 60
+_MAX_VALUE_LENGTH = 60
 
 
-class Cause(Enum):
+class FaultCause(Enum):
     MISSING = auto()
     """The source or a Secret is not there yet, or not in the version that the spec asks for."""
     VERSION_GONE = auto()
@@ -26,29 +26,29 @@ class Cause(Enum):
 class Fault(NamedTuple):
     """`text` is for the status."""
 
-    reason: Cause
+    cause: FaultCause
     text: str
     details: tuple[str, ...] = ()
     """Every fault of a set of manifests. `text` names only the first few."""
 
 
 def missing(text: str) -> Fault:
-    return Fault(Cause.MISSING, text)
+    return Fault(FaultCause.MISSING, text)
 
 
 def refused(text: str) -> Fault:
-    return Fault(Cause.REFUSED, text)
+    return Fault(FaultCause.REFUSED, text)
 
 
 def invalid(*texts: str) -> Fault:
     """Returns all faults of a set of manifests, one sentence each."""
-    more = len(texts) - NAMED
+    more = len(texts) - MAX_LISTED
     end = () if more <= 0 else (f"{more} more {'fault' if more == 1 else 'faults'}",)
-    return Fault(Cause.REFUSED, ". ".join((*map(sentence, texts[:NAMED]), *end)), texts)
+    return Fault(FaultCause.REFUSED, ". ".join((*map(capitalize, texts[:MAX_LISTED]), *end)), texts)
 
 
-def shown(value: object) -> str:
+def format_value(value: object) -> str:
     """Returns a JSON value for a text; of lists and objects only the type."""
     if isinstance(value, dict | list):
         return "an object" if isinstance(value, dict) else "a list"
-    return one_line(json.dumps(value, ensure_ascii=False), _LONGEST)
+    return one_line(json.dumps(value, ensure_ascii=False), _MAX_VALUE_LENGTH)

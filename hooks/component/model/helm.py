@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from hooks.meta.objects import Raw
 
-EVENTS = frozenset(f"{moment}-{what}" for moment in ("pre", "post") for what in ("install", "upgrade", "delete"))
+EVENTS = frozenset(f"{moment}-{action}" for moment in ("pre", "post") for action in ("install", "upgrade", "delete"))
 ROLLBACK_EVENTS = frozenset({"pre-rollback", "post-rollback"})
 BEFORE_CREATION, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
 
@@ -16,6 +16,6 @@ def annotations_of(obj: Raw) -> Raw:
     return found if isinstance(found, dict) else {}
 
 
-def words(obj: Raw, annotation: str) -> frozenset[str]:
+def annotation_values(obj: Raw, annotation: str) -> frozenset[str]:
     """Reads an annotation that is a list with commas."""
     return frozenset(word.strip().lower() for word in str(annotations_of(obj).get(annotation) or "").split(",")) - {""}

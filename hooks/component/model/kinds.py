@@ -16,11 +16,11 @@ API_SERVICE = ("apiregistration.k8s.io", "APIService")
 STATEFUL_SET = ("apps", "StatefulSet")
 PVC = ("", "PersistentVolumeClaim")
 JOB, POD = ("batch", "Job"), ("", "Pod")
-RUNS = frozenset({JOB, POD})
+RUN_KINDS = frozenset({JOB, POD})
 """Kinds whose objects do their work once."""
-CONTAINERS = frozenset({NAMESPACE, CRD, ("arubacloud.com", "Project")})
+CONTAINER_KINDS = frozenset({NAMESPACE, CRD, ("arubacloud.com", "Project")})
 """Kinds whose deletion deletes other objects too."""
-WITH_DATA = CONTAINERS | {
+DATA_KINDS = CONTAINER_KINDS | {
     STATEFUL_SET,
     (GROUP, "Component"),
     PVC,
@@ -34,10 +34,10 @@ WITH_DATA = CONTAINERS | {
 
 def may_hold_data(key: Key) -> bool:
     """Says whether objects of this kind hold data, or usually own PVCs, as the custom objects of a database do."""
-    return key[:2] in WITH_DATA or ("." in key.group and not key.group.endswith(".k8s.io"))
+    return key[:2] in DATA_KINDS or ("." in key.group and not key.group.endswith(".k8s.io"))
 
 
-def deletes_claims(obj: Raw, when: Literal["whenDeleted", "whenScaled"]) -> bool:
+def deletes_pvcs(obj: Raw, when: Literal["whenDeleted", "whenScaled"]) -> bool:
     """Says whether the object is a StatefulSet whose PVCs Kubernetes deletes in this case."""
     spec = obj.get("spec") if Key.of(obj)[:2] == STATEFUL_SET else None
     if not isinstance(spec, dict) or not spec.get("volumeClaimTemplates"):
@@ -46,7 +46,7 @@ def deletes_claims(obj: Raw, when: Literal["whenDeleted", "whenScaled"]) -> bool
     return isinstance(policy, dict) and policy.get(when) == "Delete"
 
 
-def has_time_to_live(job: Raw) -> bool:
+def has_ttl(job: Raw) -> bool:
     spec = job.get("spec")
     return isinstance(spec, dict) and spec.get("ttlSecondsAfterFinished") is not None
 
@@ -56,18 +56,18 @@ def selected_types(selectors: Iterable[TypeSelector]) -> tuple[ManagedType, ...]
     return tuple(ManagedType(group=selector.group, version="*", kind=selector.kind) for selector in selectors)
 
 
-def manages(managed_types: Iterable[ManagedType], group: str, version: str, kind: str) -> bool:
+def covers_kind(managed_types: Iterable[ManagedType], group: str, version: str, kind: str) -> bool:
     """Says whether one of the types covers this kind.
 
     `*` stands for any version, kind or group, and `*.example.com` for the groups below example.com.
     """
     for managed in managed_types:
-        if managed.kind in ("*", kind) and managed.version in ("*", version) and _covers(managed.group, group):
+        if managed.kind in ("*", kind) and managed.version in ("*", version) and _matches_group(managed.group, group):
             return True
     return False
 
 
-def _covers(pattern: str, group: str) -> bool:
+def _matches_group(pattern: str, group: str) -> bool:
     if pattern in ("*", group):
         return True
     return pattern.startswith("*.") and "*" not in pattern[1:] and group.endswith(pattern[1:])

@@ -84,15 +84,15 @@ def read_policy(policy: type[P], text: str) -> P | None:
 
     None means that the text is empty or `default`, an old word for it. Raises ValueError for any other text.
     """
-    wanted = kebab(text.strip())
+    wanted = to_kebab(text.strip())
     if wanted in ("", "default"):
         return None
     for value in policy:
-        if kebab(value) == wanted:
+        if to_kebab(value) == wanted:
             return value
-    raise ValueError(f"expected one of {', '.join(map(kebab, policy))}")
+    raise ValueError(f"expected one of {', '.join(map(to_kebab, policy))}")
 
 
-def kebab(text: str) -> str:
+def to_kebab(text: str) -> str:
     """Converts `IfUnowned` and `ifUnowned` to `if-unowned`."""
     return re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "-", text).lower()

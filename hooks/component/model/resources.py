@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from hooks.component.model.names import GROUP, VERSION
-from hooks.meta.resources import Resource
+from hooks.meta.resources import ApiResource
 
-COMPONENT = Resource(GROUP, VERSION, "Component", "components", namespaced=True)
-BLUEPRINT = Resource(GROUP, VERSION, "Blueprint", "blueprints", namespaced=True)
-BLUEPRINT_VERSION = Resource(GROUP, VERSION, "BlueprintVersion", "blueprintversions", namespaced=True)
+COMPONENT = ApiResource(GROUP, VERSION, "Component", "components", namespaced=True)
+BLUEPRINT = ApiResource(GROUP, VERSION, "Blueprint", "blueprints", namespaced=True)
+BLUEPRINT_VERSION = ApiResource(GROUP, VERSION, "BlueprintVersion", "blueprintversions", namespaced=True)
 
-NAMESPACES = Resource("", "v1", "Namespace", "namespaces", namespaced=False)
-LEASES = Resource("coordination.k8s.io", "v1", "Lease", "leases", namespaced=True)
+NAMESPACES = ApiResource("", "v1", "Namespace", "namespaces", namespaced=False)
+LEASES = ApiResource("coordination.k8s.io", "v1", "Lease", "leases", namespaced=True)
 WORKLOADS = (
-    Resource("apps", "v1", "Deployment", "deployments", namespaced=True),
-    Resource("apps", "v1", "StatefulSet", "statefulsets", namespaced=True),
-    Resource("apps", "v1", "DaemonSet", "daemonsets", namespaced=True),
-    Resource("batch", "v1", "Job", "jobs", namespaced=True),
+    ApiResource("apps", "v1", "Deployment", "deployments", namespaced=True),
+    ApiResource("apps", "v1", "StatefulSet", "statefulsets", namespaced=True),
+    ApiResource("apps", "v1", "DaemonSet", "daemonsets", namespaced=True),
+    ApiResource("batch", "v1", "Job", "jobs", namespaced=True),
 )
 """Their changes start a pass of their Component, so that it notices at once when they are ready."""

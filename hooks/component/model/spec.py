@@ -14,18 +14,18 @@ from hooks.component.model.policies import (
 )
 
 Duration = Annotated[str, Field(json_schema_extra={"pattern": r"^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$"})]
-Name = Annotated[str, Field(min_length=1)]
-Texts = Annotated[dict[str, str] | None, Field(json_schema_extra={"nullable": True})]
+NonEmptyStr = Annotated[str, Field(min_length=1)]
+StringMap = Annotated[dict[str, str] | None, Field(json_schema_extra={"nullable": True})]
 """Texts by name. When a server-side apply empties such a map, the API server makes it null and then validates it."""
 
 
-class Part(BaseModel):
+class ApiModel(BaseModel):
     """Base of all parts of the API."""
 
     model_config = ConfigDict(frozen=True, extra="ignore", use_attribute_docstrings=True)
 
 
-class ObjectRef(Part):
+class ObjectRef(ApiModel):
     """A reference to an object that can be in another Namespace."""
 
     name: str
@@ -34,24 +34,24 @@ class ObjectRef(Part):
     """Namespace of the object; the default is that of the Component."""
 
 
-class SecretRef(Part):
+class SecretRef(ApiModel):
     """A reference to a Secret in the Component's Namespace."""
 
-    name: Name
+    name: NonEmptyStr
     """Name of the Secret."""
 
 
 class SecretKeyRef(SecretRef):
     """A reference to a key of a Secret in the Component's Namespace."""
 
-    key: Name | None = None
+    key: NonEmptyStr | None = None
     """Key in the Secret."""
 
 
-class DataRef(Part):
+class DataRef(ApiModel):
     """A reference to a Secret or a ConfigMap in the Component's Namespace."""
 
-    name: Name
+    name: NonEmptyStr
     """Name of the Secret or ConfigMap."""
     kind: Literal["Secret", "ConfigMap"] = "Secret"
     """Kind of the object; the default is Secret."""
@@ -60,11 +60,11 @@ class DataRef(Part):
 class DataKeyRef(DataRef):
     """A reference to a key of a Secret or a ConfigMap in the Component's Namespace."""
 
-    key: Name | None = None
+    key: NonEmptyStr | None = None
     """Key in the Secret or ConfigMap."""
 
 
-class HttpRepository(Part):
+class HttpRepository(ApiModel):
     """An archive on an HTTP server."""
 
     url: str = ""
@@ -75,7 +75,7 @@ class HttpRepository(Part):
     """Response header with the revision; the default is the digest header."""
 
 
-def _exactly_one(schema: dict[str, Any]) -> None:
+def _require_exactly_one(schema: dict[str, Any]) -> None:
     """Adds the CEL rule that exactly one field of the schema is set."""
     names = list(schema["properties"])
     rule = f"[{', '.join(f'has(self.{name})' for name in names)}].exists_one(given, given)"
@@ -83,10 +83,10 @@ def _exactly_one(schema: dict[str, Any]) -> None:
     schema["x-kubernetes-validations"] = [{"rule": rule, "message": message}]
 
 
-class SourceRef(Part):
+class SourceRef(ApiModel):
     """Where the manifests come from. Set exactly one of these fields."""
 
-    model_config = ConfigDict(json_schema_extra=_exactly_one)
+    model_config = ConfigDict(json_schema_extra=_require_exactly_one)
 
     blueprint: ObjectRef | None = None
     """A Blueprint: files in an object of this cluster."""
@@ -102,7 +102,7 @@ class SourceRef(Part):
     """A HelmChart of Flux."""
 
 
-class Decryption(Part):
+class Decryption(ApiModel):
     """How encrypted files of the source are decrypted."""
 
     provider: str | None = None
@@ -111,7 +111,7 @@ class Decryption(Part):
     """Secret with the private keys: age identities in keys that end with .agekey, PGP keys in keys that end with .asc."""  # noqa: E501 - one sentence, shown whole by kubectl explain
 
 
-class PatchTarget(Part):
+class PatchTarget(ApiModel):
     """Selects the objects that a patch changes. All fields that are set must match."""
 
     group: str | None = None
@@ -130,7 +130,7 @@ class PatchTarget(Part):
     """Selector for annotations, written like a label selector."""
 
 
-class Patch(Part):
+class Patch(ApiModel):
     """A patch for rendered objects."""
 
     patch: str = ""
@@ -139,7 +139,7 @@ class Patch(Part):
     """The objects to change; the default is the object that the patch names."""
 
 
-class Image(Part):
+class Image(ApiModel):
     """Replaces a container image in all rendered objects."""
 
     name: str
@@ -152,10 +152,10 @@ class Image(Part):
     """New digest, which replaces the tag."""
 
 
-class PostBuild(Part):
+class PostBuild(ApiModel):
     """Changes to the rendered objects."""
 
-    substitute: Texts = None
+    substitute: StringMap = None
     """Values for variables of the form ${name} in the rendered objects."""
     substituteFrom: tuple[DataRef, ...] | None = None
     """Secrets and ConfigMaps whose keys are further variables. Values in substitute take precedence."""
@@ -167,7 +167,7 @@ class PostBuild(Part):
     """With Flux, the operator builds a folder, applies patches and substitutes variables as Flux's kustomize-controller does. The default is SAP."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
-class KubeConfig(Part):
+class KubeConfig(ApiModel):
     """Access to another cluster."""
 
     secretRef: SecretKeyRef
@@ -176,7 +176,7 @@ class KubeConfig(Part):
     """Says that the Secret is deleted only with its cluster, as that of a KaaS is. Then no deletion waits for it."""
 
 
-class TypeSelector(Part):
+class TypeSelector(ApiModel):
     """Selects kinds of objects."""
 
     group: str
@@ -185,7 +185,7 @@ class TypeSelector(Part):
     """Kind; * for all."""
 
 
-class IgnoredFields(Part):
+class IgnoredFields(ApiModel):
     """Fields that the operator sets once, and then leaves as they are."""
 
     paths: Annotated[tuple[Annotated[str, Field(max_length=500)], ...], Field(min_length=1, max_length=50)]
@@ -203,12 +203,12 @@ class IgnoredFields(Part):
 Expression = Annotated[str, Field(min_length=1, max_length=2000)]
 
 
-class HealthCheck(Part):
+class HealthCheck(ApiModel):
     """Says in CEL when the objects of a kind are ready. The variables are their top fields, such as status."""
 
-    apiVersion: Name
+    apiVersion: NonEmptyStr
     """API group and version of the kind. Only the group must match."""
-    kind: Name
+    kind: NonEmptyStr
     """Kind."""
     current: Expression
     """True if the object is ready."""
@@ -218,12 +218,12 @@ class HealthCheck(Part):
     """True if the object has failed. It is evaluated before current."""
 
     @property
-    def judges(self) -> tuple[str, str]:
+    def group_kind(self) -> tuple[str, str]:
         """The API group and the kind."""
         return self.apiVersion.rpartition("/")[0], self.kind
 
 
-class RollbackSpec(Part):
+class RollbackSpec(ApiModel):
     """Keeps the last revisions that were ready, and goes back to one if an upgrade fails."""
 
     # Required, because the API server refuses a server-side apply that leaves an object empty.
@@ -235,7 +235,7 @@ class RollbackSpec(Part):
     """If false, only the command rollback goes back; the default is true."""
 
 
-class ComponentSpec(Part):
+class ComponentSpec(ApiModel):
     """Manifests that the operator brings to the cluster, keeps there, and removes again."""
 
     sourceRef: SourceRef
@@ -254,7 +254,7 @@ class ComponentSpec(Part):
     """Release name for charts and templates; the default is the name of the Component."""
     values: Annotated[Any, Field(json_schema_extra={"x-kubernetes-preserve-unknown-fields": True})] = None
     """Parameters for charts and templates, as an object."""
-    valuesFiles: Annotated[tuple[Name, ...], Field(max_length=100)] | None = None
+    valuesFiles: Annotated[tuple[NonEmptyStr, ...], Field(max_length=100)] | None = None
     """Files of the source with parameters, relative to path, or with a leading / to its top folder. Later ones take precedence, and valuesFrom and values over all of them."""  # noqa: E501 - one text, shown whole by kubectl explain
     valuesFrom: tuple[DataKeyRef, ...] | None = None
     """Secrets and ConfigMaps with further parameters as YAML; later ones take precedence, and values over all of them. Without a key, the first of values, values.yaml and values.yml counts."""  # noqa: E501 - one text, shown whole by kubectl explain

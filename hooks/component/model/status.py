@@ -9,7 +9,7 @@ from typing import Annotated, NamedTuple
 from pydantic import Field
 
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
-from hooks.component.model.spec import Part
+from hooks.component.model.spec import ApiModel
 from hooks.meta.objects import Raw
 
 
@@ -105,7 +105,7 @@ class Key(NamedTuple):
         return f"{self.kind} {where}"
 
 
-class ManagedType(Part):
+class ManagedType(ApiModel):
     """A kind that a dependent defines: a CustomResourceDefinition one kind, an APIService a version of a group."""
 
     group: str
@@ -116,7 +116,7 @@ class ManagedType(Part):
     """Kind; * for all."""
 
 
-class HookRun(Part):
+class HookRun(ApiModel):
     """The last run of a Helm hook."""
 
     id: str = ""
@@ -135,7 +135,7 @@ class HookRun(Part):
     """The failed object is deleted automatically, so its absence does not ask for another run."""
 
 
-class Item(Part):
+class Item(ApiModel):
     """One dependent: an object that this Component manages or is about to create."""
 
     group: str
@@ -194,7 +194,7 @@ class Item(Part):
         return f"{self.group}/{self.version}" if self.group else self.version
 
 
-class Artifact(Part):
+class Artifact(ApiModel):
     """A version of a source."""
 
     url: str | None = None
@@ -205,7 +205,7 @@ class Artifact(Part):
     """Its revision."""
 
 
-class SourceStatus(Part):
+class SourceStatus(ApiModel):
     """The version of the source that the operator works with."""
 
     artifact: Artifact | None = None
@@ -214,7 +214,7 @@ class SourceStatus(Part):
     """Digest of the reference to the source."""
 
 
-class SourceWait(Part):
+class SourceWait(ApiModel):
     """The server of the source has asked to wait."""
 
     source: str
@@ -225,7 +225,7 @@ class SourceWait(Part):
     """Time of the next request to this source."""
 
 
-class KeptValue(Part):
+class KeptValue(ApiModel):
     """A key of a Secret whose value Helm has generated. The chart gets it again, in place of a new one."""
 
     replaces: str
@@ -238,7 +238,7 @@ class KeptValue(Part):
     """Key in the Secret."""
 
 
-class Takeover(Part):
+class Takeover(ApiModel):
     """What continues from a release that existed before the Component."""
 
     offset: int
@@ -249,7 +249,7 @@ class Takeover(Part):
     """The files of the chart differ from those of the release, so the take-over is an upgrade without a confirmation."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
-class Revision(Part):
+class Revision(ApiModel):
     """A revision that was ready."""
 
     revision: int
@@ -270,7 +270,7 @@ class Revision(Part):
     """Why the manifests could not be stored."""
 
 
-class Rollback(Part):
+class Rollback(ApiModel):
     """Where a rollback leads, and why."""
 
     to: int
@@ -281,7 +281,7 @@ class Rollback(Part):
     """Short digest of the spec and the annotations. Another one ends the rollback."""
 
 
-class Operation(Part):
+class Operation(ApiModel):
     """The last installation, upgrade, rollback or deletion."""
 
     type: OperationType
@@ -313,21 +313,21 @@ class Operation(Part):
         return f"{self.processingDigest}#{self.retries}" if self.retries else self.processingDigest or ""
 
     @property
-    def release(self) -> int:
+    def release_revision(self) -> int:
         """`.Release.Revision`."""
         return (
             1 if self.type is OperationType.INSTALL else self.revision + (self.takeover.offset if self.takeover else 0)
         )
 
-    def event(self, moment: str) -> str:
+    def hook_event(self, moment: str) -> str:
         """Returns Helm's name for the moment `pre` or `post`."""
         return f"{moment}-{self.type.lower()}"
 
-    def at(self, stage: OperationStage) -> Operation:
+    def with_stage(self, stage: OperationStage) -> Operation:
         return self.model_copy(update={"stage": stage})
 
 
-class ConditionSchema(Part):
+class ComponentCondition(ApiModel):
     """A standard Kubernetes condition."""
 
     type: str
@@ -342,7 +342,7 @@ class ConditionSchema(Part):
     """Explanation of the status."""
 
 
-class ComponentStatus(Part):
+class ComponentStatus(ApiModel):
     """Observed state of a Component."""
 
     observedGeneration: int = -1
@@ -375,7 +375,7 @@ class ComponentStatus(Part):
     """What charts see as .Release.Service; Helm by default. A Component from SAP's operator keeps its name."""
     keyFingerprint: str | None = None
     """Identifies the random key and the UID that made the generated passwords. It is no secret. A restore needs it."""
-    conditions: tuple[ConditionSchema, ...] = ()
+    conditions: tuple[ComponentCondition, ...] = ()
     """The condition Ready."""
     state: State | None = None
     """Coarse state."""

@@ -1,4 +1,4 @@
-"""Counts what this replica does. Names that begin with `RUNTIME` are those of SAP's operator, for its dashboards."""
+"""Counts what this replica does. Names that begin with `SAP_PREFIX` are those of SAP's operator, for its dashboards."""
 
 from __future__ import annotations
 
@@ -10,38 +10,38 @@ from hooks.component.model.status import State
 from hooks.meta.outcomes import KubeFailure
 from hooks.telemetry.metrics import Metrics
 
-RUNTIME = "operator_runtime"
+SAP_PREFIX = "operator_runtime"
 CONTROLLER = "component"
-_STATUS = re.compile(r"Kubernetes API answered ([45][0-9]{2}):")
+_HTTP_STATUS = re.compile(r"Kubernetes API answered ([45][0-9]{2}):")
 
 
 class Counters:
     def __init__(self, metrics: Metrics) -> None:
         count = metrics.counter
-        self._passes = count(f"{RUNTIME}_reconcile", "Passes over Components.", "controller").labels(CONTROLLER)
-        self._errors = count(f"{RUNTIME}_reconcile_errors", "Passes that failed.", "controller", "type")
-        self._requests = count(f"{RUNTIME}_requests", "Requests to all clusters.", "controller", "method")
-        self._operations = count(f"{RUNTIME}_operations", "Reads and writes of dependents.", "controller", "action")
+        self._passes = count(f"{SAP_PREFIX}_reconcile", "Passes over Components.", "controller").labels(CONTROLLER)
+        self._errors = count(f"{SAP_PREFIX}_reconcile_errors", "Passes that failed.", "controller", "type")
+        self._requests = count(f"{SAP_PREFIX}_requests", "Requests to all clusters.", "controller", "method")
+        self._operations = count(f"{SAP_PREFIX}_operations", "Reads and writes of dependents.", "controller", "action")
         self._events = count("events", "Events and notifications.", "to", "outcome")
 
-    def began(self) -> None:
+    def count_pass(self) -> None:
         """Counts a pass."""
         self._passes.inc()
 
-    def ended(self, result: Outcome | KubeFailure) -> None:
+    def count_error(self, result: Outcome | KubeFailure) -> None:
         """Counts a failed pass by the first HTTP status of the Kubernetes API that its message names."""
         if isinstance(result, Outcome) and result.state is not State.ERROR:
             return
-        status = _STATUS.search(result.message if isinstance(result, Outcome) else result.text)
+        status = _HTTP_STATUS.search(result.message if isinstance(result, Outcome) else result.text)
         self._errors.labels(CONTROLLER, status[1] if status else "other").inc()
 
-    def request(self, method: str) -> None:
+    def count_request(self, method: str) -> None:
         self._requests.labels(CONTROLLER, method).inc()
 
-    def operation(self, action: str, count: int = 1) -> None:
+    def count_operation(self, action: str, count: int = 1) -> None:
         self._operations.labels(CONTROLLER, action).inc(count)
 
-    def event(
+    def count_event(
         self, to: Literal["component", "dependent", "receiver"], outcome: Literal["sent", "failed", "dropped"]
     ) -> None:
         self._events.labels(to, outcome).inc()

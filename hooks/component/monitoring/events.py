@@ -12,61 +12,63 @@ from cachetools import TTLCache
 from hooks.component.model.names import GROUP, NAME
 from hooks.component.model.status import Reason, State
 from hooks.component.monitoring.counters import Counters
-from hooks.component.monitoring.notifications import QUEUE_LENGTH, Notifications
-from hooks.kube.events import CREATED, EXISTS, News, compose, create
-from hooks.kube.outbox import Outbox
-from hooks.kube.wire import Wire
-from hooks.meta.conditions import by_type
+from hooks.component.monitoring.notifications import QUEUE_LENGTH, FluxNotifier
+from hooks.kube.events import CREATED, EXISTS, EventContent, build_event, create_event
+from hooks.kube.outbox import SendQueue
+from hooks.kube.wire import KubeTransport
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.objects import Raw
 from hooks.meta.times import parse_time
 
 REPEAT_AFTER = 300.0
 """Seconds until an error that lasts is recorded again. Kubernetes forgets Events, and notifications can get lost."""
-REMEMBERED = 10_000
-STEPS = (Reason.RESTARTING, Reason.PROCESSING, Reason.DELETION_PROCESSING)
+CACHE_SIZE = 10_000
+ROUTINE_REASONS = (Reason.RESTARTING, Reason.PROCESSING, Reason.DELETION_PROCESSING)
 """Reasons that each rollout or deletion passes through. Their Events say no more than the status."""
 
 
-class ComponentEvents:
+class ComponentEventRecorder:
     def __init__(
-        self, wire: Wire, notifications: Notifications, counters: Counters, all_events: Callable[[], bool]
+        self, wire: KubeTransport, notifications: FluxNotifier, counters: Counters, all_events: Callable[[], bool]
     ) -> None:
         self._all_events = all_events
         self._wire = wire
         self._counters = counters
-        self._last: TTLCache[str, str] = TTLCache(REMEMBERED, REPEAT_AFTER, wire.time.monotonic)
+        self._last: TTLCache[str, str] = TTLCache(CACHE_SIZE, REPEAT_AFTER, wire.time.monotonic)
         self.notifications = notifications
-        self.outbox = Outbox(self._send, QUEUE_LENGTH)
+        self.outbox = SendQueue(self._send, QUEUE_LENGTH)
 
     def record(self, component: Raw, status: Raw) -> None:
         """Records an Event and sends a notification, if the next status of the live Component has news."""
         uid, stored, now = component["metadata"]["uid"], component.get("status") or {}, self._wire.time.now()
-        news, annotations = _says(uid, status)
+        notice, annotations = _event_content(uid, status)
         since = parse_time(stored.get("lastObservedAt")) or now
         repeats = max(0, int((now - since).total_seconds() // REPEAT_AFTER))
-        is_new = (news, annotations) != _says(uid, stored)
-        if not is_new and not (news.warning and repeats and uid not in self._last):
+        is_new = (notice, annotations) != _event_content(uid, stored)
+        if not is_new and not (notice.warning and repeats and uid not in self._last):
             return
         # All replicas find the same name, also if the status could not be stored and the pass is repeated.
-        event = compose(component, news, NAME, now, annotations, stored.get("lastObservedAt"), repeats)
+        event = build_event(component, notice, NAME, now, annotations, stored.get("lastObservedAt"), repeats)
         if self._last.get(uid) == event["metadata"]["name"]:
             return
         self._last[uid] = event["metadata"]["name"]
         event["metadata"]["annotations"] = annotations
-        if (news.warning or news.reason not in STEPS or self._all_events()) and not self.outbox.put(event, uid):
-            self._counters.event("component", "dropped")
-        self.notifications.record(component, event, news.message)
+        if (notice.warning or notice.reason not in ROUTINE_REASONS or self._all_events()) and not self.outbox.put(
+            event, uid
+        ):
+            self._counters.count_event("component", "dropped")
+        self.notifications.record(component, event, notice.message)
 
     async def _send(self, event: Raw) -> None:
-        status = await create(self._wire, event)
-        self._counters.event("component", "sent" if status in (CREATED, EXISTS) else "failed")
+        status = await create_event(self._wire, event)
+        self._counters.count_event("component", "sent" if status in (CREATED, EXISTS) else "failed")
 
 
-def _says(uid: str, status: Raw) -> tuple[News, dict[str, str]]:
+def _event_content(uid: str, status: Raw) -> tuple[EventContent, dict[str, str]]:
     """Returns the Event for a status, and its annotations. By the token, Flux tells rollouts of a revision apart."""
-    ready = by_type(status.get("conditions")).get("Ready", {})
-    news = News(status.get("state") == State.ERROR, ready.get("reason", ""), ready.get("message", ""))
-    return news, {
+    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    notice = EventContent(status.get("state") == State.ERROR, ready.get("reason", ""), ready.get("message", ""))
+    return notice, {
         f"{GROUP}/revision": status.get("lastAttemptedRevision") or "",
         f"{GROUP}/token": f"{uid}:{status.get('processingDigest') or ''}",
     }

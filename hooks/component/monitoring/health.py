@@ -8,8 +8,8 @@ from typing import Any
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
-from hooks.component.clusters.remotes import Remotes
-from hooks.component.monitoring.counters import CONTROLLER, RUNTIME
+from hooks.component.clusters.remotes import RemoteClusterCache
+from hooks.component.monitoring.counters import CONTROLLER, SAP_PREFIX
 from hooks.component.render import sandbox
 from hooks.component.render.renderer import Renderer
 
@@ -37,7 +37,7 @@ class RenderMonitor(Collector):
 
 
 class RemoteMonitor(Collector):
-    def __init__(self, remotes: Remotes) -> None:
+    def __init__(self, remotes: RemoteClusterCache) -> None:
         self._remotes = remotes
 
     def collect(self) -> Iterator[Metric]:
@@ -46,14 +46,14 @@ class RemoteMonitor(Collector):
             (GaugeMetricFamily, "active", self._remotes.active),
         ):
             text = f"{name.title()} clients for remote clusters."
-            metric = family(f"component_{RUNTIME}_{name}_clients_total", text, labels=["controller"])
+            metric = family(f"component_{SAP_PREFIX}_{name}_clients_total", text, labels=["controller"])
             metric.add_metric([CONTROLLER], value)
             yield metric
 
 
 def sandbox_warning(landlock: int) -> str | None:
     """Returns the line for the log if this version of Landlock cannot confine the workers completely."""
-    if landlock >= sandbox.WITH_PORTS:
+    if landlock >= sandbox.LANDLOCK_WITH_PORTS:
         return None
     missing = "ports" if landlock else "files and ports"
     return (

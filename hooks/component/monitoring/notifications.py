@@ -8,25 +8,25 @@ from collections.abc import Callable
 
 from hooks.clock import Clock
 from hooks.component.monitoring.counters import Counters
-from hooks.component.sources.web import FAILURES
+from hooks.component.sources.web import REQUEST_ERRORS
 from hooks.http import AsyncClient
-from hooks.kube.outbox import Outbox
+from hooks.kube.outbox import SendQueue
 from hooks.meta.objects import Raw
 from hooks.telemetry.log import Log
 
-FLUX = "event.toolkit.fluxcd.io/"
-FLUX_LENGTH = 4096
+FLUX_PREFIX = "event.toolkit.fluxcd.io/"
+MAX_METADATA_LENGTH = 4096
 """Characters of all annotations with this prefix that a notification repeats."""
 QUEUE_LENGTH = 20
 """Notifications that wait, for each Component."""
 TIMEOUT = 5.0
-PAUSES = (1.0, 4.0)
+RETRY_DELAYS = (1.0, 4.0)
 """Seconds before the second and the third attempt."""
-DUPLICATE = 429
+DUPLICATE_STATUS = 429
 """The receiver's answer to a notification that it has already got."""
 
 
-class Notifications:
+class FluxNotifier:
     def __init__(
         self, http: AsyncClient, address: Callable[[], str], clock: Clock, counters: Counters, log: Log
     ) -> None:
@@ -35,8 +35,8 @@ class Notifications:
         self._clock = clock
         self._counters = counters
         self._log = log
-        self._fault = ""
-        self.outbox = Outbox(self._send, QUEUE_LENGTH)
+        self._last_fault = ""
+        self.outbox = SendQueue(self._send, QUEUE_LENGTH)
 
     def record(self, component: Raw, event: Raw, message: str) -> None:
         """Queues the notification for an Event. `message` is its text in full length."""
@@ -48,23 +48,23 @@ class Notifications:
             "timestamp": event["lastTimestamp"],
             "message": message,
             "reason": event["reason"],
-            "metadata": _for_flux(component) | event["metadata"]["annotations"],
+            "metadata": _flux_metadata(component) | event["metadata"]["annotations"],
             "reportingController": event["reportingComponent"],
             "reportingInstance": socket.gethostname(),
         }
         if not self.outbox.put(payload, component["metadata"]["uid"]):
-            self._counters.event("receiver", "dropped")
+            self._counters.count_event("receiver", "dropped")
 
     async def _send(self, payload: Raw) -> None:
         fault, temporary = await self._post(payload)
-        for pause in PAUSES:
+        for pause in RETRY_DELAYS:
             if temporary:
                 await self._clock.sleep(pause)
                 fault, temporary = await self._post(payload)
-        self._counters.event("receiver", "failed" if fault else "sent")
-        if fault and fault != self._fault:  # without the address, which may contain a token
+        self._counters.count_event("receiver", "failed" if fault else "sent")
+        if fault and fault != self._last_fault:  # without the address, which may contain a token
             self._log.warning(f"notifications are lost, because the receiver {fault}: check it and events-address")
-        self._fault = fault
+        self._last_fault = fault
 
     async def _post(self, payload: Raw) -> tuple[str, bool]:
         """Returns what went wrong, and whether another attempt may help. The body of the response is not read."""
@@ -72,17 +72,17 @@ class Notifications:
         if not address:
             return "is no longer set", False
         try:
-            async with asyncio.timeout(TIMEOUT), self._http.stream("POST", address, json=payload) as answer:
-                accepted = answer.is_success or answer.status_code == DUPLICATE
-                return "" if accepted else f"answered {answer.status_code}", answer.is_server_error
-        except FAILURES:
+            async with asyncio.timeout(TIMEOUT), self._http.stream("POST", address, json=payload) as response:
+                accepted = response.is_success or response.status_code == DUPLICATE_STATUS
+                return "" if accepted else f"answered {response.status_code}", response.is_server_error
+        except REQUEST_ERRORS:
             return "did not answer", True
 
 
-def _for_flux(component: Raw) -> dict[str, str]:
-    found, room = {}, FLUX_LENGTH
+def _flux_metadata(component: Raw) -> dict[str, str]:
+    found, room = {}, MAX_METADATA_LENGTH
     for name, value in (component["metadata"].get("annotations") or {}).items():
-        if name.startswith(FLUX) and len(name + value) <= room:
+        if name.startswith(FLUX_PREFIX) and len(name + value) <= room:
             found[name] = value
             room -= len(name + value)
     return found

@@ -5,12 +5,12 @@ from __future__ import annotations
 import asyncio
 from dataclasses import dataclass
 
-from hooks.component.clusters.target import Target
+from hooks.component.clusters.target import TargetCluster
 from hooks.component.engine.read.component import Component
 from hooks.component.monitoring.counters import Counters
-from hooks.component.monitoring.dependent_events import DependentEvents, PassListener
-from hooks.component.monitoring.events import ComponentEvents
-from hooks.component.monitoring.messages import Messages
+from hooks.component.monitoring.dependent_events import DependentEventRecorder, PassListener
+from hooks.component.monitoring.events import ComponentEventRecorder
+from hooks.component.monitoring.messages import MessageRedactor
 
 DRAIN_TIME = 2.0
 """Seconds for which a replica that stops still sends Events and notifications."""
@@ -19,11 +19,11 @@ DRAIN_TIME = 2.0
 @dataclass
 class Recorder:
     counters: Counters
-    components: ComponentEvents
-    dependents: DependentEvents
-    messages: Messages
+    components: ComponentEventRecorder
+    dependents: DependentEventRecorder
+    redactor: MessageRedactor
 
-    def listener(self, component: Component, target: Target) -> PassListener | None:
+    def listener(self, component: Component, target: TargetCluster) -> PassListener | None:
         return PassListener(component, target, self.dependents, self.counters)
 
     async def drain(self, seconds: float) -> None:

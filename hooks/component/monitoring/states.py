@@ -15,48 +15,50 @@ from prometheus_client.registry import Collector
 
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Phase, State
-from hooks.component.monitoring.counters import CONTROLLER, RUNTIME
-from hooks.kube.objects import Objects
+from hooks.component.monitoring.counters import CONTROLLER, SAP_PREFIX
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 
-KEPT = 20.0
+LISTING_TTL = 20.0
 """Seconds for which one list serves all scrapes."""
 TIMEOUT = 8.0
 """Seconds for the list. Prometheus waits for 10 by default."""
 LABELS = ("controller", "group", "kind", "namespace", "name")
 
 
-class States(Collector):
-    def __init__(self, objects: Objects) -> None:
+class StateCollector(Collector):
+    def __init__(self, objects: DynamicClient) -> None:
         self._objects = objects
-        self._found: list[Raw] | None = None
-        self._kept_until = -inf
-        self._reading = asyncio.Lock()
+        self._summaries: list[Raw] | None = None
+        self._valid_until = -inf
+        self._lock = asyncio.Lock()
 
     async def refresh(self) -> None:
         """Lists the Components again. After a failure there are no figures, because old ones could mislead."""
-        now = self._objects.wire.time.monotonic
-        async with self._reading:
-            if now() >= self._kept_until:
-                found = await self._objects.list(COMPONENT, Deadline(now() + TIMEOUT), summary=_summary)
-                self._found = found if isinstance(found, list) else None
-                self._kept_until = now() + KEPT
+        now = self._objects.transport.time.monotonic
+        async with self._lock:
+            if now() >= self._valid_until:
+                found = await self._objects.list(COMPONENT, Deadline(now() + TIMEOUT), summary=_summarize)
+                self._summaries = found if isinstance(found, list) else None
+                self._valid_until = now() + LISTING_TTL
 
     def collect(self) -> Iterator[Metric]:
         listed = _gauge("listing_success", "Whether the Components could be listed for these metrics.")
-        listed.add_metric((), self._found is not None)
-        states = _gauge(f"{RUNTIME}_component_state", "Whether the Component is in this state.", *LABELS, "state")
-        dependents = _gauge(f"{RUNTIME}_dependents_total", "Objects in the inventory.", *LABELS)
-        unready = _gauge(f"{RUNTIME}_unready_dependents_total", "Those that are neither Ready nor Completed.", *LABELS)
+        listed.add_metric((), self._summaries is not None)
+        states = _gauge(f"{SAP_PREFIX}_component_state", "Whether the Component is in this state.", *LABELS, "state")
+        dependents = _gauge(f"{SAP_PREFIX}_dependents_total", "Objects in the inventory.", *LABELS)
+        unready = _gauge(
+            f"{SAP_PREFIX}_unready_dependents_total", "Those that are neither Ready nor Completed.", *LABELS
+        )
         suspended = _gauge("suspended", "Whether spec.suspend stops the Component.", "namespace", "name")
-        for one in self._found or ():
-            labels = (CONTROLLER, COMPONENT.group, COMPONENT.kind, *one["names"])
+        for summary in self._summaries or ():
+            labels = (CONTROLLER, COMPONENT.group, COMPONENT.kind, *summary["names"])
             for state in State:
-                states.add_metric((*labels, state.value), one["state"] == state)
-            dependents.add_metric(labels, one["dependents"])
-            unready.add_metric(labels, one["unready"])
-            suspended.add_metric(one["names"], one["suspended"])
+                states.add_metric((*labels, state.value), summary["state"] == state)
+            dependents.add_metric(labels, summary["dependents"])
+            unready.add_metric(labels, summary["unready"])
+            suspended.add_metric(summary["names"], summary["suspended"])
         yield from (listed, states, dependents, unready, suspended)
 
 
@@ -64,7 +66,7 @@ def _gauge(name: str, text: str, *labels: str) -> GaugeMetricFamily:
     return GaugeMetricFamily(f"component_{name}", text, labels=labels)
 
 
-def _summary(component: Raw) -> Raw:
+def _summarize(component: Raw) -> Raw:
     meta, status = component["metadata"], component.get("status") or {}
     inventory = status.get("inventory") or ()
     return {

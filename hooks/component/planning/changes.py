@@ -6,14 +6,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
-from hooks.component.engine.report.diff import content
+from hooks.component.engine.report.diff import comparable_content
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key
-from hooks.component.planning.shadow import Write
+from hooks.component.planning.shadow import ShadowWrite
 from hooks.meta.objects import Raw
 
 
-class Verb(StrEnum):
+class ChangeVerb(StrEnum):
     CREATE = "create"
     CHANGE = "change"
     RECREATE = "re-create"
@@ -33,9 +33,9 @@ class Wave(NamedTuple):
         return cls(True, item.deleteOrder) if item.since else cls(False, item.applyOrder)
 
 
-class Change(NamedTuple):
+class ObjectChange(NamedTuple):
     wave: Wave
-    verb: Verb
+    verb: ChangeVerb
     key: Key
     before: Raw | None = None
     after: Raw | None = None
@@ -43,43 +43,47 @@ class Change(NamedTuple):
 
     @property
     def differs(self) -> bool:
-        return not self.before or not self.after or content(self.before) != content(self.after)
+        return not self.before or not self.after or comparable_content(self.before) != comparable_content(self.after)
 
 
-def changes(writes: Sequence[Write], items: Mapping[Key, Item], unchecked: Mapping[Key, str]) -> Iterator[Change]:
+def summarize_writes(
+    writes: Sequence[ShadowWrite], items: Mapping[Key, Item], unchecked: Mapping[Key, str]
+) -> Iterator[ObjectChange]:
     """Yields one change for each object, unless only the operator's marks change. `items` are the last records."""
-    by_key: dict[Key, list[Write]] = {}
+    by_key: dict[Key, list[ShadowWrite]] = {}
     for write in writes:
         by_key.setdefault(write.key, []).append(write)
-    for key, some in by_key.items():
+    for key, history in by_key.items():
         item = items.get(key)
         if item is None:  # a missing Namespace
-            wave = min(Wave.of(one) for one in items.values() if one.namespace == key.name)
-            yield Change(wave, Verb.CREATE, key, remarks=("is not in the manifests, and will never be deleted",))
+            wave = min(Wave.of(other) for other in items.values() if other.namespace == key.name)
+            yield ObjectChange(
+                wave, ChangeVerb.CREATE, key, remarks=("is not in the manifests, and will never be deleted",)
+            )
             continue
-        before, after = some[0].before, next((one.after for one in reversed(some) if one.after), None)
-        verb = _verb(before, after, created=any(one.before is None for one in some))
+        before, after = history[0].before, next((entry.after for entry in reversed(history) if entry.after), None)
+        verb = _classify(before, after, created=any(entry.before is None for entry in history))
         remarks = [f"not checked: {unchecked[key]}"] if key in unchecked else []
         if remarks and before:
             remarks.append("defaults look like removed fields")
-        if verb is Verb.ADOPT and before and (owner := _owner(before, "annotations")):
+        if verb is ChangeVerb.ADOPT and before and (owner := _owner_value(before, "annotations")):
             remarks.append(f"is taken from Component {owner.partition('/')[2]}")
-        if after and some[-1].after is None:
-            verb = verb or Verb.DELETE
+        if after and history[-1].after is None:
+            verb = verb or ChangeVerb.DELETE
             remarks.append("is deleted when it has done its work")
         if verb:
-            yield Change(Wave.of(item), verb, key, before, after, tuple(remarks))
+            yield ObjectChange(Wave.of(item), verb, key, before, after, tuple(remarks))
 
 
-def _verb(before: Raw | None, after: Raw | None, created: bool) -> Verb | None:
+def _classify(before: Raw | None, after: Raw | None, created: bool) -> ChangeVerb | None:
     if before is None or after is None:
-        return Verb.DELETE if before else Verb.CREATE
+        return ChangeVerb.DELETE if before else ChangeVerb.CREATE
     if created:
-        return Verb.RECREATE
-    if _owner(before, "labels") != _owner(after, "labels"):
-        return Verb.ADOPT
-    return None if content(before) == content(after) else Verb.CHANGE
+        return ChangeVerb.RECREATE
+    if _owner_value(before, "labels") != _owner_value(after, "labels"):
+        return ChangeVerb.ADOPT
+    return None if comparable_content(before) == comparable_content(after) else ChangeVerb.CHANGE
 
 
-def _owner(obj: Raw, where: str) -> str:
-    return str((obj["metadata"].get(where) or {}).get(OWNER_ID, ""))
+def _owner_value(obj: Raw, part: str) -> str:
+    return str((obj["metadata"].get(part) or {}).get(OWNER_ID, ""))

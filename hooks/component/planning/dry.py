@@ -7,12 +7,14 @@ import json
 from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
 
 
-def dry(client: AsyncClient) -> AsyncClient:
+def dry_run_client(client: AsyncClient) -> AsyncClient:
     """Returns a client whose writes are all dry runs. Closing it closes `client`."""
-    return AsyncClient(transport=_DryRuns(client), base_url=client.base_url, headers=client.headers, trust_env=False)
+    return AsyncClient(
+        transport=_DryRunTransport(client), base_url=client.base_url, headers=client.headers, trust_env=False
+    )
 
 
-class _DryRuns(AsyncBaseTransport):
+class _DryRunTransport(AsyncBaseTransport):
     def __init__(self, client: AsyncClient) -> None:
         self._client = client
 

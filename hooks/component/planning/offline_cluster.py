@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from hooks.component.controllers.lookups import api_resources
-from hooks.component.engine.read.definitions import Definition, Scope, read_definition
+from hooks.component.engine.read.definitions import KindDefinition, Scope, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.render.fault import BadInput
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
-from hooks.meta.resources import Resource, Resources
+from hooks.meta.resources import ApiResource, ApiResources
 
 _BUILT_IN = {
     "v1": "ConfigMap Endpoints Event LimitRange *Namespace *Node *PersistentVolume PersistentVolumeClaim Pod "
@@ -51,68 +51,83 @@ class OfflineCluster:
     An entry of `api_versions` is `group/version` or `group/version/Kind`. `home` is for objects without a Namespace.
     """
 
-    def __init__(self, given: Sequence[Manifest], api_versions: Sequence[str], home: str) -> None:
+    def __init__(self, manifests: Sequence[Manifest], api_versions: Sequence[str], default_namespace: str) -> None:
         self._versions = {name for name in api_versions if name.islower()}
-        known = [_resource(version, kind) for version, kinds in _BUILT_IN.items() for kind in kinds.split()]
-        named = [_resource(*name.rsplit("/", 1)) for name in api_versions if name not in self._versions]
-        self._kinds: dict[tuple[str, str], Resource] = {}
-        for one in (*known, *_defined(given), *named, *(_resource(one.raw["apiVersion"], one.kind) for one in given)):
-            self._kinds.setdefault((one.api_version, one.kind), one)
+        built_in = [_guess_resource(version, kind) for version, kinds in _BUILT_IN.items() for kind in kinds.split()]
+        named = [_guess_resource(*name.rsplit("/", 1)) for name in api_versions if name not in self._versions]
+        self._kinds: dict[tuple[str, str], ApiResource] = {}
+        for resource in (
+            *built_in,
+            *_defined_kinds(manifests),
+            *named,
+            *(_guess_resource(obj.raw["apiVersion"], obj.kind) for obj in manifests),
+        ):
+            self._kinds.setdefault((resource.api_version, resource.kind), resource)
         self._objects: dict[tuple[str, str, str, str], Raw] = {}
-        for item in given:
-            namespace = (item.namespace or home) if self._kinds[item.raw["apiVersion"], item.kind].namespaced else ""
+        for item in manifests:
+            namespace = (
+                (item.namespace or default_namespace)
+                if self._kinds[item.raw["apiVersion"], item.kind].namespaced
+                else ""
+            )
             self._objects[item.group, item.kind, namespace, item.name] = item.body(namespace)
 
     def api_resources(self) -> list[Raw]:
         empty = sorted(self._versions - {version for version, _ in self._kinds})
         return [*api_resources(self._kinds.values()), *({"GroupVersion": name, "APIResources": []} for name in empty)]
 
-    def resources_for(self, rendered: Sequence[Manifest]) -> tuple[Resources, list[Resource]]:
+    def resources_for(self, rendered: Sequence[Manifest]) -> tuple[ApiResources, list[ApiResource]]:
         """Returns the kinds to validate with, and those among them that only a real cluster can confirm."""
-        closed = {version.rpartition("/")[0] for version in _BUILT_IN}
-        known = {*self._kinds, *((one.api_version, one.kind) for one in _defined(rendered))}
-        used = {_resource(one.raw["apiVersion"], one.kind) for one in rendered}
-        possible = (one for one in used if one.group not in closed or one.api_version in self._versions)
-        assumed = sorted(one for one in possible if (one.api_version, one.kind) not in known)
-        return Resources([*self._kinds.values(), *assumed]), assumed
+        built_in_groups = {version.rpartition("/")[0] for version in _BUILT_IN}
+        defined = {*self._kinds, *((obj.api_version, obj.kind) for obj in _defined_kinds(rendered))}
+        used = {_guess_resource(obj.raw["apiVersion"], obj.kind) for obj in rendered}
+        possible = (obj for obj in used if obj.group not in built_in_groups or obj.api_version in self._versions)
+        assumed = sorted(obj for obj in possible if (obj.api_version, obj.kind) not in defined)
+        return ApiResources([*self._kinds.values(), *assumed]), assumed
 
-    async def get(self, resource: Resource, namespace: str, name: str, _deadline: Deadline | None = None) -> Raw | None:
+    async def get(
+        self, resource: ApiResource, namespace: str, name: str, _deadline: Deadline | None = None
+    ) -> Raw | None:
         return self._objects.get((resource.group, resource.kind, namespace, name))
 
-    def look_up(self, subject: str, api_version: str, kind: str, namespace: str, which: str) -> Raw | list[Raw] | None:
+    def look_up(
+        self, subject: str, api_version: str, kind: str, namespace: str, selector: str
+    ) -> Raw | list[Raw] | None:
         """Reads an `object` by name, or a `list` by label selector."""
         resource = self._kinds.get((api_version, kind))
         if resource is None:
             raise BadInput(f"the kind {kind} in {api_version} is not known: add --api-versions {api_version}/{kind}")
         namespace = namespace if resource.namespaced else ""
         if subject == "object":
-            return self._objects.get((resource.group, kind, namespace, which))
+            return self._objects.get((resource.group, kind, namespace, selector))
         keys = sorted(key for key in self._objects if key[:2] == (resource.group, kind) and namespace in ("", key[2]))
-        return [self._objects[key] for key in keys if selects(which, self._objects[key]["metadata"]["labels"])]
+        return [
+            self._objects[key] for key in keys if matches_selector(selector, self._objects[key]["metadata"]["labels"])
+        ]
 
 
-def _resource(api_version: str, starred: str) -> Resource:
+def _guess_resource(api_version: str, starred: str) -> ApiResource:
     (group, _, version), kind = api_version.rpartition("/"), starred.removeprefix("*")
     stem = re.sub(r"(?<![aeou])y$", "ie", re.sub(r"ss$", "sse", kind.lower()))
-    return Resource(group, version, kind, f"{stem.removesuffix('s')}s", kind == starred, VERBS)
+    return ApiResource(group, version, kind, f"{stem.removesuffix('s')}s", kind == starred, VERBS)
 
 
-def _defined(manifests: Sequence[Manifest]) -> Iterator[Resource]:
-    for found in map(read_definition, manifests):
-        if isinstance(found, Definition):
+def _defined_kinds(manifests: Sequence[Manifest]) -> Iterator[ApiResource]:
+    for found in map(read_kind_definition, manifests):
+        if isinstance(found, KindDefinition):
             kind = "*" * (found.scope is Scope.CLUSTER) + found.managed.kind
-            yield from (_resource(f"{found.managed.group}/{version}", kind) for version in found.versions)
+            yield from (_guess_resource(f"{found.managed.group}/{version}", kind) for version in found.versions)
 
 
-def selects(selector: str, labels: Mapping[str, str]) -> bool:
-    def holds(requirement: str) -> bool:
+def matches_selector(selector: str, labels: Mapping[str, str]) -> bool:
+    def is_met(requirement: str) -> bool:
         found = _REQUIREMENT.fullmatch(requirement.strip())
         if found is None:
             raise BadInput(f'"{selector}" is no label selector: write one such as app=web,tier in (a,b)')
         absent, key, sign, value, word, values = found.groups()
         if not (sign or word):
             return absent not in labels if absent else key in labels
-        among = labels.get(key) in [one.strip() for one in (value if sign else values).split(",")]
-        return among != (sign == "!=" or word == "notin")
+        is_member = labels.get(key) in [item.strip() for item in (value if sign else values).split(",")]
+        return is_member != (sign == "!=" or word == "notin")
 
-    return not selector.strip() or all(map(holds, re.split(r",(?![^(]*\))", selector)))
+    return not selector.strip() or all(map(is_met, re.split(r",(?![^(]*\))", selector)))

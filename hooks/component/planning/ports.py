@@ -10,19 +10,19 @@ from datetime import datetime, timedelta
 from hashlib import sha256
 
 from hooks.clock import Clock
-from hooks.component.clusters.target import Clusters, Target
-from hooks.component.controllers.dependencies import Dependencies
-from hooks.component.controllers.history_store import HistoryStore, Manifests, free_name
-from hooks.component.controllers.hook_store import HookStore, pack
+from hooks.component.clusters.target import ClusterResolver, TargetCluster
+from hooks.component.controllers.dependencies import DependencyChecker
+from hooks.component.controllers.history_store import HistoryStore, StoredManifests, next_secret_name
+from hooks.component.controllers.hook_store import HookStore, pack_hooks
 from hooks.component.controllers.seed import KEY_BYTES
-from hooks.component.engine.decide.dependencies import Graph
-from hooks.component.engine.observe.kstatus import Assessment
-from hooks.component.engine.observe.readiness import Assess
+from hooks.component.engine.decide.dependencies import DependencyGraph
+from hooks.component.engine.observe.kstatus import ReadinessResult
+from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.hints import HintFault
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.model.faults import Cause, Fault
-from hooks.component.model.hiding import Hider, is_secret
+from hooks.component.model.faults import Fault, FaultCause
+from hooks.component.model.hiding import Redactor, is_secret
 from hooks.component.model.names import GROUP, NAME, VERSION
 from hooks.component.model.options import Options
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
@@ -31,87 +31,87 @@ from hooks.component.model.status import Artifact, Key, Readiness, SourceStatus
 from hooks.component.monitoring.recorder import Recorder
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.offline import Files
-from hooks.component.planning.shadow import Memory, Shadow
-from hooks.component.render.job import Job
-from hooks.component.render.pool import Pool
-from hooks.component.render.process import Rendered
-from hooks.component.render.renderer import Ask, Renderer
-from hooks.component.sources.cache import RUNNING
-from hooks.component.sources.resolve import Sources
-from hooks.component.sources.secrets import Reader
-from hooks.component.sources.source import Resolved, loaded
+from hooks.component.planning.shadow import ShadowCluster, ShadowState
+from hooks.component.render.job import RenderJob
+from hooks.component.render.pool import WorkerPool
+from hooks.component.render.process import RenderResult
+from hooks.component.render.renderer import Renderer, ResolveQuery
+from hooks.component.sources.cache import STILL_DOWNLOADING
+from hooks.component.sources.resolve import SourceResolver
+from hooks.component.sources.secrets import ObjectGetter
+from hooks.component.sources.source import ResolveResult, source_from_files
 from hooks.http import AsyncClient
-from hooks.kube import Kube
-from hooks.kube.objects import Objects, Written
+from hooks.kube import KubeClient
+from hooks.kube.objects import DynamicClient, WriteResult
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import Resource
+from hooks.meta.resources import ApiResource
 
-ATTEMPTS = 3
+CONNECT_ATTEMPTS = 3
 """A pass waits only a moment for another cluster, and this machine may be far from it."""
 
 
-class Impossible(Exception):
+class NoPlanError(Exception):
     """This user or machine lacks something that the operator may have. It must not look like a fault of a Component."""
 
 
 @dataclass
-class Seen:
+class PassObservations:
     """What the passes over one Component met."""
 
-    target: Shadow | None = None
+    target: ShadowCluster | None = None
     server: str = LOCAL
-    random: bool = False
+    uses_random: bool = False
     """Whether the templates use random functions."""
     unready: dict[Key, str] = field(default_factory=dict)
 
-    def assess(self, assess: Assess, live: Raw, now: datetime) -> Assessment | HintFault:
+    def assume_ready(self, check: ReadinessCheck, live: Raw, now: datetime) -> ReadinessResult | HintFault:
         """Takes each object for ready, so that the plan reaches all waves."""
-        found = assess(live, now)
+        found = check(live, now)
         if isinstance(found, HintFault) or found.ready:
             return found
         self.unready[Key.of(live)] = found.text
         return found._replace(readiness=Readiness.CURRENT)
 
 
-class OwnObjects(Shadow):
+class OperatorObjects(ShadowCluster):
     """Reads with the user's rights where the operator uses its own. What it stores for itself stays in memory."""
 
-    def __init__(self, real: Objects, hider: Hider) -> None:
-        self.memories: dict[str, Memory] = defaultdict(Memory)
+    def __init__(self, real: DynamicClient, redactor: Redactor) -> None:
+        self.states: dict[str, ShadowState] = defaultdict(ShadowState)
         """Of all clusters, by server."""
-        self.seen = Seen()
-        self.made_up_key = False
-        super().__init__(real, self.memories[LOCAL], hider)
+        self.observed = PassObservations()
+        self.has_fake_key = False
+        super().__init__(real, self.states[LOCAL], redactor)
 
-    def acting_as(self, user: str) -> Objects:
-        return self.real.acting_as(user)
+    def impersonating(self, user: str) -> DynamicClient:
+        return self.real.impersonating(user)
 
-    async def get(self, resource: Resource, namespace: str, name: str, deadline: Deadline) -> Raw | None:
+    async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> Raw | None:
         found = await super().get(resource, namespace, name, deadline)
         if not isinstance(found, KubeFailure):
             return found
         if found.permanent and name == KEY_SECRET:
-            self.made_up_key = True
+            self.has_fake_key = True
             return {"data": {"key": b64encode(bytes(KEY_BYTES)).decode()}}
         if found.permanent and resource == BLUEPRINT_VERSION:
             return None
-        raise Impossible(f"cannot read {Key('', resource.kind, namespace, name)}: {found.text}")
+        raise NoPlanError(f"cannot read {Key('', resource.kind, namespace, name)}: {found.text}")
 
-    async def apply(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
-        self.memory.objects[Key.of(obj)] = obj
+    async def apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+        self.state.objects[Key.of(obj)] = obj
         return obj
 
-    async def create(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
+    async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         """Keeps the key of the random functions, and forgets its Namespace."""
         return await self.apply(resource, obj, deadline) if is_secret(obj) else obj
 
 
-class PlannedKube(Kube):
+class PlannedKube(KubeClient):
     """Shows dependencies as the plan has left them, and can skip time."""
 
-    def __init__(self, client: AsyncClient, clock: Clock, own: OwnObjects) -> None:
+    def __init__(self, client: AsyncClient, clock: Clock, own: OperatorObjects) -> None:
         super().__init__(client, clock, GROUP, VERSION, NAME)
         self.skipped = timedelta()
         self._own = own
@@ -126,26 +126,28 @@ class PlannedKube(Kube):
         return await self._own.list(COMPONENT, deadline, selector=selector)
 
 
-class PlannedDependencies(Dependencies):
+class PlannedDependencies(DependencyChecker):
     """Searches for cycles in one list of the Components, until the plan writes a Component as an object of another."""
 
-    def __init__(self, kube: Kube, options: Callable[[], Options], memory: Memory) -> None:
+    def __init__(self, kube: KubeClient, options: Callable[[], Options], state: ShadowState) -> None:
         super().__init__(kube, options)
-        self._writes = memory.writes
+        self._writes = state.writes
         self._considered = 0
-        self._listed: Graph | KubeFailure | None = None
+        self._listed: DependencyGraph | KubeFailure | None = None
 
-    async def _graph(self, deadline: Deadline) -> Graph | KubeFailure:
+    async def _read_graph(self, deadline: Deadline) -> DependencyGraph | KubeFailure:
         new, self._considered = self._writes[self._considered :], len(self._writes)
-        if not isinstance(self._listed, Graph) or any(one.key[:2] == (COMPONENT.group, COMPONENT.kind) for one in new):
-            self._listed = await super()._graph(deadline)
+        if not isinstance(self._listed, DependencyGraph) or any(
+            write.key[:2] == (COMPONENT.group, COMPONENT.kind) for write in new
+        ):
+            self._listed = await super()._read_graph(deadline)
         return self._listed
 
 
 class PlannedHookStore(HookStore):
     """Stores in memory. If the user may not read the stored hooks, it returns the rendered ones."""
 
-    def __init__(self, own: OwnObjects) -> None:
+    def __init__(self, own: OperatorObjects) -> None:
         super().__init__(own.real)
         self._stored: dict[str, list[Raw]] = {}
 
@@ -154,7 +156,7 @@ class PlannedHookStore(HookStore):
         return None if isinstance(found, KubeFailure) else found
 
     async def write(self, component: Component, hooks: Sequence[Raw], deadline: Deadline) -> str | Fault:
-        packed = pack(hooks)
+        packed = pack_hooks(hooks)
         if isinstance(packed, Fault):
             return packed
         self._stored[key := sha256(packed).hexdigest()] = list(hooks)
@@ -167,49 +169,49 @@ class PlannedHookStore(HookStore):
 class PlannedHistory(HistoryStore):
     """Reads the stored revisions, and writes none."""
 
-    async def write(self, component: Component, manifests: Manifests, deadline: Deadline) -> tuple[str, str]:
-        return free_name(component), ""
+    async def write(self, component: Component, manifests: StoredManifests, deadline: Deadline) -> tuple[str, str]:
+        return next_secret_name(component), ""
 
 
-class Silent(Recorder):
+class NullRecorder(Recorder):
     """Records no Events and counts nothing. `apply_component` only asks for a listener."""
 
     def __init__(self) -> None:
         pass
 
-    def listener(self, component: Component, target: Target) -> None:
+    def listener(self, component: Component, target: TargetCluster) -> None:
         return None
 
 
-class PlannedClusters(Clusters):
+class PlannedClusters(ClusterResolver):
     """Gives the shadow of a Component's cluster."""
 
-    async def target(
-        self, component: Component, deadline: Deadline, secrets: Reader | None = None
-    ) -> Target | Fault | KubeFailure:
-        why = ""
-        for _ in range(ATTEMPTS):
-            found = await super().target(component, deadline, secrets)
-            if not isinstance(found, Fault) or found.reason is not Cause.CLUSTER_UNAVAILABLE:
-                return await self._shadowed(found, deadline) if isinstance(found, Target) else found
-            why = found.text
+    async def resolve(
+        self, component: Component, deadline: Deadline, secrets: ObjectGetter | None = None
+    ) -> TargetCluster | Fault | KubeFailure:
+        error = ""
+        for _ in range(CONNECT_ATTEMPTS):
+            found = await super().resolve(component, deadline, secrets)
+            if not isinstance(found, Fault) or found.cause is not FaultCause.CLUSTER_UNAVAILABLE:
+                return await self._with_shadows(found, deadline) if isinstance(found, TargetCluster) else found
+            error = found.text
             await self.kube.sleep(1)
-        raise Impossible(why)
+        raise NoPlanError(error)
 
-    async def _shadowed(self, target: Target, deadline: Deadline) -> Target:
+    async def _with_shadows(self, target: TargetCluster, deadline: Deadline) -> TargetCluster:
         own, server = self.own, target.location.server
-        assert isinstance(own, OwnObjects)
-        if own.seen.target is None and isinstance(refusal := await target.objects.version(deadline), KubeFailure):
-            raise Impossible(f"cannot use the rights of the Component: {refusal.text}")
+        assert isinstance(own, OperatorObjects)
+        if own.observed.target is None and isinstance(refusal := await target.objects.version(deadline), KubeFailure):
+            raise NoPlanError(f"cannot use the rights of the Component: {refusal.text}")
         objects, local = (
-            Shadow(own.real if one is own else one, own.memories[where], own.hider)
-            for one, where in ((target.objects, server), (target.local, LOCAL))
+            ShadowCluster(own.real if client is own else client, own.states[cluster], own.redactor)
+            for client, cluster in ((target.objects, server), (target.local, LOCAL))
         )
-        own.seen.target, own.seen.server = objects, server
+        own.observed.target, own.observed.server = objects, server
         return target._replace(objects=objects, local=local)
 
 
-class PlannedSources(Sources):
+class PlannedSources(SourceResolver):
     """Waits for downloads. `files` count as a new version of any source."""
 
     files: Files | None = None
@@ -221,28 +223,28 @@ class PlannedSources(Sources):
         deadline: Deadline,
         keep: SourceStatus | None = None,
         last: SourceStatus | None = None,
-    ) -> Resolved:
+    ) -> ResolveResult:
         """Never goes on with the `last` version: a plan for old files would mislead."""
         if self.files is not None:
             artifact = Artifact(url="local", digest=spec.digest or "local", revision=spec.revision or "local")
-            return self.refusal(namespace, spec) or loaded(artifact, self.files)
+            return self.check_allowed(namespace, spec) or source_from_files(artifact, self.files)
         while True:
             found = await super().resolve(namespace, spec, deadline, keep)
-            if isinstance(found, Fault) and found.reason is Cause.SOURCE_UNREACHABLE:
-                raise Impossible(f"{found.text}. If only the cluster reaches the source, name a copy of it in --files")
-            if not isinstance(found, Fault) or not found.text.endswith(RUNNING):
+            if isinstance(found, Fault) and found.cause is FaultCause.SOURCE_UNREACHABLE:
+                raise NoPlanError(f"{found.text}. If only the cluster reaches the source, name a copy of it in --files")
+            if not isinstance(found, Fault) or not found.text.endswith(STILL_DOWNLOADING):
                 return found
 
 
-class WatchedRenderer(Renderer):
+class PlannedRenderer(Renderer):
     """Notes whether the templates use random functions."""
 
-    def __init__(self, pool: Pool, own: OwnObjects) -> None:
+    def __init__(self, pool: WorkerPool, own: OperatorObjects) -> None:
         super().__init__(pool)
         self._own = own
 
-    async def render(self, uid: str, job: Job, ask: Ask) -> Rendered | KubeFailure:
+    async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
         result = await super().render(uid, job, ask)
-        if isinstance(result, Rendered):
-            self._own.seen.random |= ("seed",) in result.questions
+        if isinstance(result, RenderResult):
+            self._own.observed.uses_random |= ("seed",) in result.queries
         return result

@@ -11,9 +11,9 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.parser import parse
 from hooks.reading import documents
 from hooks.reading.documents import Content
-from hooks.reading.fault import Unreadable
-from hooks.reading.splitting import split
-from hooks.reading.text import plain
+from hooks.reading.fault import InvalidFileError
+from hooks.reading.splitting import split_documents
+from hooks.reading.text import normalize_text
 
 if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
@@ -25,19 +25,19 @@ _TEMPLATE_COMMENT = re.compile(r"\{\{-?\s*/\*.*?(?:\*/\s*-?\}\}|\Z)", re.DOTALL)
 def _as_bad_input() -> Iterator[None]:
     try:
         yield
-    except Unreadable as fault:
+    except InvalidFileError as fault:
         raise BadInput(str(fault)) from None
 
 
-def read(files: Mapping[str, Content]) -> tuple[list[Raw], list[str]]:
+def find_objects(files: Mapping[str, Content]) -> tuple[list[Raw], list[str]]:
     """Returns the objects of all files in their order, and what is wrong with the files."""
     objects, faults = documents.find_objects(files, parse=parse)
-    return [one for _, one in objects], faults
+    return [obj for _, obj in objects], faults
 
 
 @_as_bad_input()
 def read_objects(files: Mapping[str, Content]) -> list[Raw]:
-    return [one for _, one in documents.read_objects(files, parse=parse)]
+    return [obj for _, obj in documents.read_objects(files, parse=parse)]
 
 
 @_as_bad_input()
@@ -57,4 +57,4 @@ def check_separated(name: str, content: bytes) -> None:
 
 def is_blank(template: str) -> bool:
     """Says whether a file has only comments and separators."""
-    return not any(split(plain(_TEMPLATE_COMMENT.sub("", template))))
+    return not any(split_documents(normalize_text(_TEMPLATE_COMMENT.sub("", template))))

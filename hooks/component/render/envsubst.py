@@ -11,7 +11,7 @@ from collections.abc import Mapping
 
 from hooks.component.render.fault import BadInput
 
-DEPTH = 50
+MAX_DEPTH = 50
 """Levels of expressions inside expressions."""
 
 _ESCAPE = re.compile(r"\$\$|\\[\\/]")
@@ -25,7 +25,7 @@ _WORD = re.compile(r"(?:(?!\$\{)[^}])++")
 _OFFSET = re.compile(r"(?:(?!\$\{)[^:}])++")
 _NAME = re.compile(r"\w+")
 _OPERATOR = re.compile(r":[-=?+]?|=|[,^]{1,2}|/[/#%]?|##?|%%?")
-_DEFAULTS = frozenset({"=", ":=", ":-", ":?", ":+"})
+_DEFAULT_OPERATORS = frozenset({"=", ":=", ":-", ":?", ":+"})
 
 _MEMBER = r"(\\.|[^-\]\\])"
 _RANGE = re.compile(rf"{_MEMBER}(?:-{_MEMBER})?", re.DOTALL)
@@ -44,69 +44,69 @@ def expand(text: str, variables: Mapping[str, str]) -> str:
     """Returns the expanded text; unknown variables are empty. Raises BadInput, which quotes neither text nor values."""
     if "$" not in text and "\\" not in text:
         return text
-    return _Reader(text, variables, flux=False).all()
+    return _Expander(text, variables, flux=False).expand()
 
 
 def expand_as_flux(text: str, variables: Mapping[str, str]) -> str:
     """Returns the text as fluxcd/pkg/envsubst expands it in strict mode. Raises UndefinedVariable or BadInput."""
-    return _Reader(text, variables, flux=True).all()
+    return _Expander(text, variables, flux=True).expand()
 
 
-class _Reader:
+class _Expander:
     def __init__(self, text: str, variables: Mapping[str, str], *, flux: bool) -> None:
         self._flux = flux
         self._text = text
         self._variables = variables
-        self._at = 0
-        self._open: list[int] = []
+        self._position = 0
+        self._open_positions: list[int] = []
 
-    def all(self) -> str:
+    def expand(self) -> str:
         parts = []
-        while self._at < len(self._text):
-            parts.append(self._part(_FLUX_TEXT, _FLUX_ESCAPE) if self._flux else self._part(_TEXT, _ESCAPE))
+        while self._position < len(self._text):
+            parts.append(self._read_part(_FLUX_TEXT, _FLUX_ESCAPE) if self._flux else self._read_part(_TEXT, _ESCAPE))
         return "".join(parts)
 
-    def _part(self, literal: re.Pattern[str], escapes: re.Pattern[str] | None = None) -> str:
+    def _read_part(self, literal: re.Pattern[str], escapes: re.Pattern[str] | None = None) -> str:
         """Reads either one expression or one run of literal text."""
         if not self._skip("${"):
-            text = self._need(literal, "is incomplete")
+            text = self._expect(literal, "is incomplete")
             return escapes.sub(lambda found: found[0][1], text) if escapes else text
-        self._open.append(self._at)
-        if len(self._open) > DEPTH:
-            raise self._fault(f"has more than {DEPTH} levels")
-        value = self._expression()
+        self._open_positions.append(self._position)
+        if len(self._open_positions) > MAX_DEPTH:
+            raise self._fault(f"has more than {MAX_DEPTH} levels")
+        value = self._read_expression()
         if not self._skip("}"):
             raise self._fault("has no } where it must end")
-        self._open.pop()
+        self._open_positions.pop()
         return value
 
-    def _expression(self) -> str:
+    def _read_expression(self) -> str:
         length = self._skip("#")
-        name = self._need(_NAME, "has no variable name")
+        name = self._expect(_NAME, "has no variable name")
         value = self._variables.get(name, "")
-        simple = length or self._ends()
-        operator = "" if simple else self._need(_OPERATOR, "has neither } nor a known operator after the name")
-        if self._flux and name not in self._variables and operator not in _DEFAULTS:
+        simple = length or self._is_at_end()
+        operator = "" if simple else self._expect(_OPERATOR, "has neither } nor a known operator after the name")
+        if self._flux and name not in self._variables and operator not in _DEFAULT_OPERATORS:
             raise UndefinedVariable(name)
         if simple:
             return str(len(value.encode() if self._flux else value)) if length else value
-        if operator in _DEFAULTS:
+        if operator in _DEFAULT_OPERATORS:
             default = []
-            while not self._ends():
-                default.append(self._part(_WORD))
+            while not self._is_at_end():
+                default.append(self._read_part(_WORD))
             return value or "".join(default)
         if operator == ":":
             return self._substring_of_bytes(value) if self._flux else self._substring(value)
         if operator[0] == "/":
-            return self._replaced(value, operator)
+            return self._replace(value, operator)
         if operator[0] in "#%":
             step = 1 if operator[0] == "#" else -1
-            return _trimmed(value[::step], self._part(_WORD)[::step], longest=len(operator) == 2)[::step]
-        return _cased(value, operator)
+            return _trim_prefix(value[::step], self._read_part(_WORD)[::step], longest=len(operator) == 2)[::step]
+        return _change_case(value, operator)
 
     def _substring(self, value: str) -> str:
-        offset = self._part(_OFFSET)
-        length = self._part(_WORD) if self._skip_all(":") else str(len(value))
+        offset = self._read_part(_OFFSET)
+        length = self._read_part(_WORD) if self._skip_all(":") else str(len(value))
         if not all(re.fullmatch(r"[-+]?[0-9]{1,18}", number) for number in (offset, length)):
             return value
         start = int(offset) if int(offset) >= 0 else max(0, len(value) + int(offset))
@@ -120,11 +120,11 @@ class _Reader:
         except UnicodeDecodeError:
             raise self._fault("cuts a character of several bytes") from None
 
-    def _replaced(self, value: str, operator: str) -> str:
-        old = self._part(_SEARCHED, _ESCAPE)
+    def _replace(self, value: str, operator: str) -> str:
+        old = self._read_part(_SEARCHED, _ESCAPE)
         if not self._skip_all("/"):
             raise self._fault("has no / before the replacement")
-        new = None if self._ends() else self._part(_REPLACEMENT, _ESCAPE)
+        new = None if self._is_at_end() else self._read_part(_REPLACEMENT, _ESCAPE)
         if operator in {"/", "//"}:
             return value.replace(old, new or "", 1 if operator == "/" else -1)
         if new is None:
@@ -133,13 +133,13 @@ class _Reader:
             return new + value.removeprefix(old) if value.startswith(old) else value
         return value.removesuffix(old) + new if value.endswith(old) else value
 
-    def _ends(self) -> bool:
-        return self._text.startswith("}", self._at)
+    def _is_at_end(self) -> bool:
+        return self._text.startswith("}", self._position)
 
     def _skip(self, word: str) -> bool:
-        found = self._text.startswith(word, self._at)
+        found = self._text.startswith(word, self._position)
         if found:
-            self._at += len(word)
+            self._position += len(word)
         return found
 
     def _skip_all(self, word: str) -> bool:
@@ -148,19 +148,19 @@ class _Reader:
             found = True
         return found
 
-    def _need(self, pattern: re.Pattern[str], otherwise: str) -> str:
-        found = pattern.match(self._text, self._at)
+    def _expect(self, pattern: re.Pattern[str], problem: str) -> str:
+        found = pattern.match(self._text, self._position)
         if found is None:
-            raise self._fault(otherwise)
-        self._at = found.end()
+            raise self._fault(problem)
+        self._position = found.end()
         return found[0]
 
     def _fault(self, problem: str) -> BadInput:
-        line = self._text.count("\n", 0, self._open[-1]) + 1
+        line = self._text.count("\n", 0, self._open_positions[-1]) + 1
         return BadInput(f"the ${{...}} in line {line} of the text {problem}")
 
 
-def _cased(value: str, operator: str) -> str:
+def _change_case(value: str, operator: str) -> str:
     if len(set(operator)) > 1:
         return value
     change = str.upper if operator[0] == "^" else str.lower
@@ -169,7 +169,7 @@ def _cased(value: str, operator: str) -> str:
     return "".join(new if len(new := change(old)) == 1 else old for old in value[:size]) + value[size:]
 
 
-def _trimmed(value: str, glob: str, *, longest: bool) -> str:
+def _trim_prefix(value: str, glob: str, *, longest: bool) -> str:
     """Removes a prefix of at least one character that matches the pattern."""
     pattern = re.compile("".join(map(_as_regex, _GLOB.finditer(glob))), re.DOTALL)
     sizes = range(len(value), 0, -1) if longest else range(1, len(value) + 1)

@@ -7,14 +7,14 @@ from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
 from hooks.component.render.fault import BadInput
-from hooks.reading.text import plain
+from hooks.reading.text import normalize_text
 
 T = TypeVar("T")
-MOST_BYTES = 64 * 2**20
+MAX_FOLDER_BYTES = 64 * 2**20
 """Largest folder that is sent to a worker."""
 
 
-def resolved(folder: str, path: str) -> str | None:
+def resolve_path(folder: str, path: str) -> str | None:
     """Returns the normal form of a path that is relative to a folder; None if it leads out of the source."""
     normal = posixpath.normpath(posixpath.join(folder, path))
     if normal == ".." or normal.startswith(("../", "/")):
@@ -22,33 +22,33 @@ def resolved(folder: str, path: str) -> str | None:
     return "" if normal == "." else normal
 
 
-def contains(folder: str, path: str) -> bool:
+def is_inside(folder: str, path: str) -> bool:
     return folder in ("", path) or path.startswith(f"{folder}/")
 
 
-def below(files: Mapping[str, T], folder: str) -> dict[str, T]:
+def files_below(files: Mapping[str, T], folder: str) -> dict[str, T]:
     """Returns the files in a folder by their path relative to it."""
     prefix = f"{folder}/" if folder else ""
     return {name.removeprefix(prefix): content for name, content in files.items() if name.startswith(prefix)}
 
 
-def selected(files: Mapping[str, str | bytes], path: str) -> dict[str, bytes]:
+def select_path(files: Mapping[str, str | bytes], path: str) -> dict[str, bytes]:
     """Returns the file with this path, or those in this folder, sorted by their path in the source."""
-    found = named(files, sorted(name for name in files if contains(path, name)))
-    if sum(map(len, found.values())) > MOST_BYTES:
-        raise BadInput(f'the folder "{path or "."}" has more than {MOST_BYTES >> 20} MiB: name a smaller folder')
+    found = select_files(files, sorted(name for name in files if is_inside(path, name)))
+    if sum(map(len, found.values())) > MAX_FOLDER_BYTES:
+        raise BadInput(f'the folder "{path or "."}" has more than {MAX_FOLDER_BYTES >> 20} MiB: name a smaller folder')
     return found
 
 
-def named(files: Mapping[str, str | bytes], paths: Iterable[str]) -> dict[str, bytes]:
+def select_files(files: Mapping[str, str | bytes], paths: Iterable[str]) -> dict[str, bytes]:
     """Returns those of the files that exist."""
     found = ((path, files.get(path)) for path in paths)
-    return {path: one.encode() if isinstance(one, str) else one for path, one in found if one is not None}
+    return {path: data.encode() if isinstance(data, str) else data for path, data in found if data is not None}
 
 
 def entry_folder(files: Mapping[str, object], path: str) -> str:
     """Returns `spec.path` in its normal form."""
-    folder = resolved("", path.strip("/"))
+    folder = resolve_path("", path.strip("/"))
     if folder is None:
         raise BadInput(f'spec.path "{path}" leads out of the source; name a folder inside it')
     if folder and not any(name.startswith(f"{folder}/") for name in files):
@@ -56,17 +56,19 @@ def entry_folder(files: Mapping[str, object], path: str) -> str:
     return folder
 
 
-def values_files(files: Mapping[str, str | bytes], folder: str, paths: Iterable[str]) -> tuple[tuple[str, bytes], ...]:
+def read_values_files(
+    files: Mapping[str, str | bytes], folder: str, paths: Iterable[str]
+) -> tuple[tuple[str, bytes], ...]:
     """Returns the entries of `spec.valuesFiles` with their path in the source."""
     found: list[tuple[str, bytes]] = []
-    for index, given in enumerate(paths):
-        path = resolved("" if given.startswith("/") else folder, given.lstrip("/"))
+    for index, entry in enumerate(paths):
+        path = resolve_path("" if entry.startswith("/") else folder, entry.lstrip("/"))
         if path is None or path not in files:
             where = "leads out of the source" if path is None else f'means "{path}", which is no file of the source'
             raise BadInput(f'spec.valuesFiles[{index}] {where}: name a file relative to spec.path, or begin with "/"')
-        found += named(files, [path]).items()
-    if sum(len(content) for _, content in found) > MOST_BYTES:
-        raise BadInput(f"spec.valuesFiles have more than {MOST_BYTES >> 20} MiB: name smaller files")
+        found += select_files(files, [path]).items()
+    if sum(len(content) for _, content in found) > MAX_FOLDER_BYTES:
+        raise BadInput(f"spec.valuesFiles have more than {MAX_FOLDER_BYTES >> 20} MiB: name smaller files")
     return tuple(found)
 
 
@@ -79,13 +81,13 @@ def as_bytes(text: str) -> bytes:
     return text.encode(errors="surrogateescape")
 
 
-def not_ignored(files: Mapping[str, bytes], ignore_file: str, trim: bool = False) -> dict[str, bytes]:
+def apply_ignore_file(files: Mapping[str, bytes], ignore_file: str, trim: bool = False) -> dict[str, bytes]:
     """Returns the files that no pattern in the ignore file matches. It has the syntax of .gitignore."""
     if ignore_file not in files:
         return dict(files)
     from pathspec import GitIgnoreSpec  # noqa: PLC0415 - the hooks import this module, but only the worker gets here
 
-    lines = plain(files[ignore_file]).splitlines()
+    lines = normalize_text(files[ignore_file]).splitlines()
     try:
         ignored = GitIgnoreSpec.from_lines(map(str.strip, lines) if trim else lines)
     except ValueError as error:

@@ -16,14 +16,14 @@ from hooks.component.render.envsubst import UndefinedVariable, expand_as_flux
 from hooks.component.render.fault import BadInput
 from hooks.component.render.helm.engine import as_yaml
 from hooks.component.render.parser import parse
-from hooks.component.render.substitution import FLUX_SUBSTITUTE, field_at, opted_out
+from hooks.component.render.substitution import FLUX_SUBSTITUTE, field_at, has_opted_out
 from hooks.reading.fault import ParseFault
 
 if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
 
 _VARIABLE_NAME = re.compile(r"[_a-zA-Z][_a-zA-Z0-9]*")
-_WAYS_OUT = f"write $${{ for a literal ${{, or set the annotation {FLUX_SUBSTITUTE}: disabled"
+_ESCAPE_ADVICE = f"write $${{ for a literal ${{, or set the annotation {FLUX_SUBSTITUTE}: disabled"
 
 
 def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets: list[str]) -> list[Raw]:
@@ -31,7 +31,7 @@ def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets
 
     It adds the values that it has changed to `secrets`, because the filter of messages knows only the originals.
     """
-    chosen = {index: obj for index, obj in enumerate(objects) if variables and not opted_out(obj)}
+    chosen = {index: obj for index, obj in enumerate(objects) if variables and not has_opted_out(obj)}
     if not chosen:
         return objects
     if invalid := sorted(name for name in variables if not _VARIABLE_NAME.fullmatch(name)):
@@ -43,11 +43,11 @@ def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets
     secrets += [values[name] for name, value in variables.items() if "\n" in value.strip("\n")]
     pending = {index: obj for index, obj in chosen.items() if "$" in json.dumps(obj)}
     for (index, obj), text in zip(pending.items(), as_yaml(list(pending.values())), strict=True):
-        chosen[index] = _substituted(obj, text, values)
+        chosen[index] = _substitute_object(obj, text, values)
     return [_with_rounded_integers(chosen[index]) if index in chosen else obj for index, obj in enumerate(objects)]
 
 
-def _substituted(obj: Raw, text: str, values: Mapping[str, str]) -> Raw:
+def _substitute_object(obj: Raw, text: str, values: Mapping[str, str]) -> Raw:
     """Names the object as it is before the substitution, so that no message contains the value of a variable."""
     subject = f"spec.postBuild: {obj.get('kind')} {field_at(obj, 'metadata', 'name')}"
     try:
@@ -55,10 +55,10 @@ def _substituted(obj: Raw, text: str, values: Mapping[str, str]) -> Raw:
     except UndefinedVariable as fault:
         # In a Secret, what looks like the name of a variable can be a part of a password.
         variable = "a variable" if obj.get("kind") == "Secret" else f"the variable {fault.name}"
-        advice = f"set it (an empty value is allowed), give it a default, {_WAYS_OUT}"
+        advice = f"set it (an empty value is allowed), give it a default, {_ESCAPE_ADVICE}"
         raise BadInput(f"{subject} uses {variable}, which is not set: {advice}") from None
     except BadInput as fault:
-        raise BadInput(f"{subject}, written as YAML: {fault}; correct it, {_WAYS_OUT}") from None
+        raise BadInput(f"{subject}, written as YAML: {fault}; correct it, {_ESCAPE_ADVICE}") from None
     if isinstance(result, ParseFault):
         advice = "put quotes into the value of the variable, because it becomes a part of the YAML text"
         raise BadInput(f"{subject} is not valid YAML after the substitution ({result.text}): {advice}")

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import struct
 
-LENGTH = struct.Struct(">Q")
+LENGTH_PREFIX = struct.Struct(">Q")
 
-REPLY_BYTES = 32 * 2**20
+MAX_REPLY_BYTES = 32 * 2**20
 """Largest set of objects that a Component can have, as JSON."""
 
 
-def framed(message: bytes) -> bytes:
-    return LENGTH.pack(len(message)) + message
+def encode_frame(message: bytes) -> bytes:
+    return LENGTH_PREFIX.pack(len(message)) + message

@@ -10,14 +10,14 @@ from typing import Any, NamedTuple
 
 from hooks.component.render.fault import BadInput
 
-Question = tuple[str, ...]
+Query = tuple[str, ...]
 """What only the hooks know: a subject such as `object` or `version`, and its arguments."""
 Answer = tuple[Any, str]
 """The value, or None and why there is none."""
-Hooks = Callable[[Question], Answer | None]
+AskServer = Callable[[Query], Answer | None]
 Checks = tuple[list[dict[str, str]], list[tuple[int, str]]]
 """The entries of `spec.healthCheckExprs`; and for each object, the index of its entry and its JSON."""
-HOME = "home"
+LOCAL_CLUSTER = "home"
 """In place of the kubeconfig of a lookup: the cluster of the Component. Empty text means that of its dependents."""
 UNAVAILABLE = "Unavailable"
 """In the answer about `resources`: the only key of an entry that names an API group that is down."""
@@ -26,7 +26,7 @@ IN_KUSTOMIZE = "kustomize"
 """In that file, in place of a line of a template."""
 
 
-class Job(NamedTuple):
+class RenderJob(NamedTuple):
     """All fields have built-in types, so that `marshal` can send them."""
 
     folder: str
@@ -51,16 +51,16 @@ class Job(NamedTuple):
     variables: dict[str, str]
     changes: dict[str, Any]
     """`patches` and `images` of `spec.postBuild`, if they are set."""
-    answers: dict[Question, Answer]
+    answers: dict[Query, Answer]
     trace: bool = False
     """Templates write where they are to `TRACE_FILE` in the scratch folder. That is slow."""
     service: str = ""
     """Replaces `Helm` as `.Release.Service`."""
-    home: str = ""
+    tenant: str = ""
     """The Namespace of the Component, in whose turn the job runs. Its author chooses `namespace`."""
     release: int = 1
     """`.Release.Revision`; 1 is the installation, unless there is a `takeover`."""
-    present: tuple[str, int, float] | None = None
+    last_operation: tuple[str, int, float] | None = None
     """The digest, `release` and `revised` of the last operation. It goes on if its digest is empty, or is that of the
     values and files. Otherwise the two fields of the job describe the next one."""
     skip_templates: bool = False
@@ -78,11 +78,11 @@ class Job(NamedTuple):
     """`spec.postBuild.syntax` is `Flux`."""
 
 
-def checking(checks: Checks, home: str) -> Job:
-    return Job("", {}, "", "", 0, "", 0.0, 0.0, 0.0, (), None, None, {}, {}, {}, home=home, checks=checks)
+def health_check_job(checks: Checks, tenant: str) -> RenderJob:
+    return RenderJob("", {}, "", "", 0, "", 0.0, 0.0, 0.0, (), None, None, {}, {}, {}, tenant=tenant, checks=checks)
 
 
-class Unanswered(BadInput):
+class UnansweredError(BadInput):
     """The hooks need the worker for another job. They add the answer, and send this job again."""
 
 
@@ -95,20 +95,20 @@ def value_fingerprint(seed: bytes, value: bytes) -> str:
     return hmac.digest(seed, b"value " + value, "sha256").hex()[:24]
 
 
-def group_is_down(group: str) -> BadInput:
+def group_down_error(group: str) -> BadInput:
     return BadInput(f"the API group {group} is down, so the answer is unknown: repair or delete its APIService")
 
 
-class Reads:
+class RenderContext:
     """Records what the result of a job depends on, so that the hooks know how far and how long to trust it.
 
     `hooks` waits for an answer that the job lacks. It returns None if the job is to end without it.
     """
 
-    def __init__(self, answers: dict[Question, Answer], hooks: Hooks | None = None) -> None:
+    def __init__(self, answers: dict[Query, Answer], ask_server: AskServer | None = None) -> None:
         self._answers = answers
-        self._hooks = hooks
-        self.questions: dict[Question, None] = {}
+        self._ask_server = ask_server
+        self.queries: dict[Query, None] = {}
         self.expires: float | None = None
         self.blank = False
         self.unavailable: list[str] = []
@@ -117,18 +117,18 @@ class Reads:
         self.secrets: list[str] = []
         """For the filter of messages: the values that the hooks cannot find in the result."""
 
-    def ask(self, *question: str) -> Any:
+    def ask(self, *query: str) -> Any:
         """Returns the answer of the hooks."""
-        self.questions[question] = None
-        if question not in self._answers:
-            if (answer := self._hooks and self._hooks(question)) is None:
-                self._hooks = None
-                raise Unanswered(question[0])
-            self._answers[question] = answer
-        value, error = self._answers[question]
+        self.queries[query] = None
+        if query not in self._answers:
+            if (answer := self._ask_server and self._ask_server(query)) is None:
+                self._ask_server = None
+                raise UnansweredError(query[0])
+            self._answers[query] = answer
+        value, error = self._answers[query]
         if error:
             raise BadInput(error)
         return value
 
-    def valid_until(self, time: float) -> None:
+    def expire_at(self, time: float) -> None:
         self.expires = min(time, self.expires or time)

@@ -12,58 +12,66 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from hooks.component.render.documents import read, read_map, read_objects
+from hooks.component.render.documents import find_objects, read_map, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import below
+from hooks.component.render.files import files_below
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
-from hooks.component.render.kustomize_paths import NAMES, Collector, Load, kustomization_in
-from hooks.component.render.sandbox import kubectl
-from hooks.component.render.selection import resources
+from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, FileCollector, LoadFiles, kustomization_in
+from hooks.component.render.sandbox import kubectl_path
+from hooks.component.render.selection import find_resources
 
-_OFFLINE = {"PATH": "", "HTTP_PROXY": "127.0.0.1:1", "HTTPS_PROXY": "127.0.0.1:1", "KUBERC": "off", "GOMAXPROCS": "2"}
+_OFFLINE_ENV = {
+    "PATH": "",
+    "HTTP_PROXY": "127.0.0.1:1",
+    "HTTPS_PROXY": "127.0.0.1:1",
+    "KUBERC": "off",
+    "GOMAXPROCS": "2",
+}
 """Without git, and with a proxy that does not exist: another barrier if the kernel has no Landlock."""
-BATCH = 400
+BATCH_SIZE = 400
 """Names of objects for one run with patches. Kustomize compares each object with all others."""
 
 
-def build(tree: Mapping[str, bytes], folder: str, load: Load, trace: bool) -> list[dict[str, Any]]:
+def build(tree: Mapping[str, bytes], folder: str, load: LoadFiles, trace: bool) -> list[dict[str, Any]]:
     """Returns the objects of a folder. If there is no kustomization in it or below it, kustomize does not run."""
     if kustomization_in(tree, folder) is None:
-        paths = [posixpath.join(folder, name) for name in resources(below(tree, folder))]
+        paths = [posixpath.join(folder, name) for name in find_resources(files_below(tree, folder))]
         if not all(path in tree for path in paths):
             return build(with_kustomization(dict(tree), folder), folder, load, trace)
         objects = read_objects({path: tree[path] for path in paths})
-        if any(one["apiVersion"].startswith("kustomize.config.k8s.io/") for one in objects):
-            raise BadInput(f"a kustomization is not applied as an object: call its file {NAMES[0]}, or leave it out")
+        if any(obj["apiVersion"].startswith("kustomize.config.k8s.io/") for obj in objects):
+            raise BadInput(
+                f"a kustomization is not applied as an object: call its file {KUSTOMIZATION_FILES[0]}, or leave it out"
+            )
         return objects
-    file, collected = _collected(tree, folder, load)
-    _mark(trace)
-    return _objects(collected, folder, file)
+    file, collected = _collect_files(tree, folder, load)
+    _write_trace(trace)
+    return _build_objects(collected, folder, file)
 
 
 def build_as_flux(
-    tree: Mapping[str, bytes], folder: str, load: Load, changes: dict[str, Any], trace: bool
+    tree: Mapping[str, bytes], folder: str, load: LoadFiles, changes: dict[str, Any], trace: bool
 ) -> list[dict[str, Any]]:
     """Returns the objects of a folder as Flux builds it: always with kustomize, and with `changes` in that run."""
     generated = kustomization_in(tree, folder) is None
-    if generated and not resources(below(tree, folder), flux=True):
+    if generated and not find_resources(files_below(tree, folder), flux=True):
         return []
-    file, collected = _collected(with_kustomization(dict(tree), folder, flux=True), folder, load)
-    collected[file] = _yaml(_extended(read_map(file, collected[file]), changes))
-    _mark(trace)
-    return _objects(collected, folder, f'the folder "{folder or "."}"' if generated else file)
+    file, collected = _collect_files(with_kustomization(dict(tree), folder, flux=True), folder, load)
+    collected[file] = _to_yaml(_add_post_build(read_map(file, collected[file]), changes))
+    _write_trace(trace)
+    return _build_objects(collected, folder, f'the folder "{folder or "."}"' if generated else file)
 
 
-def _collected(tree: Mapping[str, bytes], folder: str, load: Load) -> tuple[str, dict[str, bytes]]:
+def _collect_files(tree: Mapping[str, bytes], folder: str, load: LoadFiles) -> tuple[str, dict[str, bytes]]:
     """Returns the path of the folder's kustomization, and the tree with all files that it needs."""
     file = kustomization_in(tree, folder)
     assert file is not None, "the caller has found or generated it"
-    collector = Collector(dict(tree), load, _run)
+    collector = FileCollector(dict(tree), load, _run_kustomize)
     collector.collect(file)
     return file, collector.tree
 
 
-def _extended(kustomization: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
+def _add_post_build(kustomization: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
     """Adds `patches` and `images` to a kustomization, as Flux adds those of its Kustomization."""
     patches, images = kustomization.get("patches") or [], kustomization.get("images") or []
     if not (isinstance(patches, list) and isinstance(images, list) and all(isinstance(item, dict) for item in images)):
@@ -87,40 +95,42 @@ def with_kustomization(tree: dict[str, bytes], folder: str, flux: bool = False) 
     if kustomization_in(tree, folder):
         return tree
     # Without the dot, a subfolder with a name such as github.com would be a remote address.
-    entries = [f"./{name}" for name in resources(below(tree, folder), flux)]
-    return tree | {posixpath.join(folder, NAMES[0]): _yaml({"resources": entries})}
+    entries = [f"./{name}" for name in find_resources(files_below(tree, folder), flux)]
+    return tree | {posixpath.join(folder, KUSTOMIZATION_FILES[0]): _to_yaml({"resources": entries})}
 
 
-def patched(objects: list[dict[str, Any]], changes: dict[str, Any], trace: bool) -> list[dict[str, Any]]:
+def apply_post_build(objects: list[dict[str, Any]], changes: dict[str, Any], trace: bool) -> list[dict[str, Any]]:
     """Applies `patches` and `images` of `spec.postBuild`."""
     if not changes or not objects:
         return objects
-    _mark(trace)
-    result = _in_batches(objects, changes) if len(objects) > 2 * BATCH else None
-    return _changed(objects, changes) if result is None else result
+    _write_trace(trace)
+    result = _patch_in_batches(objects, changes) if len(objects) > 2 * BATCH_SIZE else None
+    return _patch_objects(objects, changes) if result is None else result
 
 
-def _in_batches(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]] | None:
+def _patch_in_batches(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]] | None:
     """Returns None if a patch renames an object, because kustomize then changes the references in all others."""
-    targeted = [one for one in changes.get("patches", ()) if "target" in one]
-    texts = (one["patch"] for one in changes.get("patches", ()) if "target" not in one)
+    targeted = [patch for patch in changes.get("patches", ()) if "target" in patch]
+    texts = (patch["patch"] for patch in changes.get("patches", ()) if "target" not in patch)
     # A patch without a target fails where its object is missing. Such patches come last, when no name has changed.
-    named = {_name(one) for text in texts for one in read({"": text})[0]}
-    others = list(dict.fromkeys(name for one in objects if (name := _name(one)) not in named))
-    runs = [(set(others[at : at + BATCH]), changes | {"patches": targeted}) for at in range(0, len(others), BATCH)]
+    named = {_object_name(obj) for text in texts for obj in find_objects({"": text})[0]}
+    others = list(dict.fromkeys(name for obj in objects if (name := _object_name(obj)) not in named))
+    runs = [
+        (set(others[at : at + BATCH_SIZE]), changes | {"patches": targeted}) for at in range(0, len(others), BATCH_SIZE)
+    ]
     if len(targeted) < len(changes.get("patches", ())):
         runs.append((named, changes))
-    order = {_identity(one): number for number, one in enumerate(objects)}
+    order = {_identity(obj): number for number, obj in enumerate(objects)}
     result = []
     for names, wanted in runs:
-        found = _changed([one for one in objects if _name(one) in names], wanted)
-        if any(_identity(one) not in order or _name(one) not in names for one in found):
+        found = _patch_objects([obj for obj in objects if _object_name(obj) in names], wanted)
+        if any(_identity(obj) not in order or _object_name(obj) not in names for obj in found):
             return None
         result += found
-    return sorted(result, key=lambda one: order[_identity(one)])
+    return sorted(result, key=lambda obj: order[_identity(obj)])
 
 
-def _name(item: dict[str, Any]) -> str:
+def _object_name(item: dict[str, Any]) -> str:
     return _identity(item)[-1]
 
 
@@ -129,43 +139,45 @@ def _identity(item: dict[str, Any]) -> tuple[str, ...]:
     return item["apiVersion"], item["kind"], str(meta.get("namespace") or ""), str(meta.get("name"))
 
 
-def _changed(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]]:
+def _patch_objects(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]]:
     tree = {
-        "objects.yaml": b"".join(b"---\n" + _yaml(item) for item in objects),
-        NAMES[0]: _yaml({"resources": ["objects.yaml"], "sortOptions": {"order": "fifo"}, **changes}),
+        "objects.yaml": b"".join(b"---\n" + _to_yaml(item) for item in objects),
+        KUSTOMIZATION_FILES[0]: _to_yaml({"resources": ["objects.yaml"], "sortOptions": {"order": "fifo"}, **changes}),
     }
-    return _objects(tree, "", "spec.postBuild")
+    return _build_objects(tree, "", "spec.postBuild")
 
 
-def _mark(trace: bool) -> None:
+def _write_trace(trace: bool) -> None:
     if trace:
         Path(TRACE_FILE).write_text(IN_KUSTOMIZE)
 
 
-def _yaml(value: Any) -> bytes:
+def _to_yaml(value: Any) -> bytes:
     """Writes JSON that is also YAML, which knows no surrogate pairs and forbids some characters."""
     text = json.dumps(value, ensure_ascii=False) + "\n"
     return re.sub("[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]", lambda found: f"\\u{ord(found[0]):04x}", text).encode()
 
 
-def _objects(tree: Mapping[str, bytes], folder: str, origin: str) -> list[dict[str, Any]]:
-    return read_objects({f"the output of {origin}": _run(tree, folder, origin)})
+def _build_objects(tree: Mapping[str, bytes], folder: str, origin: str) -> list[dict[str, Any]]:
+    return read_objects({f"the output of {origin}": _run_kustomize(tree, folder, origin)})
 
 
-def _run(tree: Mapping[str, bytes], folder: str, origin: str) -> bytes:
+def _run_kustomize(tree: Mapping[str, bytes], folder: str, origin: str) -> bytes:
     with TemporaryDirectory() as scratch:
         for name, content in tree.items():
             path = Path(scratch, name)
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_bytes(content)
-        command = [kubectl(), "kustomize", "--load-restrictor=LoadRestrictionsNone", str(Path(scratch, folder))]
-        done = subprocess.run(command, input=b"", env=_OFFLINE, capture_output=True, check=False)  # noqa: S603 - no shell
-    if done.returncode != 0:
-        raise BadInput(f"{origin}: {_cause(done.stderr.decode(errors='replace'), scratch) or 'kustomize was stopped'}")
-    return done.stdout
+        command = [kubectl_path(), "kustomize", "--load-restrictor=LoadRestrictionsNone", str(Path(scratch, folder))]
+        result = subprocess.run(command, input=b"", env=_OFFLINE_ENV, capture_output=True, check=False)  # noqa: S603 - no shell
+    if result.returncode != 0:
+        raise BadInput(
+            f"{origin}: {_clean_error(result.stderr.decode(errors='replace'), scratch) or 'kustomize was stopped'}"
+        )
+    return result.stdout
 
 
-def _cause(errors: str, scratch: str) -> str:
+def _clean_error(errors: str, scratch: str) -> str:
     """Returns kustomize's error without warnings, the temporary folder, and objects, which may be Secrets."""
     if "out of memory" in errors or "cannot allocate memory" in errors:
         return "kustomize needs more memory than it may use"

@@ -15,20 +15,20 @@ from typing import Any, NamedTuple
 
 from hooks.component.render.documents import check_separated, read_map, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes, as_text, resolved
-from hooks.reading.text import as_utf8, normalized
+from hooks.component.render.files import as_bytes, as_text, resolve_path
+from hooks.reading.text import as_utf8, normalize_bytes
 
-NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 
-_BASES = ("resources", "bases", "components")
-_PLUGINS = ("generators", "transformers", "validators")
-_GENERATED = ("files", "envs", "env")
-_FILES = (
+_BASE_FIELDS = ("resources", "bases", "components")
+_PLUGIN_FIELDS = ("generators", "transformers", "validators")
+_GENERATOR_FIELDS = ("files", "envs", "env")
+_FILE_FIELDS = (
     *("crds", "configurations", "patchesStrategicMerge", "patches.path", "patchesJson6902.path"),
     *("replacements.path", "openapi.path"),
-    *(f"{generator}.{field}" for generator in ("configMapGenerator", "secretGenerator") for field in _GENERATED),
+    *(f"{generator}.{field}" for generator in ("configMapGenerator", "secretGenerator") for field in _GENERATOR_FIELDS),
 )
-_PLUGIN_FILES = ("path", "paths", "replacements.path", "targetFilePath", *_GENERATED)
+_PLUGIN_FILE_FIELDS = ("path", "paths", "replacements.path", "targetFilePath", *_GENERATOR_FIELDS)
 _URL = re.compile(r"https?:", re.IGNORECASE)
 _GIT = re.compile(r"[a-z][a-z0-9+.-]*:[:/]|[\w-]+@|github\.com[/:]", re.IGNORECASE)
 """Kustomize tries a file of this name first, but not a folder."""
@@ -36,23 +36,23 @@ _INLINE = re.compile("[{\n\r\x85\u2028\u2029]")
 """YAML with more than one field, instead of a path."""
 _KEEP_ALL = {"commonAnnotations": {"config.kubernetes.io/local-config": "false"}, "sortOptions": {"order": "fifo"}}
 
-Load = Callable[[Sequence[str]], Mapping[str, bytes]]
+LoadFiles = Callable[[Sequence[str]], Mapping[str, bytes]]
 """Returns those of these files of the source that exist."""
 
 
-class Outside(BadInput):
+class OutsideSourceError(BadInput):
     """A path leads out of the source. `deploy` then takes the folder above as the source."""
 
 
 def kustomization_in(tree: Mapping[str, bytes], folder: str) -> str | None:
-    return next((path for name in NAMES if (path := posixpath.join(folder, name)) in tree), None)
+    return next((path for name in KUSTOMIZATION_FILES if (path := posixpath.join(folder, name)) in tree), None)
 
 
-class Collector(NamedTuple):
+class FileCollector(NamedTuple):
     """Adds files to `tree`. `run` returns the output of kustomize for a tree, a folder, and a name for errors."""
 
     tree: dict[str, bytes]
-    load: Load
+    load: LoadFiles
     run: Callable[[Mapping[str, bytes], str, str], bytes]
 
     def collect(self, first: str, parents: tuple[str, ...] = ()) -> None:
@@ -60,15 +60,15 @@ class Collector(NamedTuple):
         files = [first]
         for file in files:
             content = read_map(file, self.tree[file])
-            self.tree[file] = normalized(self.tree[file])  # kustomize must see the text that is checked here
+            self.tree[file] = normalize_bytes(self.tree[file])  # kustomize must see the text that is checked here
             if any(key.casefold().startswith("helmchart") and value for key, value in content.items()):
                 raise BadInput(f"{file}: helmCharts is not supported: install the chart with a Component of its own")
-            self._files(file, content, _FILES)
-            for field in _PLUGINS:
-                if entries := [entry for _, entry in _entries(content, (field,))]:
-                    self._plugins(file, field, entries, (*parents, file))
-            for field, entry in _entries(content, _BASES):
-                path = self._target(file, field, entry)
+            self._collect_files(file, content, _FILE_FIELDS)
+            for field in _PLUGIN_FIELDS:
+                if entries := [entry for _, entry in _field_entries(content, (field,))]:
+                    self._check_plugins(file, field, entries, (*parents, file))
+            for field, entry in _field_entries(content, _BASE_FIELDS):
+                path = self._load_entry(file, field, entry)
                 if path in self.tree:
                     check_separated(path, self.tree[path])
                     self.tree[path] = as_utf8(self.tree[path])
@@ -76,83 +76,83 @@ class Collector(NamedTuple):
                 if base and base not in files:
                     files.append(base)
 
-    def _files(self, file: str, content: Any, fields: tuple[str, ...]) -> None:
-        for field, entry in _entries(content, fields):
+    def _collect_files(self, file: str, content: Any, fields: tuple[str, ...]) -> None:
+        for field, entry in _field_entries(content, fields):
             # Kustomize takes a patch that it cannot read for a path.
-            harmless = not _URL.match(entry) and resolved(posixpath.dirname(file), entry) is not None
+            harmless = not _URL.match(entry) and resolve_path(posixpath.dirname(file), entry) is not None
             if not (field in ("patchesStrategicMerge", "paths") and harmless and _INLINE.search(entry)):
-                self._target(file, field, entry.split("=", 1)[-1] if field.endswith("files") else entry)
+                self._load_entry(file, field, entry.split("=", 1)[-1] if field.endswith("files") else entry)
 
-    def _plugins(self, file: str, field: str, entries: list[str], parents: tuple[str, ...]) -> None:
+    def _check_plugins(self, file: str, field: str, entries: list[str], parents: tuple[str, ...]) -> None:
         """Checks the configurations of built-in plugins, as kustomize itself reads them: YAML parsers differ."""
         paths = []
         texts: dict[str, bytes] = {}
         for entry in entries:
             if _INLINE.search(entry):
-                texts[path := self._unused("", texts)] = as_bytes(entry)
-            elif (path := self._target(file, field, entry)) not in self.tree:
-                self._build_now(path, parents)
+                texts[path := self._unused_path("", texts)] = as_bytes(entry)
+            elif (path := self._load_entry(file, field, entry)) not in self.tree:
+                self._prebuild_plugins(path, parents)
             paths.append(path)
-        output = self._configurations(paths, texts, f"{file}, {field}")
+        output = self._build_plugin_configs(paths, texts, f"{file}, {field}")
         for plugin in read_objects({f"{field} of {file}": output}):
             if plugin["apiVersion"] != "builtin" or plugin["kind"].startswith("Helm"):
                 raise BadInput(
                     f"{file}: the operator does not run plugins such as {plugin['kind']} in {plugin['apiVersion']}: "
                     f"remove it from {field}"
                 )
-            self._files(file, plugin, _PLUGIN_FILES)
+            self._collect_files(file, plugin, _PLUGIN_FILE_FIELDS)
 
-    def _build_now(self, folder: str, parents: tuple[str, ...]) -> None:
+    def _prebuild_plugins(self, folder: str, parents: tuple[str, ...]) -> None:
         """Replaces a kustomization of plugins by its result, so that kustomize later uses what has been checked."""
         file = kustomization_in(self.tree, folder)
         assert file is not None, "the caller has found it"
         if file in parents:
             raise BadInput(f"{parents[-1]}: its plugins are built from {file}, which needs them: remove this cycle")
         self.collect(file, parents)
-        built = self._unused(folder, {})
-        self.tree[built] = self._configurations([folder], {}, file)
+        built = self._unused_path(folder, {})
+        self.tree[built] = self._build_plugin_configs([folder], {}, file)
         self.tree[file] = json.dumps({"resources": [posixpath.basename(built)]}).encode()
 
-    def _configurations(self, paths: list[str], more: Mapping[str, bytes], origin: str) -> bytes:
-        folder = self._unused("", more)
+    def _build_plugin_configs(self, paths: list[str], extra: Mapping[str, bytes], origin: str) -> bytes:
+        folder = self._unused_path("", extra)
         content = json.dumps({"resources": [f"../{path}" for path in paths], **_KEEP_ALL}, ensure_ascii=False)
-        return self.run({**self.tree, **more, f"{folder}/{NAMES[0]}": as_bytes(content)}, folder, origin)
+        return self.run({**self.tree, **extra, f"{folder}/{KUSTOMIZATION_FILES[0]}": as_bytes(content)}, folder, origin)
 
-    def _unused(self, folder: str, more: Mapping[str, bytes]) -> str:
+    def _unused_path(self, folder: str, extra: Mapping[str, bytes]) -> str:
         paths = (posixpath.join(folder, f".plugins-{number}") for number in count())
-        return next(path for path in paths if not any(name.startswith(path) for name in (*self.tree, *more)))
+        return next(path for path in paths if not any(name.startswith(path) for name in (*self.tree, *extra)))
 
-    def _target(self, file: str, field: str, entry: str) -> str:
+    def _load_entry(self, file: str, field: str, entry: str) -> str:
         """Returns the path in the source of a file or a base, and loads it."""
-        path = resolved(posixpath.dirname(file), entry)
+        path = resolve_path(posixpath.dirname(file), entry)
         if path is not None and path not in self.tree and not kustomization_in(self.tree, path):
-            self.tree.update(self.load([path, *(posixpath.join(path, name) for name in NAMES)]))
+            self.tree.update(self.load([path, *(posixpath.join(path, name) for name in KUSTOMIZATION_FILES)]))
         if _URL.match(entry) or (_GIT.match(entry) and path not in self.tree):
-            wrong = "is a remote address: copy its files into the source"
+            problem = "is a remote address: copy its files into the source"
         elif path is None:
-            wrong = "is outside the source: name a file inside it"
+            problem = "is outside the source: name a file inside it"
         elif path not in self.tree and not kustomization_in(self.tree, path):
-            wrong = "is neither a file nor a folder with a kustomization, or .component-ignore leaves it out"
+            problem = "is neither a file nor a folder with a kustomization, or .component-ignore leaves it out"
         else:
             return path
         rows = enumerate(as_text(self.tree[file]).split("\n"), 1)
         line = next((number for number, row in rows if entry in row), None)
-        fault = Outside if path is None and not (_URL.match(entry) or _GIT.match(entry)) else BadInput
-        raise fault(f'{file}{f", line {line}" if line else ""}: "{entry}" in {field} {wrong}')
+        fault = OutsideSourceError if path is None and not (_URL.match(entry) or _GIT.match(entry)) else BadInput
+        raise fault(f'{file}{f", line {line}" if line else ""}: "{entry}" in {field} {problem}')
 
 
-def _entries(content: Any, fields: tuple[str, ...]) -> Iterator[tuple[str, str]]:
-    return ((field, entry) for field in fields for entry in _texts(content, field.casefold().split(".")))
+def _field_entries(content: Any, fields: tuple[str, ...]) -> Iterator[tuple[str, str]]:
+    return ((field, entry) for field in fields for entry in _strings_at(content, field.casefold().split(".")))
 
 
-def _texts(value: Any, keys: list[str]) -> Iterator[str]:
+def _strings_at(value: Any, keys: list[str]) -> Iterator[str]:
     """Yields the texts below these keys. Like Go, it ignores the case of keys."""
     if isinstance(value, list):
         for item in value:
-            yield from _texts(item, keys)
+            yield from _strings_at(item, keys)
     elif isinstance(value, dict):
         for key, item in value.items():
             if [key.casefold()] == keys[:1]:
-                yield from _texts(item, keys[1:])
+                yield from _strings_at(item, keys[1:])
     elif value not in (None, "") and not keys:
         yield str(value)

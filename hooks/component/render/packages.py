@@ -6,8 +6,8 @@ import re
 from collections.abc import Mapping
 
 from hooks.component.model.spec import SourceRef
-from hooks.component.render.files import contains
-from hooks.reading.text import plain
+from hooks.component.render.files import is_inside
+from hooks.reading.text import normalize_text
 
 
 def is_packaged(source: SourceRef, files: Mapping[str, str | bytes], folder: str) -> bool:
@@ -16,7 +16,7 @@ def is_packaged(source: SourceRef, files: Mapping[str, str | bytes], folder: str
     if source.fluxHelmChart:
         return bool(top)
     chart = files.get(f"{top}/Chart.yaml") if source.httpRepository or source.fluxOciRepository else None
-    if chart is None or not all(contains(top, name) for name in files):
+    if chart is None or not all(is_inside(top, name) for name in files):
         return False
-    keys = re.findall(r"(?m)^[^\s-][^:\n]*", plain(chart))
+    keys = re.findall(r"(?m)^[^\s-][^:\n]*", normalize_text(chart))
     return all(map(str.isalpha, keys)) and keys == sorted(keys)

@@ -10,21 +10,21 @@ from typing import TYPE_CHECKING, Any
 
 from helm_python import HelmError, values_from_yaml
 
-from hooks.meta.nesting import too_deep
+from hooks.meta.nesting import is_too_deep
 from hooks.reading import fault
 from hooks.reading.fault import ParseFault
 
 if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
 
-_FLOW = re.compile(r"\A((?:[ \t]*(?:#.*)?\r?\n)*[ \t]*)\{")
-_LONG = re.compile(r"([:,\[]\s*|-[ \t]*)(-?[1-9]\d{15,18})(?=[ \t]*(?:[,\]}\r\n#]|\Z))")
-_MARK = "\ue000integer\ue000"
+_FLOW_MAPPING = re.compile(r"\A((?:[ \t]*(?:#.*)?\r?\n)*[ \t]*)\{")
+_LONG_INTEGER = re.compile(r"([:,\[]\s*|-[ \t]*)(-?[1-9]\d{15,18})(?=[ \t]*(?:[,\]}\r\n#]|\Z))")
+_INTEGER_MARKER = "\ue000integer\ue000"
 
 _LINE = re.compile(r"(?:yaml: )?(?:line (\d+): )?")
-_WORDS = {
-    "cannot unmarshal array": fault.A_LIST,
-    "cannot unmarshal": fault.A_VALUE,
+_ERROR_TEXTS = {
+    "cannot unmarshal array": fault.IS_LIST,
+    "cannot unmarshal": fault.IS_SCALAR,
     # The parser would quote the start of a password, which is too short to be recognised.
     "unknown anchor": fault.NO_ANCHOR,
     "invalid map key": fault.MAP_AS_KEY,
@@ -36,44 +36,44 @@ _WORDS = {
 def parse(text: str) -> Raw | ParseFault:
     """Returns the object in the text; it is empty if the document is."""
     # The parser ignores what follows after a closing brace. Below a key, it reports it.
-    wrapped = _FLOW.sub(r"\1root: {", text)
+    wrapped = _FLOW_MAPPING.sub(r"\1root: {", text)
     if wrapped != text:
         wrapped = wrapped.replace("\n\t", "\n \t")  # below a key, no line may begin with a tab
     # The parser reads numbers as floats, which changes integers above 2^53. As texts, they keep their digits.
-    kept = _LONG.sub(rf"\g<1>{_MARK}\g<2>", wrapped)
+    marked = _LONG_INTEGER.sub(rf"\g<1>{_INTEGER_MARKER}\g<2>", wrapped)
     try:
-        value: Any = values_from_yaml(kept)
+        value: Any = values_from_yaml(marked)
     except HelmError as error:
-        return _in_plain_words(str(error))
+        return _simplify_error(str(error))
     except RecursionError:
         return ParseFault(fault.TOO_DEEP)
     if wrapped != text:
         value, *rest = value.values()
         if rest:
             return ParseFault(fault.TEXT_FOLLOWS)
-    if too_deep(value):
+    if is_too_deep(value):
         return ParseFault(fault.TOO_DEEP)
-    read: Raw = _with_integers(value) if kept != wrapped else value
-    return read
+    result: Raw = _restore_integers(value) if marked != wrapped else value
+    return result
 
 
-def _with_integers(value: Any) -> Any:
+def _restore_integers(value: Any) -> Any:
     if isinstance(value, dict):
-        return {key.replace(_MARK, ""): _with_integers(item) for key, item in value.items()}
+        return {key.replace(_INTEGER_MARKER, ""): _restore_integers(item) for key, item in value.items()}
     if isinstance(value, list):
-        return [_with_integers(item) for item in value]
-    if not isinstance(value, str) or _MARK not in value:
+        return [_restore_integers(item) for item in value]
+    if not isinstance(value, str) or _INTEGER_MARKER not in value:
         return value
-    digits = value.removeprefix(_MARK)
+    digits = value.removeprefix(_INTEGER_MARKER)
     # A marker inside a longer text only looked like a number.
-    return int(digits) if re.fullmatch(r"-?\d+", digits) else value.replace(_MARK, "")
+    return int(digits) if re.fullmatch(r"-?\d+", digits) else value.replace(_INTEGER_MARKER, "")
 
 
-def _in_plain_words(error: str) -> ParseFault:
+def _simplify_error(error: str) -> ParseFault:
     """Removes Go's own words: `error converting YAML to JSON: yaml: line 2: ...`."""
-    said = error.replace(_MARK, "").removeprefix("error converting YAML to JSON: ")
-    start = _LINE.match(said)
+    message = error.replace(_INTEGER_MARKER, "").removeprefix("error converting YAML to JSON: ")
+    start = _LINE.match(message)
     assert start is not None
-    text = said[start.end() :]
-    plain = next((words for go, words in _WORDS.items() if go in text), text)
+    text = message[start.end() :]
+    plain = next((replacement for phrase, replacement in _ERROR_TEXTS.items() if phrase in text), text)
     return ParseFault(plain, int(start[1]) if start[1] else None)

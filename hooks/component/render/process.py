@@ -17,17 +17,17 @@ from tempfile import mkdtemp
 from typing import Any, NamedTuple
 
 import hooks
-from hooks.component.render.frames import LENGTH, REPLY_BYTES, framed
-from hooks.component.render.job import TRACE_FILE, Question
+from hooks.component.render.frames import LENGTH_PREFIX, MAX_REPLY_BYTES, encode_frame
+from hooks.component.render.job import TRACE_FILE, Query
 from hooks.meta.objects import Raw
 from hooks.meta.text import one_line
 
-IDLE_BYTES = 200 * 2**20
+MAX_IDLE_BYTES = 200 * 2**20
 """A worker that holds more memory after a job is replaced."""
 
 # -I ignores the working directory and PYTHONPATH, so the worker is told where this package is. It searches there for
 # nothing else. -I also ignores the packages of `pip install --user`, so the worker gets their path too.
-_START = """
+_BOOTSTRAP = """
 import sys
 sys.path.insert(0, sys.argv[1])
 import hooks
@@ -35,19 +35,25 @@ sys.path[:1] = sys.argv[2:]
 from hooks.component.render.worker import main
 main()
 """
-_OF_USER = tuple(folder for folder in sys.path if folder == site.USER_SITE)
-COMMAND = (sys.executable, "-I", "-c", _START, str(Path(hooks.__file__).parents[1]), *_OF_USER)
+_USER_SITE = tuple(folder for folder in sys.path if folder == site.USER_SITE)
+COMMAND = (sys.executable, "-I", "-c", _BOOTSTRAP, str(Path(hooks.__file__).parents[1]), *_USER_SITE)
 _FEW_THREADS = {"GOMAXPROCS": "2", "MALLOC_ARENA_MAX": "1"}
 """On a machine with many cores, idle threads would use up the address space."""
-_NO_MEMORY = ("out of memory", "cannot allocate memory", "MemoryError", "stack overflow", "pthread_create failed")
+_OUT_OF_MEMORY_ERRORS = (
+    "out of memory",
+    "cannot allocate memory",
+    "MemoryError",
+    "stack overflow",
+    "pthread_create failed",
+)
 
 
-class Rendered(NamedTuple):
+class RenderResult(NamedTuple):
     """The reply of a worker, and its size in bytes."""
 
     objects: list[Raw]
     fault: str = ""
-    questions: tuple[Question, ...] = ()
+    queries: tuple[Query, ...] = ()
     expires: float | None = None
     size: int = 0
     blank: bool = False
@@ -64,17 +70,17 @@ class Rendered(NamedTuple):
     """The names of the definitions in the folders `crds`; None if the source is no chart."""
 
 
-class Stopped(NamedTuple):
-    """The worker did not reply. `place` is where a job with `trace` was last."""
+class WorkerStopped(NamedTuple):
+    """The worker did not reply. `location` is where a job with `trace` was last."""
 
     text: str
-    place: str = ""
+    location: str = ""
 
 
-class Asked(NamedTuple):
+class WorkerQuery(NamedTuple):
     """The worker waits in the middle of a job. The next request is the answer, or None to end the job."""
 
-    question: Question
+    query: Query
 
 
 TOO_SLOW = "rendering took too long"
@@ -94,20 +100,20 @@ class WorkerProcess:
     def running(self) -> bool:
         return self._process is not None and self._process.returncode is None
 
-    async def ask(self, request: bytes, seconds: float) -> Rendered | Asked | Stopped:
+    async def send(self, request: bytes, seconds: float) -> RenderResult | WorkerQuery | WorkerStopped:
         """Sends the request and returns the reply. The time includes the start of the process."""
         reusable = False
         try:
             async with asyncio.timeout(seconds):
                 result = read_reply(await self._exchange(request))
-            self._in_job = isinstance(result, Asked)
-            reusable = self._in_job or self.memory() <= IDLE_BYTES
+            self._in_job = isinstance(result, WorkerQuery)
+            reusable = self._in_job or self.resident_bytes() <= MAX_IDLE_BYTES
         except TimeoutError:
-            return Stopped(TOO_SLOW, self._place())
+            return WorkerStopped(TOO_SLOW, self._last_location())
         except (EOFError, OSError) as error:
-            return Stopped(_why_stopped(await self._kill() or str(error)), self._place())
+            return WorkerStopped(_describe_crash(await self._kill() or str(error)), self._last_location())
         except (ValueError, TypeError, RecursionError):
-            return Stopped("the render process sent no valid reply")
+            return WorkerStopped("the render process sent no valid reply")
         finally:
             # After a cancellation too: the next request would get the reply to this one.
             if not reusable:
@@ -117,9 +123,9 @@ class WorkerProcess:
     async def start(self) -> None:
         """Starts the process before a request needs it."""
         with suppress(OSError):  # the request will say why
-            await self._started()
+            await self._ensure_started()
 
-    def memory(self) -> int:
+    def resident_bytes(self) -> int:
         """Returns the resident bytes of the process; 0 if they are not known."""
         with suppress(OSError):
             if self._process is not None:
@@ -135,19 +141,19 @@ class WorkerProcess:
     async def _exchange(self, request: bytes) -> bytes:
         if self._in_job and not self.running:  # a new process would take the answer for a job
             raise EOFError
-        process = await self._started()
+        process = await self._ensure_started()
         assert process.stdin is not None
         assert process.stdout is not None
         if process.stdin.is_closing():  # uvloop raises RuntimeError when one writes to it
             raise EOFError
-        process.stdin.write(framed(request))
+        process.stdin.write(encode_frame(request))
         await process.stdin.drain()
-        (length,) = LENGTH.unpack(await process.stdout.readexactly(LENGTH.size))
-        if length > REPLY_BYTES:
+        (length,) = LENGTH_PREFIX.unpack(await process.stdout.readexactly(LENGTH_PREFIX.size))
+        if length > MAX_REPLY_BYTES:
             raise ValueError("the reply is too large")
         return await process.stdout.readexactly(length)
 
-    async def _started(self) -> Process:
+    async def _ensure_started(self) -> Process:
         async with self._starting:
             return self._process if self._process and self.running else await self._start()
 
@@ -171,12 +177,12 @@ class WorkerProcess:
         with suppress(ProcessLookupError, PermissionError):
             os.killpg(process.pid, signal.SIGKILL)
         await process.communicate()
-        return self._read("errors").strip() or f"exit code {process.returncode}"
+        return self._read_scratch_file("errors").strip() or f"exit code {process.returncode}"
 
-    def _place(self) -> str:
-        return one_line(self._read(TRACE_FILE))
+    def _last_location(self) -> str:
+        return one_line(self._read_scratch_file(TRACE_FILE))
 
-    def _read(self, name: str) -> str:
+    def _read_scratch_file(self, name: str) -> str:
         with suppress(OSError):
             if self._scratch:
                 with Path(self._scratch, name).open(errors="replace") as file:
@@ -184,27 +190,29 @@ class WorkerProcess:
         return ""
 
 
-def _why_stopped(errors: str) -> str:
+def _describe_crash(errors: str) -> str:
     """Finds the line that names the error: Go writes it before its stack traces, and Python after them."""
-    if any(words in errors for words in _NO_MEMORY):
+    if any(phrase in errors for phrase in _OUT_OF_MEMORY_ERRORS):
         return "rendering needs more memory than it may use"
     lines = errors.split("\n")
-    said = next((line for line in lines if line.startswith(("fatal error: ", "panic: "))), lines[-1])
-    if said.startswith("ModuleNotFoundError"):
-        said += ". Install this package with its extra `component`, or use the image of the Component operator"
-    return f"the render process stopped: {one_line(said)}"
+    cause = next((line for line in lines if line.startswith(("fatal error: ", "panic: "))), lines[-1])
+    if cause.startswith("ModuleNotFoundError"):
+        cause += ". Install this package with its extra `component`, or use the image of the Component operator"
+    return f"the render process stopped: {one_line(cause)}"
 
 
-def read_reply(reply: bytes) -> Rendered | Asked:
+def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
     """Reads a reply of the worker. Raises ValueError or TypeError if it is none."""
     message: Any = json.loads(reply)
     match message:
         case {"question": list(question)}:
-            return Asked(tuple(map(str, question)))
+            return WorkerQuery(tuple(map(str, question)))
         case {"questions": list(questions), "expires": expires}:
-            asked = tuple(map(tuple, questions))
+            queries = tuple(map(tuple, questions))
             gaps = bool(message.get("blank")), tuple(message.get("unavailable", ()))
-            result = Rendered(message.get("objects", []), message.get("fault", ""), asked, expires, len(reply), *gaps)
+            result = RenderResult(
+                message.get("objects", []), message.get("fault", ""), queries, expires, len(reply), *gaps
+            )
             crds = message.get("crds")
             return result._replace(
                 secrets=tuple(map(str, message.get("secrets", ()))),

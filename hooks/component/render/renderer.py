@@ -13,122 +13,122 @@ from typing import NamedTuple
 
 from cachetools import LRUCache
 
-from hooks.component.render.job import Answer, Job, Question
-from hooks.component.render.pool import PAUSE, Pool
-from hooks.component.render.process import Rendered
+from hooks.component.render.job import Answer, Query, RenderJob
+from hooks.component.render.pool import FAILURE_TTL, WorkerPool
+from hooks.component.render.process import RenderResult
 from hooks.meta.outcomes import KubeFailure
 
 CACHE_BYTES = 64 * 2**20
 """Memory for results that are kept."""
-LOOKUPS = 500
-ANSWER_BYTES = 16 * 2**20
+MAX_LOOKUPS = 500
+MAX_ANSWER_BYTES = 16 * 2**20
 """How much the templates of one Component may read from clusters."""
 
 _MEMORY_PER_BYTE = 8
 """Python objects take about eight times the memory of their JSON text."""
 
-_OF_CLUSTERS = ("object", "list")
-_OF_THE_SOURCE = ("files", "named")
+_CLUSTER_QUERIES = ("object", "list")
+_SOURCE_QUERIES = ("files", "named")
 """Their answers are part of the version."""
 
-Ask = Callable[[Question], Awaitable[Answer | KubeFailure]]
+ResolveQuery = Callable[[Query], Awaitable[Answer | KubeFailure]]
 
 
-class _Kept(NamedTuple):
+class _CacheEntry(NamedTuple):
     version: tuple[object, ...]
-    answers: dict[Question, bytes]
+    answers: dict[Query, bytes]
     """The digest of each answer that can change within a version."""
-    result: Rendered
+    result: RenderResult
 
-    def is_for(self, version: tuple[object, ...], now: float) -> bool:
+    def is_valid_for(self, version: tuple[object, ...], now: float) -> bool:
         return self.version == version and (self.result.expires is None or now < self.result.expires)
 
 
-class _Answers:
+class _AnswerCache:
     """The answers of one render. There are no more after a failure, or when they are too many."""
 
-    def __init__(self, ask: Ask) -> None:
+    def __init__(self, ask: ResolveQuery) -> None:
         self._ask = ask
         self._lookups = self._size = 0
-        self._open: dict[Question, asyncio.Future[Answer | KubeFailure]] = {}
+        self._pending: dict[Query, asyncio.Future[Answer | KubeFailure]] = {}
         self.failure: KubeFailure | None = None
-        self.given: dict[Question, Answer] = {}
-        self.digests: dict[Question, bytes] = {}
+        self.by_query: dict[Query, Answer] = {}
+        self.digests: dict[Query, bytes] = {}
 
     @property
-    def too_many(self) -> bool:
-        return self._lookups > LOOKUPS or self._size > ANSWER_BYTES
+    def over_limit(self) -> bool:
+        return self._lookups > MAX_LOOKUPS or self._size > MAX_ANSWER_BYTES
 
     @property
     def ended(self) -> bool:
-        return self.failure is not None or self.too_many
+        return self.failure is not None or self.over_limit
 
-    async def get(self, question: Question) -> Answer | None:
+    async def get(self, query: Query) -> Answer | None:
         """The request goes on if this call is cancelled, and the next call takes its answer."""
-        if question not in self.given and not self.ended:
-            if question not in self._open:
-                self._open[question] = asyncio.ensure_future(self._ask(question))
-            answer = await asyncio.shield(self._open[question])
-            del self._open[question]
-            self._add(question, answer)
-        return None if self.too_many else self.given.get(question)
+        if query not in self.by_query and not self.ended:
+            if query not in self._pending:
+                self._pending[query] = asyncio.ensure_future(self._ask(query))
+            answer = await asyncio.shield(self._pending[query])
+            del self._pending[query]
+            self._add(query, answer)
+        return None if self.over_limit else self.by_query.get(query)
 
-    async def are_still(self, digests: Mapping[Question, bytes]) -> bool:
+    async def are_unchanged(self, digests: Mapping[Query, bytes]) -> bool:
         """Stops at the first difference, because the templates may ask other questions from there on."""
-        for question, digest in digests.items():
-            if await self.get(question) is None or self.digests[question] != digest:
+        for query, digest in digests.items():
+            if await self.get(query) is None or self.digests[query] != digest:
                 return False
         return True
 
     def close(self) -> None:
-        for request in self._open.values():
+        for request in self._pending.values():
             request.cancel()
 
-    def _add(self, question: Question, answer: Answer | KubeFailure) -> None:
+    def _add(self, query: Query, answer: Answer | KubeFailure) -> None:
         if isinstance(answer, KubeFailure):
             self.failure = answer
             return
-        self.given[question] = answer
-        self._lookups += question[0] in _OF_CLUSTERS
-        if question[0] not in _OF_THE_SOURCE:
+        self.by_query[query] = answer
+        self._lookups += query[0] in _CLUSTER_QUERIES
+        if query[0] not in _SOURCE_QUERIES:
             text = ascii(answer).encode()
             self._size += len(text)
-            self.digests[question] = sha256(text).digest()
+            self.digests[query] = sha256(text).digest()
 
 
 class Renderer:
     """`renders` counts the results that did not come from the cache, and `refusals` the faults among them."""
 
-    def __init__(self, pool: Pool, cache_bytes: int = CACHE_BYTES) -> None:
+    def __init__(self, pool: WorkerPool, cache_bytes: int = CACHE_BYTES) -> None:
         self.pool = pool
         self.renders = self.refusals = 0
-        self._kept: LRUCache[str, _Kept] = LRUCache(cache_bytes, _memory)
+        self._cache: LRUCache[str, _CacheEntry] = LRUCache(cache_bytes, _entry_size)
 
-    async def render(self, uid: str, job: Job, ask: Ask) -> Rendered | KubeFailure:
+    async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
         """Returns the objects of the Component with this UID. Later passes get the same ones: do not modify them."""
-        version, kept = (job.digest, job.revision, job.takeover), self._kept.get(uid)
-        with closing(_Answers(ask)) as answers:
-            if kept and kept.is_for(version, job.now) and await answers.are_still(kept.answers):
-                return kept.result
-            result = await self._in_rounds(job, answers)
-        if isinstance(result, Rendered):
+        version, cached = (job.digest, job.revision, job.takeover), self._cache.get(uid)
+        with closing(_AnswerCache(ask)) as answers:
+            if cached and cached.is_valid_for(version, job.now) and await answers.are_unchanged(cached.answers):
+                return cached.result
+            result = await self._run_until_answered(job, answers)
+        if isinstance(result, RenderResult):
             self.renders += 1
             self.refusals += bool(result.fault)
-            used = {question: answers.digests[question] for question in result.questions if question in answers.digests}
-            if _memory(kept := _Kept(version, used, result)) <= self._kept.maxsize:
-                self._kept[uid] = kept
+            used = {query: answers.digests[query] for query in result.queries if query in answers.digests}
+            if _entry_size(cached := _CacheEntry(version, used, result)) <= self._cache.maxsize:
+                self._cache[uid] = cached
         return result
 
-    async def _in_rounds(self, job: Job, answers: _Answers) -> Rendered | KubeFailure:
+    async def _run_until_answered(self, job: RenderJob, answers: _AnswerCache) -> RenderResult | KubeFailure:
         while not answers.ended:
-            result = await self.pool.run(job._replace(answers=answers.given), answers.get)
-            if answers.given.keys() >= set(result.questions) and not answers.too_many:
+            result = await self.pool.run(job._replace(answers=answers.by_query), answers.get)
+            if answers.by_query.keys() >= set(result.queries) and not answers.over_limit:
                 return result
-            for question in result.questions:
-                await answers.get(question)
-        text = f"the templates make more than {LOOKUPS} lookups, or read more than {ANSWER_BYTES >> 20} MiB"
-        return answers.failure or Rendered([], f"{text}: look up fewer objects", expires=job.now + PAUSE)
+            for query in result.queries:
+                await answers.get(query)
+        text = f"the templates make more than {MAX_LOOKUPS} lookups, or read more than {MAX_ANSWER_BYTES >> 20} MiB"
+        return answers.failure or RenderResult([], f"{text}: look up fewer objects", expires=job.now + FAILURE_TTL)
 
 
-def _memory(kept: _Kept) -> int:
-    return _MEMORY_PER_BYTE * (kept.result.size or len(kept.result.fault))
+def _entry_size(cached: _CacheEntry) -> int:
+    return _MEMORY_PER_BYTE * (cached.result.size or len(cached.result.fault))

@@ -6,14 +6,14 @@ import posixpath
 import re
 from collections.abc import Mapping
 
-from hooks.component.render.files import contains
-from hooks.component.render.kustomize_paths import NAMES
-from hooks.meta.text import NAMED
-from hooks.reading.splitting import split
-from hooks.reading.text import decoded, plain
+from hooks.component.render.files import is_inside
+from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
+from hooks.meta.text import MAX_LISTED
+from hooks.reading.splitting import split_documents
+from hooks.reading.text import decode_text, normalize_text
 
-ALWAYS = (".yaml", ".yml")
-ENDINGS = (*ALWAYS, ".json")
+YAML_SUFFIXES = (".yaml", ".yml")
+MANIFEST_SUFFIXES = (*YAML_SUFFIXES, ".json")
 
 _TOKEN = re.compile(r'"((?:[^"\\\n]|\\.)*+)"(\s*:\s*(?:"([^"\\\n]*)")?)?|\{\{|[\[\]{}]')
 _YAML_KEY = re.compile(r"""(?m)(?:^|[{,]\s*)["']?(apiVersion|kind|metadata|items)["']?[ \t]*:[ \t]*["']?([\w./-]*)""")
@@ -23,22 +23,23 @@ _OTHER_TOOLS = re.compile(r"(.*\.grafana\.app|kustomize\.config\.k8s\.io)/.*")
 """Their files have the form of objects, but no cluster takes them."""
 
 
-def manifests(files: Mapping[str, bytes]) -> list[str]:
+def find_manifests(files: Mapping[str, bytes]) -> list[str]:
     """Returns the sorted names of the files to apply."""
-    return sorted(name for name, content in files.items() if may_be_manifest(name, decoded(content)))
+    return sorted(name for name, content in files.items() if may_be_manifest(name, decode_text(content)))
 
 
-def resources(files: Mapping[str, bytes], flux: bool = False) -> list[str]:
+def find_resources(files: Mapping[str, bytes], flux: bool = False) -> list[str]:
     """Returns the manifests, but a subfolder with a kustomization in place of its files.
 
     Without `flux`, a kustomization counts only if it would otherwise be read as a manifest, and fail.
     """
-    names = _flux_manifests(files) if flux else manifests(files)
-    candidates = files if flux else [name for name in names if posixpath.basename(name) in NAMES]
+    names = _flux_manifests(files) if flux else find_manifests(files)
+    candidates = files if flux else [name for name in names if posixpath.basename(name) in KUSTOMIZATION_FILES]
     bases = {
         posixpath.dirname(name)
         for name in candidates
-        if posixpath.basename(name) in NAMES and (flux or any(split(plain(files[name]))))
+        if posixpath.basename(name) in KUSTOMIZATION_FILES
+        and (flux or any(split_documents(normalize_text(files[name]))))
     }
     return sorted(name for name in {*names, *bases} if not any(name.startswith(f"{base}/") for base in bases))
 
@@ -48,7 +49,8 @@ def _flux_manifests(files: Mapping[str, bytes]) -> list[str]:
     return [
         name
         for name, content in files.items()
-        if name.endswith(ALWAYS) and (not is_hidden(name) or may_be_manifest(".hidden/file.yaml", decoded(content)))
+        if name.endswith(YAML_SUFFIXES)
+        and (not is_hidden(name) or may_be_manifest(".hidden/file.yaml", decode_text(content)))
     ]
 
 
@@ -57,9 +59,9 @@ def may_be_manifest(path: str, text: str) -> bool:
 
     A damaged manifest counts.
     """
-    if posixpath.basename(path).startswith(".") or not path.lower().endswith(ENDINGS):
+    if posixpath.basename(path).startswith(".") or not path.lower().endswith(MANIFEST_SUFFIXES):
         return False
-    if path.endswith(ALWAYS) and not (is_hidden(path) and re.search(r"(?m)^\w+:", text)):
+    if path.endswith(YAML_SUFFIXES) and not (is_hidden(path) and re.search(r"(?m)^\w+:", text)):
         return True
     text = re.sub("[\0\ufeff\udcff\udcfe]", "", text)  # the reader says what is wrong with damaged UTF-16
     if path.lower().endswith(".json") and text.lstrip().startswith(("{", "[")):
@@ -77,28 +79,30 @@ def is_hidden(path: str) -> bool:
     return "/." in f"/{path}"
 
 
-def wrong_folder(files: Mapping[str, bytes], folder: str) -> str | None:
+def suggest_folder(files: Mapping[str, bytes], folder: str) -> str | None:
     """Says where the charts and kustomizations are, if a folder is none but has some among its files."""
     paths = sorted(files, key=lambda path: path.count("/"))
     found: dict[str, str] = {}
     for inner, name in map(posixpath.split, paths):
-        if not inner and name.startswith(NAMES):  # also with the suffix of a template
-            return None if name in NAMES else _misspelt([name], folder)
-        if name in ("Chart.yaml", *NAMES) and not any(contains(other, inner) for other in found):
+        if not inner and name.startswith(KUSTOMIZATION_FILES):  # also with the suffix of a template
+            return None if name in KUSTOMIZATION_FILES else _suggest_file_name([name], folder)
+        if name in ("Chart.yaml", *KUSTOMIZATION_FILES) and not any(is_inside(other, inner) for other in found):
             found[inner] = name
     if not found:
-        return _misspelt(paths, folder)
-    places = [posixpath.join(folder, inner) for inner in found]
-    if len(places) > 1:
-        some = ", ".join(places[:NAMED]) + f" and {len(places) - NAMED} more" * (len(places) > NAMED)
-        return f"there are charts or kustomizations in {some}: set spec.path to one of them"
-    return f"{places[0]} has a {found.popitem()[1]}: set spec.path to {places[0]}"
+        return _suggest_file_name(paths, folder)
+    folders = [posixpath.join(folder, inner) for inner in found]
+    if len(folders) > 1:
+        listing = ", ".join(folders[:MAX_LISTED]) + f" and {len(folders) - MAX_LISTED} more" * (
+            len(folders) > MAX_LISTED
+        )
+        return f"there are charts or kustomizations in {listing}: set spec.path to one of them"
+    return f"{folders[0]} has a {found.popitem()[1]}: set spec.path to {folders[0]}"
 
 
-def _misspelt(paths: list[str], folder: str) -> str | None:
+def _suggest_file_name(paths: list[str], folder: str) -> str | None:
     for path in paths:
         if wrong := re.fullmatch(r"(chart|kustomization)\.ya?ml", path, re.IGNORECASE):
-            right = "Chart.yaml" if wrong[1].lower() == "chart" else NAMES[0]
+            right = "Chart.yaml" if wrong[1].lower() == "chart" else KUSTOMIZATION_FILES[0]
             return f"if {posixpath.join(folder, path)} describes the folder, call it {right}"
     return None
 

@@ -18,28 +18,28 @@ from hooks.reading.fault import ParseFault
 if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
 
-Path = tuple[str | int, ...]
+ObjectPath = tuple[str | int, ...]
 
 FLUX_SUBSTITUTE = "kustomize.toolkit.fluxcd.io/substitute"
 """An object is not substituted if this label or annotation has the value `disabled`."""
 
-_TEXTS = frozenset({"name", "namespace", "image"})
-_MAPS_OF_TEXTS = frozenset({"labels", "annotations", "selector", "matchLabels", "nodeSelector"})
-_LISTS_OF_TEXTS = frozenset({"args", "command"})
+_STRING_FIELDS = frozenset({"name", "namespace", "image"})
+_STRING_MAPS = frozenset({"labels", "annotations", "selector", "matchLabels", "nodeSelector"})
+_STRING_LISTS = frozenset({"args", "command"})
 
 _NEEDS_QUOTES = re.compile(r"""\A[\s\[\]{},#&*!|>'"%@`]|\n|: | #|[: ]\Z""")
 """Texts that YAML can only write in quotes or as a block. They stay texts, whatever is put into them."""
-_ONE_VALUE = re.compile(r"""[-+.\w~]*|\[.*\]|\{.*\}|"([^"\\]|\\.)*"|'([^']|'')*'""")
+_SINGLE_VALUE = re.compile(r"""[-+.\w~]*|\[.*\]|\{.*\}|"([^"\\]|\\.)*"|'([^']|'')*'""")
 
 
 def substitute(objects: list[Raw], variables: Mapping[str, str]) -> list[Raw]:
     """Returns the objects with all expressions expanded, or unchanged if there is no variable. Raises BadInput."""
     if not variables:
         return objects
-    return [obj if opted_out(obj) else _Walk(obj, variables).value(obj, ()) for obj in objects]
+    return [obj if has_opted_out(obj) else _Substituter(obj, variables).expand_value(obj, ()) for obj in objects]
 
 
-def opted_out(obj: Raw) -> bool:
+def has_opted_out(obj: Raw) -> bool:
     """Says whether the object disables the substitution, with our annotation or in Flux's way."""
     for_flux = [field_at(obj, "metadata", place, FLUX_SUBSTITUTE) for place in ("labels", "annotations")]
     return "disabled" in for_flux or bool(field_at(obj, "metadata", "annotations", DISABLE_SUBSTITUTION) == "true")
@@ -51,7 +51,7 @@ def field_at(value: Any, *path: str) -> Any:
     return value
 
 
-class _Walk:
+class _Substituter:
     """Paths and names are those before the substitution, so that no message contains the value of a variable."""
 
     def __init__(self, obj: Raw, variables: Mapping[str, str]) -> None:
@@ -59,24 +59,27 @@ class _Walk:
         self._name = field_at(obj, "metadata", "name")
         self._variables = variables
 
-    def value(self, value: Any, path: Path) -> Any:
+    def expand_value(self, value: Any, path: ObjectPath) -> Any:
         if isinstance(value, dict):
-            new = {self._text(key, (*path, key)): self.value(item, (*path, key)) for key, item in value.items()}
+            new = {
+                self._expand_text(key, (*path, key)): self.expand_value(item, (*path, key))
+                for key, item in value.items()
+            }
             if len(new) < len(value):
                 raise self._fault(path, "two keys are equal after the substitution; change a key or its variable")
             return new
         if isinstance(value, list):
-            return [self.value(item, (*path, index)) for index, item in enumerate(value)]
+            return [self.expand_value(item, (*path, index)) for index, item in enumerate(value)]
         if not isinstance(value, str):
             return value
-        text = self._text(value, path)
-        if "${" not in value or _NEEDS_QUOTES.search(value) or self._only_text_fits(path):
+        text = self._expand_text(value, path)
+        if "${" not in value or _NEEDS_QUOTES.search(value) or self._must_be_string(path):
             return text
-        typed = _typed(text)
+        typed = _parse_scalar(text)
         # `args: ${LIST}` may become a list, but `command: ${WORD}` is never a number.
-        return text if path[-1] in _LISTS_OF_TEXTS | _MAPS_OF_TEXTS and isinstance(typed, int | float) else typed
+        return text if path[-1] in _STRING_LISTS | _STRING_MAPS and isinstance(typed, int | float) else typed
 
-    def _only_text_fits(self, path: Path) -> bool:
+    def _must_be_string(self, path: ObjectPath) -> bool:
         match path:
             case ("data" | "stringData" | "binaryData", _) if self._kind in ("ConfigMap", "Secret"):
                 return True
@@ -85,27 +88,27 @@ class _Walk:
             case (*_, "selector", "matchLabels" | "matchExpressions"):
                 return False
             case (*_, parent, int()):
-                return parent in _LISTS_OF_TEXTS
+                return parent in _STRING_LISTS
             case (*_, parent, str(key)):
-                return parent in _MAPS_OF_TEXTS or key in _TEXTS or key.endswith("Name")
+                return parent in _STRING_MAPS or key in _STRING_FIELDS or key.endswith("Name")
         return False
 
-    def _text(self, text: str, path: Path) -> str:
+    def _expand_text(self, text: str, path: ObjectPath) -> str:
         try:
             return expand(text, self._variables)
         except BadInput as fault:
             advice = f'correct it, write $${{ for a literal ${{, or set the annotation {DISABLE_SUBSTITUTION}: "true"'
             raise self._fault(path, f"{fault}; {advice}") from None
 
-    def _fault(self, path: Path, problem: str) -> BadInput:
+    def _fault(self, path: ObjectPath, problem: str) -> BadInput:
         field = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in path).removeprefix(".")
         return BadInput(f"spec.postBuild: {self._kind} {self._name}, {field or 'top level'}: {problem}")
 
 
-def _typed(text: str) -> Any:
+def _parse_scalar(text: str) -> Any:
     """Reads the text as YAML if it is exactly one value on one line."""
     line = text.strip(" \r\n")
-    if not line.isprintable() or not _ONE_VALUE.fullmatch(line):
+    if not line.isprintable() or not _SINGLE_VALUE.fullmatch(line):
         return text
-    read = parse(f"value: {line}")
-    return text if isinstance(read, ParseFault) or read["value"] == line else read["value"]
+    parsed = parse(f"value: {line}")
+    return text if isinstance(parsed, ParseFault) or parsed["value"] == line else parsed["value"]

@@ -8,22 +8,22 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
-from hooks.component.render.documents import is_blank, read, read_map
+from hooks.component.render.documents import find_objects, is_blank, read_map
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes, as_text, below, contains, not_ignored, resolved
+from hooks.component.render.files import apply_ignore_file, as_bytes, as_text, files_below, is_inside, resolve_path
 from hooks.component.render.helm.dialect import Dialect
-from hooks.component.render.helm.engine import BadTemplate, Engine
+from hooks.component.render.helm.engine import BadTemplate, HelmEngine
 from hooks.component.render.helm.rewrite import DELIMITERS
-from hooks.component.render.job import Job, Reads
+from hooks.component.render.job import RenderContext, RenderJob
 from hooks.component.render.kustomize import with_kustomization
-from hooks.component.render.kustomize_paths import NAMES
-from hooks.component.render.selection import ENDINGS, is_hidden, may_be_manifest
-from hooks.reading.documents import merged
-from hooks.reading.text import as_utf8, decoded
+from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
+from hooks.component.render.selection import MANIFEST_SUFFIXES, is_hidden, may_be_manifest
+from hooks.reading.documents import merge_values
+from hooks.reading.text import as_utf8, decode_text
 
-CONFIG = ".component-config.yaml"
-IGNORE = ".component-ignore"
-LARGEST = 5 * 2**20
+CONFIG_FILE = ".component-config.yaml"
+IGNORE_FILE = ".component-ignore"
+MAX_TEMPLATE_BYTES = 5 * 2**20
 """The engine refuses larger files, so plain ones cannot be included."""
 
 _SETTINGS = {
@@ -34,31 +34,32 @@ _SETTINGS = {
     "includedKustomizations": list,
     "values": dict,
 }
-_FOR_OTHERS = re.compile(r"\.(md|markdown|rst|adoc)\Z|(\A|/)README(\.txt)?\Z", re.IGNORECASE)
-_WORDS = {str: "a text", list: "a list of paths", dict: "an object"}
+_DOCUMENTATION = re.compile(r"\.(md|markdown|rst|adoc)\Z|(\A|/)README(\.txt)?\Z", re.IGNORECASE)
+_TYPE_NAMES = {str: "a text", list: "a list of paths", dict: "an object"}
 
 
-class Templates(NamedTuple):
+class FolderRenderer(NamedTuple):
     """`load` asks the hooks for files outside `spec.path`, and returns them by their path in the source."""
 
-    job: Job
-    reads: Reads
-    engine: Engine
+    job: RenderJob
+    context: RenderContext
+    engine: HelmEngine
     load: Callable[..., Mapping[str, bytes]]
     outputs: dict[str, str]
     """Collects what the templates of manifests rendered."""
     folders: list[str]
     """Collects the folders that were rendered."""
 
-    def as_they_are(self, paths: Iterable[str]) -> Mapping[str, bytes]:
+    def load_verbatim(self, paths: Iterable[str]) -> Mapping[str, bytes]:
         """Loads files outside the rendered folders. Nothing says that they are meant as templates."""
-        outside = [path for path in paths if not any(contains(folder, path) for folder in self.folders)]
+        outside = [path for path in paths if not any(is_inside(folder, path) for folder in self.folders)]
         return self.load("named", *outside) if outside else {}
 
-    def switched_off(self) -> bool:
+    def is_switched_off(self) -> bool:
         """Says whether a template chose to render no object, or to list none in a kustomization."""
         return any(
-            posixpath.basename(path) in NAMES or not read({path: text})[0] for path, text in self.outputs.items()
+            posixpath.basename(path) in KUSTOMIZATION_FILES or not find_objects({path: text})[0]
+            for path, text in self.outputs.items()
         )
 
     def render(
@@ -66,40 +67,44 @@ class Templates(NamedTuple):
     ) -> dict[str, bytes]:
         """Returns the rendered files of a folder and of the kustomizations that it includes."""
         self.folders.append(folder)
-        own, where = below(files, folder), posixpath.join(folder, CONFIG)
-        config = _read_config(where, own.get(CONFIG, b""))
+        own, where = files_below(files, folder), posixpath.join(folder, CONFIG_FILE)
+        config = _read_config(where, own.get(CONFIG_FILE, b""))
         readable = dict(own)
         tree: dict[str, bytes] = {}
         for path in config.get("includedFiles", ()):
-            _, found = self._included(folder, path, f'{where}: "{path}" in includedFiles', ())
+            _, found = self._load_included(folder, path, f'{where}: "{path}" in includedFiles', ())
             readable |= {posixpath.relpath(f"/{name}", f"/{folder}"): content for name, content in found.items()}
         for path in config.get("includedKustomizations", ()):
             inside = (*parents, folder)
-            other, found = self._included(folder, path, f'{where}: "{path}" in includedKustomizations', inside)
+            other, found = self._load_included(folder, path, f'{where}: "{path}" in includedKustomizations', inside)
             # Where one folder lies in the other, each file follows the settings of the inner one.
-            inner = [parent for parent in inside if contains(other, parent)]
-            found = {name: found[name] for name in found if not any(contains(parent, name) for parent in inner)}
-            if contains(folder, other):
-                own = {name: own[name] for name in own if not contains(other, posixpath.join(folder, name))}
+            inner = [parent for parent in inside if is_inside(other, parent)]
+            found = {name: found[name] for name in found if not any(is_inside(parent, name) for parent in inner)}
+            if is_inside(folder, other):
+                own = {name: own[name] for name in own if not is_inside(other, posixpath.join(folder, name))}
             tree |= with_kustomization(self.render(other, found, values, inside), other)
         used = {
-            name: own[name] for name in not_ignored(own, IGNORE) if posixpath.basename(name) not in (CONFIG, IGNORE)
+            name: own[name]
+            for name in apply_ignore_file(own, IGNORE_FILE)
+            if posixpath.basename(name) not in (CONFIG_FILE, IGNORE_FILE)
         }
-        rendered = self._rendered(folder, used, readable, config, merged(config.get("values", {}), values))
+        rendered = self._render_files(folder, used, readable, config, merge_values(config.get("values", {}), values))
         return tree | {posixpath.join(folder, name): content for name, content in rendered.items()}
 
-    def _included(self, folder: str, path: Any, what: str, parents: tuple[str, ...]) -> tuple[str, Mapping[str, bytes]]:
-        target = resolved(folder, str(path))
+    def _load_included(
+        self, folder: str, path: Any, subject: str, parents: tuple[str, ...]
+    ) -> tuple[str, Mapping[str, bytes]]:
+        target = resolve_path(folder, str(path))
         if target is None:
-            raise BadInput(f"{what} leads out of the source: name a path inside it")
+            raise BadInput(f"{subject} leads out of the source: name a path inside it")
         if target in parents:
-            raise BadInput(f'{what} overlaps with "{target or "."}", which includes it: remove this cycle')
+            raise BadInput(f'{subject} overlaps with "{target or "."}", which includes it: remove this cycle')
         found = self.load("files", target)
         if not found:
-            raise BadInput(f"{what} does not exist in the source")
+            raise BadInput(f"{subject} does not exist in the source")
         return target, found
 
-    def _rendered(
+    def _render_files(
         self,
         folder: str,
         files: dict[str, bytes],
@@ -111,19 +116,21 @@ class Templates(NamedTuple):
         suffix = config.get("templateSuffix", "")
         left = config.get("leftTemplateDelimiter", DELIMITERS[0]).encode()
         sources = {
-            name: _readable(name.removesuffix(suffix), files[name], left) for name in files if name.endswith(suffix)
+            name: _convert_utf16(name.removesuffix(suffix), files[name], left)
+            for name in files
+            if name.endswith(suffix)
         }
         texts = {name: content for name, content in sources.items() if b"\0" not in content}
         try:
             try:
                 files = files | self._expand(folder, {} if self.job.skip_templates else texts, readable, config, values)
             except BadInput:
-                needed = _without_bystanders(texts, left)
+                needed = _without_unrelated(texts, left)
                 if len(needed) == len(texts):
                     raise
                 files = files | self._expand(folder, needed, readable, config, values)
         except BadTemplate as fault:
-            advice = f"set spec.skipTemplates to true, or leave the file out with {posixpath.join(folder, IGNORE)}"
+            advice = f"set spec.skipTemplates to true, or leave the file out with {posixpath.join(folder, IGNORE_FILE)}"
             raise BadInput(f"{fault}. If this is not meant as a template, {advice}") from None
         return {name.removesuffix(suffix): content for name, content in files.items()}
 
@@ -138,11 +145,11 @@ class Templates(NamedTuple):
         """Renders the files with actions, as the partials of a chart. Plain files need no engine."""
         suffix = config.get("templateSuffix", "")
         left = config.get("leftTemplateDelimiter", DELIMITERS[0])
-        names = [name for name in files if len(files[name]) <= LARGEST or left.encode() in files[name]]
+        names = [name for name in files if len(files[name]) <= MAX_TEMPLATE_BYTES or left.encode() in files[name]]
         active = {number: name for number, name in enumerate(names) if left.encode() in files[name]}
         if active:
             right = config.get("rightTemplateDelimiter", DELIMITERS[1])
-            dialect = Dialect(self.job, self.reads, readable, (left, right))
+            dialect = Dialect(self.job, self.context, readable, (left, right))
             chart, origins = (
                 {"Chart.yaml": "{apiVersion: v2, name: folder, version: 1.0.0}", "templates/_names": ""},
                 {},
@@ -158,32 +165,40 @@ class Templates(NamedTuple):
             packed = {path: as_bytes(text) for path, text in chart.items()}
             texts = self.engine.render(packed, values, {}, dialect, origins.get)
             for number, name in active.items():
-                if _decides(name.removesuffix(suffix), as_text(files[name]), left):
+                if _can_render_object(name.removesuffix(suffix), as_text(files[name]), left):
                     self.outputs[posixpath.join(folder, name.removesuffix(suffix))] = texts[f"templates/{number}"]
             return {name: as_bytes(texts[f"templates/{number}"]) for number, name in active.items()}
         return {}
 
 
-def _readable(name: str, content: bytes, left: bytes) -> bytes:
+def _convert_utf16(name: str, content: bytes, left: bytes) -> bytes:
     """Converts a manifest with actions from UTF-16. Other files stay as they are, since a ConfigMap may get them."""
     converted = as_utf8(content)
     if converted is content or left not in converted:
         return content
-    return converted if name.endswith((*NAMES, ".tpl")) or may_be_manifest(name, decoded(content)) else content
+    return (
+        converted
+        if name.endswith((*KUSTOMIZATION_FILES, ".tpl")) or may_be_manifest(name, decode_text(content))
+        else content
+    )
 
 
-def _without_bystanders(files: Mapping[str, bytes], left: bytes) -> dict[str, bytes]:
+def _without_unrelated(files: Mapping[str, bytes], left: bytes) -> dict[str, bytes]:
     """Leaves out documents and the settings of other tools, unless a template or a kustomization mentions them."""
 
-    def foreign(name: str) -> bool:
+    def is_unrelated(name: str) -> bool:
         settings = (
-            is_hidden(name) and name.lower().endswith(ENDINGS) and not may_be_manifest(name, as_text(files[name]))
+            is_hidden(name)
+            and name.lower().endswith(MANIFEST_SUFFIXES)
+            and not may_be_manifest(name, as_text(files[name]))
         )
         helper = re.search(rb"%b-?\s*define\b" % re.escape(left), files[name])
-        return left in files[name] and (bool(_FOR_OTHERS.search(name)) or (settings and not helper))
+        return left in files[name] and (bool(_DOCUMENTATION.search(name)) or (settings and not helper))
 
-    others = set(filter(foreign, files))
-    users = (name for name in files if name not in others and (left in files[name] or name.endswith(NAMES)))
+    others = set(filter(is_unrelated, files))
+    users = (
+        name for name in files if name not in others and (left in files[name] or name.endswith(KUSTOMIZATION_FILES))
+    )
     mentions = b"\n".join(files[name] for name in users)
     return {
         name: content
@@ -192,11 +207,11 @@ def _without_bystanders(files: Mapping[str, bytes], left: bytes) -> dict[str, by
     }
 
 
-def _decides(name: str, template: str, left: str) -> bool:
+def _can_render_object(name: str, template: str, left: str) -> bool:
     """Says whether a template can decide that there is an object. A helper only defines templates for others."""
     helper = re.search(rf"{re.escape(left)}-?\s*define\b", template) and not re.search(r"\bkind\b", template)
     text = re.sub(r"\{\{.*?\}\}", "", template)
-    return (may_be_manifest(name, text) or name in NAMES) and not helper and not is_blank(template)
+    return (may_be_manifest(name, text) or name in KUSTOMIZATION_FILES) and not helper and not is_blank(template)
 
 
 def _read_config(where: str, content: bytes) -> dict[str, Any]:
@@ -205,5 +220,5 @@ def _read_config(where: str, content: bytes) -> dict[str, Any]:
         if name not in _SETTINGS:
             raise BadInput(f'{where}: the field "{name}" is unknown; the fields are {", ".join(_SETTINGS)}')
         if not isinstance(value, _SETTINGS[name]):
-            raise BadInput(f"{where}: {name} must be {_WORDS[_SETTINGS[name]]}")
+            raise BadInput(f"{where}: {name} must be {_TYPE_NAMES[_SETTINGS[name]]}")
     return config

@@ -9,9 +9,9 @@ import sys
 from pathlib import Path
 
 from hooks.component.render import sandbox
-from hooks.component.render.frames import LENGTH, framed
+from hooks.component.render.frames import LENGTH_PREFIX, encode_frame
 from hooks.component.render.helm.gateway import Gateway
-from hooks.component.render.job import TRACE_FILE, Answer, Question
+from hooks.component.render.job import TRACE_FILE, Answer, Query
 
 
 def main() -> None:
@@ -21,29 +21,29 @@ def main() -> None:
     sandbox.confine(Path.cwd(), gateway.port)
     gateway.start()
     # Helm's library starts threads when it is loaded, and they must be inside the sandbox.
-    from hooks.component.render.helm.engine import Engine  # noqa: PLC0415
-    from hooks.component.render.pipeline import answer  # noqa: PLC0415
+    from hooks.component.render.helm.engine import HelmEngine  # noqa: PLC0415
+    from hooks.component.render.pipeline import run_job  # noqa: PLC0415
 
-    engine = Engine(gateway)
+    engine = HelmEngine(gateway)
     while request := _receive():
-        sandbox.allow_cpu()
+        sandbox.renew_cpu_limit()
         os.ftruncate(sys.stderr.fileno(), 0)  # what earlier jobs left there must not reach another Component
         Path(TRACE_FILE).unlink(missing_ok=True)
-        _send(answer(request, engine, _ask))
+        _send(run_job(request, engine, _ask_server))
 
 
-def _ask(question: Question) -> Answer | None:
-    _send(json.dumps({"question": question}).encode())
+def _ask_server(query: Query) -> Answer | None:
+    _send(json.dumps({"question": query}).encode())
     found: Answer | None = marshal.loads(message) if (message := _receive()) else None  # noqa: S302 - from the hooks
     return found
 
 
 def _receive() -> bytes:
     """Returns nothing when the hooks have closed the pipe."""
-    head = sys.stdin.buffer.read(LENGTH.size)
-    return head and sys.stdin.buffer.read(*LENGTH.unpack(head))
+    head = sys.stdin.buffer.read(LENGTH_PREFIX.size)
+    return head and sys.stdin.buffer.read(*LENGTH_PREFIX.unpack(head))
 
 
 def _send(message: bytes) -> None:
-    sys.stdout.buffer.write(framed(message))
+    sys.stdout.buffer.write(encode_frame(message))
     sys.stdout.buffer.flush()

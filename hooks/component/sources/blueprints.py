@@ -10,38 +10,38 @@ from base64 import b64decode
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from hooks.component.archive import ENTRIES, LONGEST, clash
+from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, find_path_conflict
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact
-from hooks.component.sources.secret_files import GUARD, read_secret_files, texts_to_hide
-from hooks.component.sources.secrets import Reader
-from hooks.component.sources.source import Resolved, Source, loaded, unmet_pin
-from hooks.component.sources.versions import Version
-from hooks.kube.objects import Objects
+from hooks.component.sources.secret_files import GUARD_PATH, read_secret_files, sensitive_contents
+from hooks.component.sources.secrets import ObjectGetter
+from hooks.component.sources.source import FetchedSource, ResolveResult, check_pin, source_from_files
+from hooks.component.sources.versions import BlueprintVersionId
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Stale
 
-TOO_LARGE = re.compile(r"too large|larger than max")
+TOO_LARGE_ERROR = re.compile(r"too large|larger than max")
 """In the API server's refusal of an object that etcd does not take. Its HTTP status can be 413 or 500."""
 
 
-class AllFiles(NamedTuple):
+class BlueprintFiles(NamedTuple):
     """The files of a Blueprint together with those in its Secret."""
 
     files: dict[str, str | bytes]
-    hidden: tuple[bytes, ...]
+    sensitive: tuple[bytes, ...]
 
-    def as_source(self, artifact: Artifact) -> Source:
-        return loaded(artifact, self.files)._replace(hidden=self.hidden)
+    def as_source(self, artifact: Artifact) -> FetchedSource:
+        return source_from_files(artifact, self.files)._replace(sensitive=self.sensitive)
 
 
-async def current(
-    namespace: str, name: str, home: str, spec: ComponentSpec, objects: Objects, deadline: Deadline, store: bool
-) -> Resolved:
-    """Returns the files that the Blueprint has now, for a Component in the Namespace `home`.
+async def read_current(
+    namespace: str, name: str, tenant: str, spec: ComponentSpec, objects: DynamicClient, deadline: Deadline, store: bool
+) -> ResolveResult:
+    """Returns the files that the Blueprint has now, for a Component in the Namespace `tenant`.
 
     With `store`, it makes sure that their version is stored.
     """
@@ -53,68 +53,72 @@ async def current(
     if live["metadata"].get("deletionTimestamp"):
         return missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
     content = BlueprintSpec.model_validate(live.get("spec") or {})
-    files = await all_files(namespace, name, content, home, objects, deadline)
-    if not isinstance(files, AllFiles):
+    files = await read_all_files(namespace, name, content, tenant, objects, deadline)
+    if not isinstance(files, BlueprintFiles):
         return files
-    version = Version.of(namespace, name, content)
+    version = BlueprintVersionId.of(namespace, name, content)
     revision = f"generation:{live['metadata'].get('generation', 0)}"
     artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
-    if unmet := unmet_pin(spec, artifact):
+    if unmet := check_pin(spec, artifact):
         return unmet
-    failure = await _store(version, revision, content, objects, deadline) if store else None
+    failure = await _store_version(version, revision, content, objects, deadline) if store else None
     return failure or files.as_source(artifact)
 
 
-async def stored(artifact: Artifact, home: str, objects: Objects, deadline: Deadline) -> Source | KubeFailure | None:
+async def read_stored(
+    artifact: Artifact, tenant: str, objects: DynamicClient, deadline: Deadline
+) -> FetchedSource | KubeFailure | None:
     """Returns the files of a version that a Component's status names, also if the Blueprint has changed or is gone.
 
     None means that the version is no longer stored. The Blueprint's Secret has only the files of the last `deploy`.
     """
-    version = Version.parse(artifact.url)
+    version = BlueprintVersionId.parse(artifact.url)
     if version is None:
         return None
-    content = await _read(version, objects, deadline)
+    content = await _read_version(version, objects, deadline)
     if not isinstance(content, BlueprintSpec):
         return content
-    files = await all_files(version.namespace, version.blueprint, content, home, objects, deadline)
-    if isinstance(files, AllFiles):
+    files = await read_all_files(version.namespace, version.blueprint, content, tenant, objects, deadline)
+    if isinstance(files, BlueprintFiles):
         return files.as_source(artifact)
     return files if isinstance(files, KubeFailure) else None
 
 
-async def all_files(
-    namespace: str, name: str, content: BlueprintSpec, home: str, objects: Reader, deadline: Deadline
-) -> AllFiles | Fault | KubeFailure:
+async def read_all_files(
+    namespace: str, name: str, content: BlueprintSpec, tenant: str, objects: ObjectGetter, deadline: Deadline
+) -> BlueprintFiles | Fault | KubeFailure:
     """Returns all files of a Blueprint or none, because the objects of a missing file would be pruned."""
     encoded: dict[str, str] | Fault | KubeFailure = {}
     if digest := content.secretFilesDigest:
-        encoded = await read_secret_files(namespace, name, digest, home, objects, deadline)
+        encoded = await read_secret_files(namespace, name, digest, tenant, objects, deadline)
     if not isinstance(encoded, dict):
         return encoded
     if digest:
-        texts = {path: text for path, text in (content.files or {}).items() if path != GUARD}
+        texts = {path: text for path, text in (content.files or {}).items() if path != GUARD_PATH}
         content = content.model_copy(update={"files": texts, "binaryFiles": (content.binaryFiles or {}) | encoded})
-    files = files_of(content)
+    files = decode_files(content)
     if isinstance(files, str):
         return refused(f"Blueprint {namespace}/{name}: {files}")
-    return AllFiles(files, texts_to_hide(encoded))
+    return BlueprintFiles(files, sensitive_contents(encoded))
 
 
-async def _read(version: Version, objects: Objects, deadline: Deadline) -> BlueprintSpec | KubeFailure | None:
+async def _read_version(
+    version: BlueprintVersionId, objects: DynamicClient, deadline: Deadline
+) -> BlueprintSpec | KubeFailure | None:
     """Returns the files of a BlueprintVersion; None if it does not exist, or if somebody changed it."""
     found = await objects.get(BLUEPRINT_VERSION, version.namespace, version.object_name, deadline)
     if found is None or isinstance(found, KubeFailure):
         return found
     content = BlueprintSpec.model_validate(found.get("spec") or {})
-    same = Version.of(version.namespace, version.blueprint, content) == version
+    same = BlueprintVersionId.of(version.namespace, version.blueprint, content) == version
     return content if same else None
 
 
-async def _store(
-    version: Version, revision: str, content: BlueprintSpec, objects: Objects, deadline: Deadline
+async def _store_version(
+    version: BlueprintVersionId, revision: str, content: BlueprintSpec, objects: DynamicClient, deadline: Deadline
 ) -> Fault | KubeFailure | None:
     """Makes sure that the BlueprintVersion exists. Two Components can do this at once: both apply the same content."""
-    existing = await _read(version, objects, deadline)
+    existing = await _read_version(version, objects, deadline)
     if existing is not None:
         return existing if isinstance(existing, KubeFailure) else None
     spec = BlueprintVersionSpec(
@@ -131,20 +135,22 @@ async def _store(
         "metadata": {"namespace": version.namespace, "name": version.object_name},
         "spec": spec.model_dump(exclude_none=True),
     }
-    answer = await objects.apply(BLUEPRINT_VERSION, snapshot, deadline)
-    if not isinstance(answer, KubeFailure | Stale):
+    result = await objects.apply(BLUEPRINT_VERSION, snapshot, deadline)
+    if not isinstance(result, KubeFailure | Stale):
         return None
-    where = f"Blueprint {version.namespace}/{version.blueprint}"
-    if TOO_LARGE.search(answer.text):
-        return refused(f"{where} is too large to store a copy of this version: use several Blueprints ({answer.text})")
-    text = f"cannot store a copy of this version of {where}: {answer.text}"
-    return answer._replace(text=text) if isinstance(answer, KubeFailure) else KubeFailure(text)
+    subject = f"Blueprint {version.namespace}/{version.blueprint}"
+    if TOO_LARGE_ERROR.search(result.text):
+        return refused(
+            f"{subject} is too large to store a copy of this version: use several Blueprints ({result.text})"
+        )
+    text = f"cannot store a copy of this version of {subject}: {result.text}"
+    return result._replace(text=text) if isinstance(result, KubeFailure) else KubeFailure(text)
 
 
-def files_of(spec: BlueprintSpec) -> dict[str, str | bytes] | str:
+def decode_files(spec: BlueprintSpec) -> dict[str, str | bytes] | str:
     """Returns the content of each file by its path, or what is wrong with the spec."""
     texts, encoded = spec.files or {}, spec.binaryFiles or {}
-    if fault := _fault(dict.fromkeys(texts, "spec.files") | dict.fromkeys(encoded, "spec.binaryFiles")):
+    if fault := _check_paths(dict.fromkeys(texts, "spec.files") | dict.fromkeys(encoded, "spec.binaryFiles")):
         return fault
     files: dict[str, str | bytes] = dict(texts)
     for path, text in encoded.items():
@@ -157,15 +163,15 @@ def files_of(spec: BlueprintSpec) -> dict[str, str | bytes] | str:
     return files
 
 
-def _fault(fields: Mapping[str, str]) -> str | None:
+def _check_paths(fields: Mapping[str, str]) -> str | None:
     """Finds a path that could not be the path of a file in a folder. `fields` says where each one stands."""
-    if len(fields) > ENTRIES:
-        return f"spec.files has more than {ENTRIES} files: use several Blueprints"
+    if len(fields) > MAX_ENTRIES:
+        return f"spec.files has more than {MAX_ENTRIES} files: use several Blueprints"
     for path, field in fields.items():
-        if len(path) > LONGEST:
-            return f"the path {path[:60]!r}... in {field} has more than {LONGEST} characters: shorten it"
+        if len(path) > MAX_PATH_LENGTH:
+            return f"the path {path[:60]!r}... in {field} has more than {MAX_PATH_LENGTH} characters: shorten it"
         if not {"", ".", ".."}.isdisjoint(path.split("/")) or "\0" in path:
             return f"{path!r} in {field} is no valid path: write it relative, without '.', '..' or empty parts"
-    if found := clash(fields, fields):
+    if found := find_path_conflict(fields, fields):
         return f"{found[0]!r} in {fields[found[0]]} is a file and the folder of {found[1]!r}: rename one of them"
     return None

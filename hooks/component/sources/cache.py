@@ -8,45 +8,48 @@ from collections.abc import Awaitable, Callable
 from cachetools import TTLCache
 
 from hooks.clock import Clock
-from hooks.component.archive import UNPACKED, Files
-from hooks.component.model.faults import Cause, Fault, missing
-from hooks.component.sources.download import Address, Downloaded
+from hooks.component.archive import MAX_UNPACKED_BYTES, Files
+from hooks.component.model.faults import Fault, FaultCause, missing
+from hooks.component.sources.download import ArchiveAddress, DownloadResult
 from hooks.component.sources.web import Throttled
 from hooks.meta.deadline import Deadline
 
-UNUSED = 15 * 60.0
+IDLE_TTL = 15 * 60.0
 """Seconds after which unused files are dropped. Metacontroller calls for each Component more often."""
-REFUSED = 15 * 60.0
+REFUSAL_TTL = 15 * 60.0
 """Seconds for which a refused archive is not downloaded again."""
-WAIT = 5.0
+DOWNLOAD_WAIT = 5.0
 """Seconds for which a pass waits. The download continues, and a later pass finds the result."""
-RUNNING = "the download is still running: waiting for its end"
+STILL_DOWNLOADING = "the download is still running: waiting for its end"
 
 
-class Cache:
+class ArchiveCache:
     """Holds at most `size` bytes, by default enough for the largest archive, and drops the least recently used."""
 
     def __init__(
-        self, download: Callable[[Address, str], Awaitable[Downloaded]], clock: Clock, size: int = UNPACKED
+        self,
+        download: Callable[[ArchiveAddress, str], Awaitable[DownloadResult]],
+        clock: Clock,
+        size: int = MAX_UNPACKED_BYTES,
     ) -> None:
         self._download = download
         self._clock = clock
-        self._files: TTLCache[Address, tuple[Files, int]] = TTLCache(
-            size, UNUSED, clock.monotonic, getsizeof=lambda entry: entry[1]
+        self._files: TTLCache[ArchiveAddress, tuple[Files, int]] = TTLCache(
+            size, IDLE_TTL, clock.monotonic, getsizeof=lambda entry: entry[1]
         )
-        self._faults: TTLCache[Address, Fault | Throttled] = TTLCache(1000, REFUSED, clock.monotonic)
-        self._running: dict[Address, asyncio.Task[Downloaded]] = {}
+        self._faults: TTLCache[ArchiveAddress, Fault | Throttled] = TTLCache(1000, REFUSAL_TTL, clock.monotonic)
+        self._running: dict[ArchiveAddress, asyncio.Task[DownloadResult]] = {}
 
-    async def files(self, address: Address, deadline: Deadline, namespace: str = "") -> Downloaded:
+    async def get(self, address: ArchiveAddress, deadline: Deadline, namespace: str = "") -> DownloadResult:
         """Returns the files of an archive. All callers share them, so nobody may change them."""
-        if (files := self.cached(address)) is not None:
+        if (files := self.get_cached(address)) is not None:
             return files
-        result = self._faults.get(address) or await self._wait(address, deadline, namespace)
-        if isinstance(result, Throttled) or (isinstance(result, Fault) and result.reason is not Cause.REFUSED):
+        result = self._faults.get(address) or await self._await_download(address, deadline, namespace)
+        if isinstance(result, Throttled) or (isinstance(result, Fault) and result.cause is not FaultCause.REFUSED):
             self._faults.pop(address, None)  # a pass has heard of it, and the next one tries again
         return result
 
-    def cached(self, address: Address) -> Files | None:
+    def get_cached(self, address: ArchiveAddress) -> Files | None:
         """Returns the files of an archive if they need no download."""
         entry = self._files.get(address)
         if entry is None:
@@ -59,25 +62,25 @@ class Cache:
             task.cancel()
         await asyncio.gather(*self._running.values(), return_exceptions=True)
 
-    async def _wait(self, address: Address, deadline: Deadline, namespace: str) -> Downloaded:
+    async def _await_download(self, address: ArchiveAddress, deadline: Deadline, namespace: str) -> DownloadResult:
         if address not in self._running:
             self._running[address] = asyncio.create_task(self._load(address, namespace))
         task = self._running[address]
-        await asyncio.wait([task], timeout=min(WAIT, deadline.remaining(self._clock.monotonic())))
-        return task.result() if task.done() else missing(RUNNING)
+        await asyncio.wait([task], timeout=min(DOWNLOAD_WAIT, deadline.remaining(self._clock.monotonic())))
+        return task.result() if task.done() else missing(STILL_DOWNLOADING)
 
-    async def _load(self, address: Address, namespace: str) -> Downloaded:
+    async def _load(self, address: ArchiveAddress, namespace: str) -> DownloadResult:
         try:
             result = await self._download(address, namespace)
         finally:
             del self._running[address]
         if not isinstance(result, dict):
             self._faults[address] = result
-        elif (size := _size(result)) <= self._files.maxsize:
+        elif (size := _estimate_size(result)) <= self._files.maxsize:
             self._files[address] = result, size
         return result
 
 
-def _size(files: Files) -> int:
+def _estimate_size(files: Files) -> int:
     """Returns the bytes in memory, with an estimate for Python's own."""
     return 512 + sum(len(path) + len(content) + 128 for path, content in files.items())

@@ -11,70 +11,83 @@ from typing import NamedTuple
 
 from hooks.component import archive
 from hooks.component.archive import MIB, Files
-from hooks.component.model.faults import Cause, Fault, refused
-from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, Throttled, requested, throttled, why
-from hooks.component.turns import Turns
+from hooks.component.model.faults import Fault, FaultCause, refused
+from hooks.component.sources.web import (
+    ANY_URL,
+    REQUEST_ERRORS,
+    AllowedUrls,
+    ForbiddenUrlError,
+    Throttled,
+    describe_error,
+    read_throttle,
+    send_request,
+)
+from hooks.component.turns import FairShareLimiter
 from hooks.http import AsyncClient, Response
 
-DOWNLOAD_TIME = 120.0
-UNPACK_TIME = 20.0
-SMALL = 4 * MIB
+DOWNLOAD_TIMEOUT = 120.0
+UNPACK_TIMEOUT = 20.0
+MAX_SMALL_BYTES = 4 * MIB
 """Bytes that any download may hold. Larger ones take turns, and a slow one never delays a small one."""
-LARGE_AT_ONCE = 2
+LARGE_SLOTS = 2
 """Larger downloads at the same time. A Namespace has at most one."""
-STEPS = 100
+STEPS_PER_YIELD = 100
 """Steps of unpacking, a few milliseconds in all, after which other tasks run."""
 ALGORITHMS = ("sha1", "sha256", "sha384", "sha512")
 
 
-class Address(NamedTuple):
+class ArchiveAddress(NamedTuple):
     """Identifies an archive. The digest alone does not: any server can claim any ETag."""
 
     url: str
     digest: str
     header: str = ""
     """The header that has the digest. Without one, the digest is a checksum of the form `sha256:<hex>`."""
-    allowed: Allowed = ANY
+    allowed: AllowedUrls = ANY_URL
     """Where redirects may lead. Files that came from elsewhere must not be found in the cache."""
 
 
-Downloaded = Files | Fault | Throttled
+DownloadResult = Files | Fault | Throttled
 
 
 class Downloader:
     def __init__(self, client: AsyncClient) -> None:
         self._client = client
-        self._large = Turns(LARGE_AT_ONCE)
-        self._unpacking = Turns(1)
+        self._large = FairShareLimiter(LARGE_SLOTS)
+        self._unpacking = FairShareLimiter(1)
         """Even a small archive can need all the memory that one archive may have."""
 
-    async def download(self, address: Address, namespace: str = "") -> Downloaded:
+    async def download(self, address: ArchiveAddress, namespace: str = "") -> DownloadResult:
         """Returns the files, in the turn of this Namespace."""
         if not address.header and address.digest.partition(":")[0] not in ALGORITHMS:
             return refused(f"the digest {address.digest} cannot be checked: let Flux use sha256, sha384 or sha512")
-        async with AsyncExitStack() as held:
-            request = requested(self._client, "GET", address.url, allowed=address.allowed)
+        async with AsyncExitStack() as slots:
+            request = send_request(self._client, "GET", address.url, allowed=address.allowed)
             try:
-                async with asyncio.timeout(DOWNLOAD_TIME), request as responses:
-                    data = _unusable(address, responses) or await self._read(address, responses[-1], held, namespace)
-            except Forbidden as failure:
+                async with asyncio.timeout(DOWNLOAD_TIMEOUT), request as responses:
+                    data = _check_response(address, responses) or await self._read_body(
+                        address, responses[-1], slots, namespace
+                    )
+            except ForbiddenUrlError as failure:
                 return refused(str(failure))
-            except FAILURES as failure:
+            except REQUEST_ERRORS as failure:
                 return Fault(
-                    Cause.SOURCE_UNREACHABLE,
-                    f"the download failed ({why(failure)}): check the server and the network policies",
+                    FaultCause.SOURCE_UNREACHABLE,
+                    f"the download failed ({describe_error(failure)}): check the server and the network policies",
                 )
             return await self._unpack(data, namespace) if isinstance(data, bytes) else data
 
-    async def _read(self, address: Address, response: Response, held: AsyncExitStack, namespace: str) -> bytes | Fault:
+    async def _read_body(
+        self, address: ArchiveAddress, response: Response, slots: AsyncExitStack, namespace: str
+    ) -> bytes | Fault:
         data = io.BytesIO()
         checksum = hashlib.new("sha256" if address.header else address.digest.partition(":")[0])
         async for chunk in response.aiter_raw():  # the library would decode a Content-Encoding without a limit
             size = data.tell() + len(chunk)
-            if size > archive.PACKED:
-                return refused(f"the archive is larger than {archive.PACKED // MIB} MiB: leave files out")
-            if data.tell() <= SMALL < size:
-                await held.enter_async_context(self._large.take(namespace))
+            if size > archive.MAX_PACKED_BYTES:
+                return refused(f"the archive is larger than {archive.MAX_PACKED_BYTES // MIB} MiB: leave files out")
+            if data.tell() <= MAX_SMALL_BYTES < size:
+                await slots.enter_async_context(self._large.acquire(namespace))
             data.write(chunk)
             checksum.update(chunk)
         found = f"{checksum.name}:{checksum.hexdigest()}"
@@ -83,28 +96,28 @@ class Downloader:
         return data.getvalue()
 
     async def _unpack(self, data: bytes, namespace: str) -> Files | Fault:
-        steps = archive.unpacking(data)
+        steps = archive.unpack_in_steps(data)
         try:
-            async with self._unpacking.take(namespace), asyncio.timeout(UNPACK_TIME):
+            async with self._unpacking.acquire(namespace), asyncio.timeout(UNPACK_TIMEOUT):
                 while True:
-                    for result in islice(steps, STEPS):
+                    for result in islice(steps, STEPS_PER_YIELD):
                         if result is not None:
                             return refused(result) if isinstance(result, str) else result
                     await asyncio.sleep(0)
         except TimeoutError:
-            return refused(f"the archive takes more than {UNPACK_TIME:.0f} s to unpack: leave files out")
+            return refused(f"the archive takes more than {UNPACK_TIMEOUT:.0f} s to unpack: leave files out")
 
 
-def _unusable(address: Address, responses: list[Response]) -> Fault | Throttled | None:
+def _check_response(address: ArchiveAddress, responses: list[Response]) -> Fault | Throttled | None:
     """Finds out before the download whether the server sends the wanted version."""
-    if failure := throttled(responses[-1]):
+    if failure := read_throttle(responses[-1]):
         return failure
     status = responses[-1].status_code
     if status != 200:
-        reason = Cause.VERSION_GONE if status in (404, 410) else Cause.MISSING
+        reason = FaultCause.VERSION_GONE if status in (404, 410) else FaultCause.MISSING
         return Fault(reason, f"the server answered {status} to the download: waiting until it serves the archive")
     sent = next(filter(None, (response.headers.get(address.header) for response in responses)), address.digest)
     if sent != address.digest:
         text = f"{address.header} was {address.digest}, but the download has {sent}: waiting until they are equal"
-        return Fault(Cause.VERSION_GONE, text)
+        return Fault(FaultCause.VERSION_GONE, text)
     return None

@@ -8,21 +8,21 @@ from typing import NamedTuple
 from hooks.component.model.faults import Fault, missing
 from hooks.component.model.spec import SourceRef
 from hooks.component.model.status import Artifact, SourceStatus
-from hooks.component.sources.source import Failing, identified
-from hooks.kube.objects import Objects
-from hooks.meta.conditions import by_type
+from hooks.component.sources.source import FailingSource, source_status
+from hooks.kube.objects import DynamicClient
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import Resource
+from hooks.meta.resources import ApiResource
 
 GROUP = "source.toolkit.fluxcd.io"
-UNSEEN = -1
+NOT_OBSERVED = -1
 """The default of `status.observedGeneration`."""
-_CHART = re.compile(r"(?:pulled|packaged) '[^']*' chart with version '([^']+)'")
+_CHART_VERSION = re.compile(r"(?:pulled|packaged) '[^']*' chart with version '([^']+)'")
 
 
-class Kind(NamedTuple):
+class FluxKind(NamedTuple):
     field: str
     """Its field in `spec.sourceRef`."""
     name: str
@@ -30,10 +30,10 @@ class Kind(NamedTuple):
 
 
 KINDS = (
-    Kind("fluxGitRepository", "GitRepository", "gitrepositories"),
-    Kind("fluxOciRepository", "OCIRepository", "ocirepositories"),
-    Kind("fluxBucket", "Bucket", "buckets"),
-    Kind("fluxHelmChart", "HelmChart", "helmcharts"),
+    FluxKind("fluxGitRepository", "GitRepository", "gitrepositories"),
+    FluxKind("fluxOciRepository", "OCIRepository", "ocirepositories"),
+    FluxKind("fluxBucket", "Bucket", "buckets"),
+    FluxKind("fluxHelmChart", "HelmChart", "helmcharts"),
 )
 
 
@@ -45,7 +45,7 @@ class FluxSource(NamedTuple):
     def __str__(self) -> str:
         return f"{self.kind} {self.namespace}/{self.name}"
 
-    def serves(self, url: str) -> bool:
+    def owns_artifact(self, url: str) -> bool:
         """Returns whether an artifact is one of this source. Flux keeps those of each source in one folder."""
         return f"/{self.kind.lower()}/{self.namespace}/{self.name}/" in url
 
@@ -58,82 +58,86 @@ def source_of(namespace: str, ref: SourceRef) -> FluxSource | None:
     return None
 
 
-async def served(kind: str, objects: Objects, deadline: Deadline, fresh: bool = False) -> Resource | KubeFailure | None:
+async def find_served_kind(
+    kind: str, objects: DynamicClient, deadline: Deadline, fresh: bool = False
+) -> ApiResource | KubeFailure | None:
     """Returns the kind in the version that the cluster prefers; None if it is not installed."""
     resources = await objects.resources(deadline, fresh)
     if isinstance(resources, KubeFailure):
         return resources
     found = resources.find(GROUP, kind)
-    return found if found or fresh else await served(kind, objects, deadline, fresh=True)
+    return found if found or fresh else await find_served_kind(kind, objects, deadline, fresh=True)
 
 
-async def current(
-    source: FluxSource, last: SourceStatus | None, objects: Objects, deadline: Deadline, fresh: bool = False
-) -> SourceStatus | Failing | Fault | KubeFailure:
+async def read_current(
+    source: FluxSource, last: SourceStatus | None, objects: DynamicClient, deadline: Deadline, fresh: bool = False
+) -> SourceStatus | FailingSource | Fault | KubeFailure:
     """Returns the version that the source has now, if it is ready. `last` is the one that the Component has."""
-    resource = await served(source.kind, objects, deadline, fresh)
+    resource = await find_served_kind(source.kind, objects, deadline, fresh)
     if resource is None:
         return missing(f"the cluster has no kind {source.kind} in {GROUP}: install Flux, or change spec.sourceRef")
     if isinstance(resource, KubeFailure):
         return resource
     live = await objects.get(resource, source.namespace, source.name, deadline)
     if isinstance(live, KubeFailure):  # the kind, or this version of it, may have been removed a moment ago
-        return live if fresh or live.throttled else await current(source, last, objects, deadline, fresh=True)
+        return live if fresh or live.throttled else await read_current(source, last, objects, deadline, fresh=True)
     if live is None:
         return missing(f"{source} does not exist: create it, or change spec.sourceRef")
-    return _version(source, live, last)
+    return _read_version(source, live, last)
 
 
-def _version(source: FluxSource, live: Raw, last: SourceStatus | None = None) -> SourceStatus | Failing:
+def _read_version(source: FluxSource, live: Raw, last: SourceStatus | None = None) -> SourceStatus | FailingSource:
     status = live.get("status") or {}
     parts = {name: (status.get("artifact") or {}).get(name) for name in ("url", "digest", "revision")}
-    if lack := _unready(live) or _lacking(parts):
-        return Failing(missing(f"{source} {lack}: waiting for Flux"), outdated=not _only_fetching_fails(live, last))
-    return _identified(Artifact(**parts), live)
+    if problem := _unready_reason(live) or _describe_missing(parts):
+        return FailingSource(
+            missing(f"{source} {problem}: waiting for Flux"), outdated=not _is_only_fetch_failing(live, last)
+        )
+    return _source_status(Artifact(**parts), live)
 
 
-def _identified(artifact: Artifact, live: Raw) -> SourceStatus:
+def _source_status(artifact: Artifact, live: Raw) -> SourceStatus:
     meta = live["metadata"]
-    return identified(artifact, meta["uid"], meta.get("generation"), meta.get("annotations") or None)
+    return source_status(artifact, meta["uid"], meta.get("generation"), meta.get("annotations") or None)
 
 
-def _unready(live: Raw) -> str | None:
+def _unready_reason(live: Raw) -> str | None:
     """Says why the artifact may not be the one that the spec asks for.
 
     Flux writes the conditions first, and the rest of the status with a second request.
     """
     status, generation = live.get("status") or {}, live["metadata"].get("generation")
-    ready = by_type(status.get("conditions")).get("Ready")
+    ready = conditions_by_type(status.get("conditions")).get("Ready")
     if ready is None:
         return "has no condition Ready"
-    if (seen := ready.get("observedGeneration", 0)) != generation:
-        return f"has generation {generation}, but its condition Ready is for {seen}"
+    if (observed := ready.get("observedGeneration", 0)) != generation:
+        return f"has generation {generation}, but its condition Ready is for {observed}"
     if ready.get("status") != "True":
         return f"is not ready ({ready.get('message') or ready.get('reason')})"
-    if (seen := status.get("observedGeneration", UNSEEN)) not in (UNSEEN, generation):
-        return f"has generation {generation}, but its status is for {seen}"
+    if (observed := status.get("observedGeneration", NOT_OBSERVED)) not in (NOT_OBSERVED, generation):
+        return f"has generation {generation}, but its status is for {observed}"
     # A HelmChart that has waited for its version has observed this generation already, with the old artifact.
-    told, stored = _CHART.match(ready.get("message") or ""), (status.get("artifact") or {}).get("revision")
-    if told and stored and told[1] != stored:
-        return f"is ready with version {told[1]}, but its artifact is still {stored}"
+    reported, stored = _CHART_VERSION.match(ready.get("message") or ""), (status.get("artifact") or {}).get("revision")
+    if reported and stored and reported[1] != stored:
+        return f"is ready with version {reported[1]}, but its artifact is still {stored}"
     return None
 
 
-def _lacking(parts: Raw) -> str | None:
+def _describe_missing(parts: Raw) -> str | None:
     lacking = [f"status.artifact.{name}" for name, value in parts.items() if not value]
     if len(lacking) == len(parts):
         return "has no status.artifact"
     return f"has no {' and no '.join(lacking)}" if lacking else None
 
 
-def _only_fetching_fails(live: Raw, last: SourceStatus | None) -> bool:
+def _is_only_fetch_failing(live: Raw, last: SourceStatus | None) -> bool:
     """Says whether Flux has failed, and the last version is the newest that it has fetched for the present spec."""
     status, generation = live.get("status") or {}, live["metadata"].get("generation")
-    conditions, artifact = by_type(status.get("conditions")), status.get("artifact")
+    conditions, artifact = conditions_by_type(status.get("conditions")), status.get("artifact")
     if not (last and last.artifact) or conditions.get("Ready", {}).get("status") != "False":
         return False
     if artifact and artifact.get("digest") != last.artifact.digest:
         return False
     # An annotation, as `flux reconcile` sets it, changes the digest. Then only Flux knows that the spec is the same.
     stored_for = conditions.get("ArtifactInStorage", {}).get("observedGeneration")
-    return _identified(last.artifact, live).digest == last.digest or stored_for == generation
+    return _source_status(last.artifact, live).digest == last.digest or stored_for == generation

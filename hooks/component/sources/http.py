@@ -4,16 +4,26 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.component.model.faults import Cause, Fault, refused
+from hooks.component.model.faults import Fault, FaultCause, refused
 from hooks.component.model.spec import HttpRepository
 from hooks.component.model.status import Artifact, SourceStatus
-from hooks.component.sources.source import Failing, identified
-from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, Throttled, is_url, requested, throttled, why
+from hooks.component.sources.source import FailingSource, source_status
+from hooks.component.sources.web import (
+    ANY_URL,
+    REQUEST_ERRORS,
+    AllowedUrls,
+    ForbiddenUrlError,
+    Throttled,
+    describe_error,
+    is_url,
+    read_throttle,
+    send_request,
+)
 from hooks.http import AsyncClient
 
 FIELD = "spec.sourceRef.httpRepository"
-HEAD_TIME = 5.0
-LONGEST = 512
+HEAD_TIMEOUT = 5.0
+MAX_HEADER_LENGTH = 512
 """Characters of a digest or revision. They are stored in the status."""
 
 
@@ -21,9 +31,9 @@ def digest_header(repository: HttpRepository) -> str:
     return repository.digestHeader or "ETag"
 
 
-async def current(
-    repository: HttpRepository, client: AsyncClient, allowed: Allowed = ANY
-) -> SourceStatus | Failing | Fault | Throttled:
+async def read_current(
+    repository: HttpRepository, client: AsyncClient, allowed: AllowedUrls = ANY_URL
+) -> SourceStatus | FailingSource | Fault | Throttled:
     """Returns the version that the server has now.
 
     Its URL is that of the spec: the target of a redirect is often signed, and then another one at each request.
@@ -35,19 +45,22 @@ async def current(
     if not all(name.isascii() for name in headers.values()):
         return refused(f"{FIELD}.digestHeader or revisionHeader is no name of a header: use only ASCII characters")
     try:
-        async with asyncio.timeout(HEAD_TIME), requested(client, "HEAD", repository.url, header, allowed) as responses:
+        async with (
+            asyncio.timeout(HEAD_TIMEOUT),
+            send_request(client, "HEAD", repository.url, header, allowed) as responses,
+        ):
             response = responses[-1]
-    except Forbidden as failure:
+    except ForbiddenUrlError as failure:
         return refused(f"{FIELD}: {failure}")
-    except FAILURES as failure:
-        text = f"{FIELD}.url cannot be reached ({why(failure)}): check the URL and the server"
-        return Failing(Fault(Cause.SOURCE_UNREACHABLE, text))
+    except REQUEST_ERRORS as failure:
+        text = f"{FIELD}.url cannot be reached ({describe_error(failure)}): check the URL and the server"
+        return FailingSource(Fault(FaultCause.SOURCE_UNREACHABLE, text))
     if response.is_error:
         text = f"{FIELD}.url: the server answered {response.status_code} to HEAD: check the URL and the server"
-        return throttled(response) or (Failing(refused(text)) if response.is_server_error else refused(text))
+        return read_throttle(response) or (FailingSource(refused(text)) if response.is_server_error else refused(text))
     found = {part: response.headers.get(name, "") for part, name in headers.items()}
     for part, value in found.items():
-        if not 0 < len(value) <= LONGEST:
-            fault = f"more than {LONGEST} characters in the" if value else "no"
+        if not 0 < len(value) <= MAX_HEADER_LENGTH:
+            fault = f"more than {MAX_HEADER_LENGTH} characters in the" if value else "no"
             return refused(f"the server sent {fault} header {headers[part]}: name another one in {FIELD}.{part}Header")
-    return identified(Artifact(url=repository.url, **found), header)
+    return source_status(Artifact(url=repository.url, **found), header)

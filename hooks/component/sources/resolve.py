@@ -5,31 +5,31 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from hooks.clock import Clock
-from hooks.component.model.faults import Cause, Fault, refused
+from hooks.component.model.faults import Fault, FaultCause, refused
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import ComponentSpec, HttpRepository, SourceRef
 from hooks.component.model.status import SourceStatus
 from hooks.component.sources import blueprints, flux, http
-from hooks.component.sources.cache import Cache
-from hooks.component.sources.download import Address, Downloader
-from hooks.component.sources.source import Failing, Resolved, Source, Staleness, unmet_pin
-from hooks.component.sources.versions import Version
-from hooks.component.sources.waits import SourceWaits
-from hooks.component.sources.web import ANY, Allowed, Throttled, is_allowed
+from hooks.component.sources.cache import ArchiveCache
+from hooks.component.sources.download import ArchiveAddress, Downloader
+from hooks.component.sources.source import FailingSource, FetchedSource, ResolveResult, Staleness, check_pin
+from hooks.component.sources.versions import BlueprintVersionId
+from hooks.component.sources.waits import SourceThrottles
+from hooks.component.sources.web import ANY_URL, AllowedUrls, Throttled, is_allowed
 from hooks.contract.replies import RelatedRule
 from hooks.http import AsyncClient
-from hooks.kube.objects import Objects
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
-from hooks.meta.resources import Resource
-from hooks.meta.text import some_of
+from hooks.meta.resources import ApiResource
+from hooks.meta.text import list_first
 
-POLL = 30.0
+SOURCE_POLL = 30.0
 """The most seconds between two passes of a Component whose source Metacontroller does not watch."""
-DISCOVERY_TIME = 2.0
+DISCOVERY_TIMEOUT = 2.0
 """Seconds for finding a kind in `customize`. Metacontroller delivers no events meanwhile (mc §4.4)."""
 
 
-class Sources:
+class SourceResolver:
     """`cross_namespace` returns whether a Component may use a source in another Namespace.
 
     `stores` returns whether BlueprintVersions may be written, and `http_sources` where an `httpRepository` may be.
@@ -37,12 +37,12 @@ class Sources:
 
     def __init__(
         self,
-        objects: Objects,
+        objects: DynamicClient,
         client: AsyncClient,
         clock: Clock,
         cross_namespace: Callable[[], bool],
         stores: Callable[[], bool] = lambda: True,
-        http_sources: Callable[[], Allowed] = lambda: ANY,
+        http_sources: Callable[[], AllowedUrls] = lambda: ANY_URL,
     ) -> None:
         self._objects = objects
         self._client = client
@@ -50,8 +50,8 @@ class Sources:
         self.cross_namespace = cross_namespace
         self._stores = stores
         self._http_sources = http_sources
-        self._cache = Cache(Downloader(client).download, clock)
-        self.waits = SourceWaits(clock)
+        self._cache = ArchiveCache(Downloader(client).download, clock)
+        self.throttles = SourceThrottles(clock)
 
     async def resolve(
         self,
@@ -60,120 +60,134 @@ class Sources:
         deadline: Deadline,
         keep: SourceStatus | None = None,
         last: SourceStatus | None = None,
-    ) -> Resolved:
+    ) -> ResolveResult:
         """Returns the files of the source that the spec of a Component in this Namespace names.
 
         `keep` is the version in the status of a sticky Component that is still being processed. It is used again,
         unless the spec now asks for another source or version, or the version is no longer stored.
         `last` is the version in the status of any Component. It is used again, as stale, while its source fails.
         """
-        if refused := self.refusal(namespace, spec):
+        if refused := self.check_allowed(namespace, spec):
             return refused
-        kept = await self._kept(namespace, spec, keep, deadline) if keep else None
-        return kept or await self._current(namespace, spec, last, deadline)
+        kept = await self._resolve_previous(namespace, spec, keep, deadline) if keep else None
+        return kept or await self._resolve_current(namespace, spec, last, deadline)
 
-    def refusal(self, namespace: str, spec: ComponentSpec) -> Fault | None:
+    def check_allowed(self, namespace: str, spec: ComponentSpec) -> Fault | None:
         """Says why the settings do not allow this source."""
-        named = _object_of(namespace, spec.sourceRef)
-        if named and named[0] != namespace and not self.cross_namespace():
+        source_name = _source_object(namespace, spec.sourceRef)
+        if source_name and source_name[0] != namespace and not self.cross_namespace():
             return refused(
-                f"spec.sourceRef names a source in Namespace {named[0]}, but the operator's setting "
+                f"spec.sourceRef names a source in Namespace {source_name[0]}, but the operator's setting "
                 f"cross-namespace-sources is false: use a source in {namespace}"
             )
         repository, allowed = spec.sourceRef.httpRepository, self._http_sources()
         if repository and not is_allowed(repository.url, allowed):
-            advice = f"use a URL below {some_of(allowed)}" if allowed else "use a Blueprint or a source of Flux"
+            advice = f"use a URL below {list_first(allowed)}" if allowed else "use a Blueprint or a source of Flux"
             return refused(f"{http.FIELD}.url is not allowed by the operator's setting http-sources: {advice}")
         return None
 
-    async def watched(self, namespace: str, ref: SourceRef) -> list[RelatedRule]:
+    async def watch_rules(self, namespace: str, ref: SourceRef) -> list[RelatedRule]:
         """Returns the rules for `customize` that make a change of the source start a pass of the Component.
 
         A rule for a kind that is not served would stop all its passes. In doubt there is none, and `is_polled` holds.
         """
-        named, source = _object_of(namespace, ref), flux.source_of(namespace, ref)
-        deadline = Deadline(self._clock.monotonic() + DISCOVERY_TIME)
-        kind = await flux.served(source.kind, self._objects, deadline) if source else BLUEPRINT
-        if named is None or not isinstance(kind, Resource):
+        source_name, source = _source_object(namespace, ref), flux.source_of(namespace, ref)
+        deadline = Deadline(self._clock.monotonic() + DISCOVERY_TIMEOUT)
+        kind = await flux.find_served_kind(source.kind, self._objects, deadline) if source else BLUEPRINT
+        if source_name is None or not isinstance(kind, ApiResource):
             return []
-        return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=named[0], names=[named[1]])]
+        return [
+            RelatedRule(
+                apiVersion=kind.api_version, resource=kind.plural, namespace=source_name[0], names=[source_name[1]]
+            )
+        ]
 
     async def aclose(self) -> None:
         """Ends the running downloads."""
         await self._cache.aclose()
 
-    async def _current(
+    async def _resolve_current(
         self, namespace: str, spec: ComponentSpec, last: SourceStatus | None, deadline: Deadline
-    ) -> Resolved:
+    ) -> ResolveResult:
         ref = spec.sourceRef
         if blueprint := blueprint_of(namespace, ref):
-            return await blueprints.current(*blueprint, namespace, spec, self._objects, deadline, self._stores())
-        version: SourceStatus | Failing | Resolved = refused("spec.sourceRef names no source: set one of its fields")
+            return await blueprints.read_current(*blueprint, namespace, spec, self._objects, deadline, self._stores())
+        version: SourceStatus | FailingSource | ResolveResult = refused(
+            "spec.sourceRef names no source: set one of its fields"
+        )
         if source := flux.source_of(namespace, ref):
-            version = await flux.current(source, last, self._objects, deadline)
+            version = await flux.read_current(source, last, self._objects, deadline)
         elif ref.httpRepository:
-            version = await self._http_version(namespace, ref, ref.httpRepository)
-        if isinstance(version, Failing):
-            return await self._stale(namespace, spec, last, version, deadline)
+            version = await self._read_http_version(namespace, ref, ref.httpRepository)
+        if isinstance(version, FailingSource):
+            return await self._fall_back_to_last(namespace, spec, last, version, deadline)
         if not isinstance(version, SourceStatus):
             return version
         assert version.artifact is not None, "a version has an artifact"
-        if unmet := unmet_pin(spec, version.artifact):
+        if unmet := check_pin(spec, version.artifact):
             return unmet
-        found = await self._load(namespace, spec, version, deadline)
+        found = await self._load_archive(namespace, spec, version, deadline)
         is_new = last is not None and last.artifact != version.artifact
-        if is_new and isinstance(found, Fault) and found.reason is not Cause.REFUSED:
+        if is_new and isinstance(found, Fault) and found.cause is not FaultCause.REFUSED:
             # An outdated source holds edits, which a request to wait must not do.
-            outdated = self.waits.current(namespace, ref) is None
-            return await self._stale(namespace, spec, last, Failing(found, outdated), deadline)
+            outdated = self.throttles.current(namespace, ref) is None
+            return await self._fall_back_to_last(namespace, spec, last, FailingSource(found, outdated), deadline)
         return found
 
-    async def _http_version(
+    async def _read_http_version(
         self, namespace: str, ref: SourceRef, repository: HttpRepository
-    ) -> SourceStatus | Failing | Fault:
-        if waiting := self.waits.fault(namespace, ref):
-            return Failing(waiting)
-        version = await http.current(repository, self._client, self._http_sources())
-        return Failing(self.waits.begin(namespace, ref, version)) if isinstance(version, Throttled) else version
+    ) -> SourceStatus | FailingSource | Fault:
+        if throttle := self.throttles.check(namespace, ref):
+            return FailingSource(throttle)
+        version = await http.read_current(repository, self._client, self._http_sources())
+        return (
+            FailingSource(self.throttles.record(namespace, ref, version)) if isinstance(version, Throttled) else version
+        )
 
-    async def _stale(
-        self, namespace: str, spec: ComponentSpec, last: SourceStatus | None, failing: Failing, deadline: Deadline
-    ) -> Source | Fault:
+    async def _fall_back_to_last(
+        self, namespace: str, spec: ComponentSpec, last: SourceStatus | None, failing: FailingSource, deadline: Deadline
+    ) -> FetchedSource | Fault:
         """Returns the last version, if its files can still be had. It keeps its digest, so it is no new revision."""
-        found = await self._kept(namespace, spec, last, deadline) if last else None
-        if not isinstance(found, Source) or found.status.artifact is None:
+        found = await self._resolve_previous(namespace, spec, last, deadline) if last else None
+        if not isinstance(found, FetchedSource) or found.status.artifact is None:
             return failing.fault
         return found._replace(
             stale=Staleness(failing.fault.text, found.status.artifact.revision or "", failing.outdated)
         )
 
-    async def _kept(
+    async def _resolve_previous(
         self, namespace: str, spec: ComponentSpec, keep: SourceStatus, deadline: Deadline
-    ) -> Resolved | None:
+    ) -> ResolveResult | None:
         artifact = keep.artifact
-        if artifact is None or unmet_pin(spec, artifact) or not _belongs(artifact.url or "", namespace, spec.sourceRef):
+        if (
+            artifact is None
+            or check_pin(spec, artifact)
+            or not _is_url_of_source(artifact.url or "", namespace, spec.sourceRef)
+        ):
             return None
         if spec.sourceRef.blueprint:
-            return await blueprints.stored(artifact, namespace, self._objects, deadline)
-        found = await self._load(namespace, spec, keep, deadline)
-        lost = isinstance(found, Fault) and found.reason in (Cause.VERSION_GONE, Cause.REFUSED)
+            return await blueprints.read_stored(artifact, namespace, self._objects, deadline)
+        found = await self._load_archive(namespace, spec, keep, deadline)
+        lost = isinstance(found, Fault) and found.cause in (FaultCause.VERSION_GONE, FaultCause.REFUSED)
         return None if lost else found
 
-    async def _load(self, namespace: str, spec: ComponentSpec, version: SourceStatus, deadline: Deadline) -> Resolved:
+    async def _load_archive(
+        self, namespace: str, spec: ComponentSpec, version: SourceStatus, deadline: Deadline
+    ) -> ResolveResult:
         """Returns the files of a version that is an archive on a server."""
         artifact, repository = version.artifact, spec.sourceRef.httpRepository
         assert artifact is not None, "a version has an artifact"
-        address = Address(artifact.url or "", artifact.digest or "")
+        address = ArchiveAddress(artifact.url or "", artifact.digest or "")
         if repository:
             address = address._replace(header=http.digest_header(repository), allowed=self._http_sources())
-        if waiting := self.waits.fault(namespace, spec.sourceRef):
-            cached = self._cache.cached(address)
-            return waiting if cached is None else Source(version, cached)
-        files = await self._cache.files(address, deadline, namespace)
+        if throttle := self.throttles.check(namespace, spec.sourceRef):
+            cached = self._cache.get_cached(address)
+            return throttle if cached is None else FetchedSource(version, cached)
+        files = await self._cache.get(address, deadline, namespace)
         if isinstance(files, dict):
-            return Source(version, files)
+            return FetchedSource(version, files)
         if isinstance(files, Throttled):
-            return self.waits.begin(namespace, spec.sourceRef, files)
+            return self.throttles.record(namespace, spec.sourceRef, files)
         return files._replace(text=f"{flux.source_of(namespace, spec.sourceRef) or http.FIELD}: {files.text}")
 
 
@@ -190,17 +204,17 @@ def is_polled(ref: SourceRef, related: Iterable[str]) -> bool:
     return ref.blueprint is None and not any(f".{flux.GROUP}/" in group for group in related)
 
 
-def _object_of(namespace: str, ref: SourceRef) -> tuple[str, str] | None:
+def _source_object(namespace: str, ref: SourceRef) -> tuple[str, str] | None:
     """Returns Namespace and name of the source, if it is an object."""
     source = flux.source_of(namespace, ref)
     return source[:2] if source else blueprint_of(namespace, ref)
 
 
-def _belongs(url: str, namespace: str, ref: SourceRef) -> bool:
+def _is_url_of_source(url: str, namespace: str, ref: SourceRef) -> bool:
     """Returns whether the URL is that of a version of this source."""
     if ref.httpRepository:
         return url == ref.httpRepository.url
     if source := flux.source_of(namespace, ref):
-        return source.serves(url)
-    version = Version.parse(url)
+        return source.owns_artifact(url)
+    version = BlueprintVersionId.parse(url)
     return version is not None and version[:2] == blueprint_of(namespace, ref)

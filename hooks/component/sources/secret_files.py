@@ -16,15 +16,15 @@ from pydantic import TypeAdapter
 
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.names import NAME
-from hooks.component.sources.secrets import SECRET, Reader
+from hooks.component.sources.secrets import SECRET, ObjectGetter
 from hooks.component.sources.versions import name_stem
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 
-TYPE = f"{NAME}/files"
-KEY = "files"
+SECRET_TYPE = f"{NAME}/files"
+DATA_KEY = "files"
 """Its value is a JSON object with the content of each file in base64, by path."""
-GUARD = "/needs an operator that knows spec.secretFilesDigest"
+GUARD_PATH = "/needs an operator that knows spec.secretFilesDigest"
 """An entry of `spec.files`. An older operator refuses this path. It would otherwise prune the files' objects."""
 _FILES = TypeAdapter(dict[str, str])
 _MANIFEST = re.compile(rb"""\bmetadata["']?\s*:""")
@@ -41,14 +41,14 @@ def encode(files: Mapping[str, bytes]) -> tuple[bytes, str]:
 
 
 async def read_secret_files(
-    namespace: str, blueprint: str, digest: str, home: str, objects: Reader, deadline: Deadline
+    namespace: str, blueprint: str, digest: str, tenant: str, objects: ObjectGetter, deadline: Deadline
 ) -> dict[str, str] | Fault | KubeFailure:
-    """Returns the files in base64, for a Component in the Namespace `home`."""
+    """Returns the files in base64, for a Component in the Namespace `tenant`."""
     name, owner = secret_name(blueprint), f"Blueprint {namespace}/{blueprint}"
-    if home != namespace:
+    if tenant != namespace:
         return refused(
             f"{owner} keeps files in a Secret (spec.secretFilesDigest), which only Components in its Namespace may "
-            f"use: deploy the files to the Namespace {home}"
+            f"use: deploy the files to the Namespace {tenant}"
         )
     live = await objects.get(SECRET, namespace, name, deadline)
     if isinstance(live, KubeFailure):
@@ -56,18 +56,18 @@ async def read_secret_files(
     secret, advice = f"Secret {namespace}/{name} with files of {owner}", "restore it, or run deploy again"
     if live is None:
         return missing(f"{secret} does not exist: {advice}")
-    if live.get("type") != TYPE:
-        return refused(f"{secret} does not have the type {TYPE}: delete it, and run deploy again")
+    if live.get("type") != SECRET_TYPE:
+        return refused(f"{secret} does not have the type {SECRET_TYPE}: delete it, and run deploy again")
     try:
-        value = b64decode((live.get("data") or {}).get(KEY) or "")
+        value = b64decode((live.get("data") or {}).get(DATA_KEY) or "")
         if sha256(value).hexdigest() != digest:
             return missing(f"{secret} does not match spec.secretFilesDigest: {advice}")
         return _FILES.validate_json(value)
     except ValueError:
-        return refused(f"the key {KEY} of {secret} is no JSON object of texts: run deploy again")
+        return refused(f"the key {DATA_KEY} of {secret} is no JSON object of texts: run deploy again")
 
 
-def texts_to_hide(encoded: Mapping[str, str]) -> tuple[bytes, ...]:
+def sensitive_contents(encoded: Mapping[str, str]) -> tuple[bytes, ...]:
     """Returns the files whose values no message may show.
 
     Manifests are left out: messages need their kinds and names, and their Secrets are known after the render.

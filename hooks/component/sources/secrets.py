@@ -7,24 +7,24 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple, Protocol
 
 from hooks.component.model.faults import Fault, missing, refused
-from hooks.component.model.gojson import checksum, sha256
+from hooks.component.model.gojson import checksum, go_digest
 from hooks.component.model.spec import ComponentSpec, SecretKeyRef
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import Resource
-from hooks.reading.text import decoded
+from hooks.meta.resources import ApiResource
+from hooks.reading.text import decode_text
 
-SECRET = Resource("", "v1", "Secret", "secrets", namespaced=True)
-CONFIG_MAP = Resource("", "v1", "ConfigMap", "configmaps", namespaced=True)
-KINDS = {one.kind: one for one in (SECRET, CONFIG_MAP)}
+SECRET = ApiResource("", "v1", "Secret", "secrets", namespaced=True)
+CONFIG_MAP = ApiResource("", "v1", "ConfigMap", "configmaps", namespaced=True)
+KINDS = {resource.kind: resource for resource in (SECRET, CONFIG_MAP)}
 VALUES_KEYS = ("values", "values.yaml", "values.yml")
 KUBECONFIG_KEYS = ("value", "value.yaml", "value.yml")
-Named = tuple[str, str]
+KindAndName = tuple[str, str]
 """A kind and a name."""
 
 
-class Secrets(NamedTuple):
+class ReferencedData(NamedTuple):
     values: tuple[tuple[str, bytes], ...]
     """For each item of `spec.valuesFrom`: its name for messages, and its YAML."""
     variables: dict[str, str]
@@ -33,25 +33,25 @@ class Secrets(NamedTuple):
     """The keys of `spec.decryption.secretRef`."""
     digests: dict[str, str]
     """Digest of what each reference gives, by its field. They are part of the Component's digest."""
-    hidden: tuple[str | bytes, ...] = ()
+    sensitive: tuple[str | bytes, ...] = ()
     """Those of the texts that come from Secrets."""
 
 
-class Reader(Protocol):
+class ObjectGetter(Protocol):
     """The API server, or the files of an offline render."""
 
     async def get(
-        self, resource: Resource, namespace: str, name: str, deadline: Deadline, /
+        self, resource: ApiResource, namespace: str, name: str, deadline: Deadline, /
     ) -> Raw | KubeFailure | None: ...
 
 
 async def read_secrets(
-    namespace: str, spec: ComponentSpec, objects: Reader, deadline: Deadline
-) -> Secrets | Fault | KubeFailure:
+    namespace: str, spec: ComponentSpec, objects: ObjectGetter, deadline: Deadline
+) -> ReferencedData | Fault | KubeFailure:
     """Reads each object once from the API server, in the Namespace of the Component."""
     if spec.decryption and spec.decryption.provider not in (None, "", "sops"):
         return refused(f"spec.decryption.provider is {spec.decryption.provider!r}, which is unknown: set it to sops")
-    data: dict[Named, Mapping[str, str]] = {}
+    data: dict[KindAndName, Mapping[str, str]] = {}
     for field, (kind, name) in _references(spec):
         if (kind, name) in data:
             continue
@@ -60,11 +60,11 @@ async def read_secrets(
             return live
         if live is None:
             return missing(f"{kind} {namespace}/{name} does not exist: create it, or change {field}")
-        data[kind, name] = _in_base64(live) if kind == CONFIG_MAP.kind else live.get("data") or {}
-    return _decoded(namespace, spec, data)
+        data[kind, name] = _as_secret_data(live) if kind == CONFIG_MAP.kind else live.get("data") or {}
+    return _decode_data(namespace, spec, data)
 
 
-def _in_base64(config_map: Raw) -> dict[str, str]:
+def _as_secret_data(config_map: Raw) -> dict[str, str]:
     """Returns all keys of a ConfigMap as a Secret has them. kubectl puts a file in UTF-16 into `binaryData`."""
     texts = config_map.get("data") or {}
     encoded = {key: b64encode((text or "").encode(errors="replace")).decode() for key, text in texts.items()}
@@ -72,7 +72,7 @@ def _in_base64(config_map: Raw) -> dict[str, str]:
 
 
 async def read_kubeconfig(
-    namespace: str, ref: SecretKeyRef, objects: Reader, deadline: Deadline
+    namespace: str, ref: SecretKeyRef, objects: ObjectGetter, deadline: Deadline
 ) -> tuple[str, str] | Fault | KubeFailure:
     """Returns the text of the kubeconfig, and the UID of its Secret."""
     secret, field = f"Secret {namespace}/{ref.name}", "spec.kubeConfig.secretRef"
@@ -82,32 +82,34 @@ async def read_kubeconfig(
     data, wanted = live.get("data") or {}, (ref.key,) if ref.key else KUBECONFIG_KEYS
     for key in wanted:
         if key in data:
-            return decoded(b64decode(data[key] or "")), live.get("metadata", {}).get("uid", "")
+            return decode_text(b64decode(data[key] or "")), live.get("metadata", {}).get("uid", "")
     return missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
 
 
-def referred(spec: ComponentSpec) -> set[Named]:
+def referenced_objects(spec: ComponentSpec) -> set[KindAndName]:
     """Returns all Secrets and ConfigMaps that the spec refers to."""
-    names = {named for _, named in _references(spec)}
+    names = {ref for _, ref in _references(spec)}
     return names | {(SECRET.kind, spec.kubeConfig.secretRef.name)} if spec.kubeConfig else names
 
 
-def _references(spec: ComponentSpec) -> Iterator[tuple[str, Named]]:
+def _references(spec: ComponentSpec) -> Iterator[tuple[str, KindAndName]]:
     yield from ((f"spec.valuesFrom[{index}]", (ref.kind, ref.name)) for index, ref in enumerate(spec.valuesFrom or ()))
-    yield from _substitutes(spec)
+    yield from _substitute_references(spec)
     if spec.decryption:
         yield "spec.decryption.secretRef", (SECRET.kind, spec.decryption.secretRef.name)
 
 
-def _substitutes(spec: ComponentSpec) -> Iterator[tuple[str, Named]]:
+def _substitute_references(spec: ComponentSpec) -> Iterator[tuple[str, KindAndName]]:
     refs = spec.postBuild.substituteFrom if spec.postBuild else None
     return ((f"spec.postBuild.substituteFrom[{index}]", (ref.kind, ref.name)) for index, ref in enumerate(refs or ()))
 
 
-def _decoded(namespace: str, spec: ComponentSpec, data: Mapping[Named, Mapping[str, str]]) -> Secrets | Fault:
-    digests = {field: sha256(data[named] or None) for field, named in _references(spec)}
+def _decode_data(
+    namespace: str, spec: ComponentSpec, data: Mapping[KindAndName, Mapping[str, str]]
+) -> ReferencedData | Fault:
+    digests = {field: go_digest(data[ref] or None) for field, ref in _references(spec)}
     values: list[tuple[str, bytes]] = []
-    hidden: list[str | bytes] = []
+    sensitive: list[str | bytes] = []
     for index, item in enumerate(spec.valuesFrom or ()):
         field, origin = f"spec.valuesFrom[{index}]", f"{item.kind} {namespace}/{item.name}"
         wanted, found = (item.key,) if item.key else VALUES_KEYS, data[item.kind, item.name]
@@ -116,16 +118,16 @@ def _decoded(namespace: str, spec: ComponentSpec, data: Mapping[Named, Mapping[s
             return missing(f"{origin} has no key {' or '.join(wanted)}: add it, or change {field}.key")
         content = b64decode(found[key] or "")
         values.append((f"{origin}, key {key}", content))
-        hidden += [content] * (item.kind == SECRET.kind)
+        sensitive += [content] * (item.kind == SECRET.kind)
         digests[field] = checksum(content)  # the other keys do not matter
     variables: dict[str, str] = {}
-    for field, (kind, name) in _substitutes(spec):
+    for field, (kind, name) in _substitute_references(spec):
         for key, value in data[kind, name].items():
             try:
                 variables[key] = b64decode(value or "").decode()
             except UnicodeDecodeError:
                 return refused(f"key {key} of {kind} {namespace}/{name} is no text: remove it, or change {field}")
-            hidden += [variables[key]] * (kind == SECRET.kind)
-    given = data[SECRET.kind, spec.decryption.secretRef.name] if spec.decryption else {}
-    keys = {name: b64decode(value or "") for name, value in given.items()}
-    return Secrets(tuple(values), variables, keys, digests, (*hidden, *keys.values()))
+            sensitive += [variables[key]] * (kind == SECRET.kind)
+    encoded = data[SECRET.kind, spec.decryption.secretRef.name] if spec.decryption else {}
+    keys = {name: b64decode(value or "") for name, value in encoded.items()}
+    return ReferencedData(tuple(values), variables, keys, digests, (*sensitive, *keys.values()))

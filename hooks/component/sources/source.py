@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from hooks.component.model.faults import Fault, missing
-from hooks.component.model.gojson import sha256
+from hooks.component.model.gojson import go_digest
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.meta.outcomes import KubeFailure
@@ -22,18 +22,18 @@ class Staleness(NamedTuple):
     """The source asks for another version, or may do so. Otherwise it has only failed to look for a newer one."""
 
 
-class Source(NamedTuple):
+class FetchedSource(NamedTuple):
     """A version of a source. `status` is the Component's `status.sourceRef`; its digest is part of the Component's."""
 
     status: SourceStatus
     files: Mapping[str, str | bytes]
     """Content of each file by its path."""
     stale: Staleness | None = None
-    hidden: tuple[bytes, ...] = ()
+    sensitive: tuple[bytes, ...] = ()
     """The content of files that come from a Secret."""
 
 
-class Failing(NamedTuple):
+class FailingSource(NamedTuple):
     """A source exists, but cannot say which version it has now."""
 
     fault: Fault
@@ -41,19 +41,19 @@ class Failing(NamedTuple):
     """As in `Staleness`."""
 
 
-Resolved = Source | Fault | KubeFailure
+ResolveResult = FetchedSource | Fault | KubeFailure
 
 
-def loaded(artifact: Artifact, files: Mapping[str, str | bytes]) -> Source:
-    return Source(identified(artifact), files)
+def source_from_files(artifact: Artifact, files: Mapping[str, str | bytes]) -> FetchedSource:
+    return FetchedSource(source_status(artifact), files)
 
 
-def identified(artifact: Artifact, *more: Any) -> SourceStatus:
-    """Adds the digest of the reference, which changes with each field of the artifact and with `more`."""
-    return SourceStatus(artifact=artifact, digest=sha256(*more, artifact.url, artifact.digest, artifact.revision))
+def source_status(artifact: Artifact, *extra: Any) -> SourceStatus:
+    """Adds the digest of the reference, which changes with each field of the artifact and with `extra`."""
+    return SourceStatus(artifact=artifact, digest=go_digest(*extra, artifact.url, artifact.digest, artifact.revision))
 
 
-def unmet_pin(spec: ComponentSpec, artifact: Artifact) -> Fault | None:
+def check_pin(spec: ComponentSpec, artifact: Artifact) -> Fault | None:
     """Compares the version of the source with the one that the spec asks for."""
     for field, wanted, found in (
         ("digest", spec.digest, artifact.digest),

@@ -6,14 +6,14 @@ import hashlib
 from typing import NamedTuple
 
 from hooks.component.model.blueprint import BlueprintSpec
-from hooks.component.model.gojson import sha256
+from hooks.component.model.gojson import go_digest
 
 SCHEME = "blueprint://"
-LONGEST = 253 - len("--") - 64
+MAX_STEM_LENGTH = 253 - len("--") - 64
 """Characters that the digest leaves for the Blueprint in the name of a BlueprintVersion."""
 
 
-class Version(NamedTuple):
+class BlueprintVersionId(NamedTuple):
     """Identifies a version of a Blueprint by the digest of its spec."""
 
     namespace: str
@@ -21,12 +21,12 @@ class Version(NamedTuple):
     digest: str
 
     @classmethod
-    def of(cls, namespace: str, blueprint: str, spec: BlueprintSpec) -> Version:
+    def of(cls, namespace: str, blueprint: str, spec: BlueprintSpec) -> BlueprintVersionId:
         """An empty field does not count, so a Blueprint without binary files has the digest of SAP's operator."""
-        return cls(namespace, blueprint, sha256({field: files for field, files in spec if files}))
+        return cls(namespace, blueprint, go_digest({field: files for field, files in spec if files}))
 
     @classmethod
-    def parse(cls, url: str | None) -> Version | None:
+    def parse(cls, url: str | None) -> BlueprintVersionId | None:
         """Returns the version that an artifact's URL names; None for the URLs of other sources."""
         parts = (url or "").removeprefix(SCHEME).split("/")
         return cls(*parts) if (url or "").startswith(SCHEME) and len(parts) == 3 else None
@@ -41,14 +41,14 @@ class Version(NamedTuple):
         return f"{name_stem(self.blueprint)}--{self.digest}"
 
 
-def belongs(object_name: str, blueprint: str) -> bool:
+def is_version_of(object_name: str, blueprint: str) -> bool:
     """Returns whether the BlueprintVersion with this name is a version of the Blueprint."""
     return object_name.rpartition("--")[0] == name_stem(blueprint)
 
 
 def name_stem(blueprint: str) -> str:
     """Returns the Blueprint's name; of a long one, the beginning and a hash, so that it stays unique and valid."""
-    if len(blueprint) <= LONGEST:
+    if len(blueprint) <= MAX_STEM_LENGTH:
         return blueprint
     unique = hashlib.sha256(blueprint.encode()).hexdigest()[:16]
-    return f"{blueprint[: LONGEST - 17].rstrip('.-')}-{unique}"
+    return f"{blueprint[: MAX_STEM_LENGTH - 17].rstrip('.-')}-{unique}"

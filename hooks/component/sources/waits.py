@@ -12,31 +12,31 @@ from math import ceil
 from cachetools import LRUCache
 
 from hooks.clock import Clock
-from hooks.component.model.faults import Cause, Fault
+from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.spec import SourceRef
 from hooks.component.model.status import SourceWait
 from hooks.component.sources import flux, http
 from hooks.component.sources.web import Throttled
 from hooks.meta.times import format_time, parse_time
 
-SHORTEST, DEFAULT, LONGEST = 5.0, 30.0, 3600.0
+MIN_WAIT, DEFAULT_WAIT, MAX_WAIT = 5.0, 30.0, 3600.0
 """Seconds of a wait. The default is for a response without a valid `Retry-After`."""
 CLOCK_SKEW = 60.0
 """Seconds by which the clocks of two replicas may differ."""
-REMEMBERED = 10_000
+CACHE_SIZE = 10_000
 
 
-class SourceWaits:
+class SourceThrottles:
     """Keeps the waits by Namespace and source, so that no tenant can delay the requests of another tenant."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
-        self._waits: LRUCache[tuple[str, str], SourceWait] = LRUCache(REMEMBERED)
+        self._waits: LRUCache[tuple[str, str], SourceWait] = LRUCache(CACHE_SIZE)
 
-    def begin(self, namespace: str, ref: SourceRef, response: Throttled) -> Fault:
+    def record(self, namespace: str, ref: SourceRef, response: Throttled) -> Fault:
         """Records the wait that a server has asked for, and returns the fault for the status."""
         now = self._clock.now()
-        seconds = min(max(_seconds(response.retry_after, now), SHORTEST), LONGEST)
+        seconds = min(max(_parse_retry_after(response.retry_after, now), MIN_WAIT), MAX_WAIT)
         until = datetime.fromtimestamp(ceil(now.timestamp() + seconds), UTC)
         wait = SourceWait(source=_source_name(namespace, ref), httpStatus=response.status, until=format_time(until))
         self._waits[namespace, wait.source] = wait
@@ -44,14 +44,14 @@ class SourceWaits:
 
     def restore(self, namespace: str, stored: SourceWait | None) -> None:
         """Takes over the wait from the status of a Component, unless it has ended."""
-        if stored and 0 < self.remaining(stored) <= LONGEST + CLOCK_SKEW:
+        if stored and 0 < self.remaining(stored) <= MAX_WAIT + CLOCK_SKEW:
             self._waits[namespace, stored.source] = stored
 
     def current(self, namespace: str, ref: SourceRef) -> SourceWait | None:
         wait = self._waits.get((namespace, _source_name(namespace, ref)))
         return wait if wait and self.remaining(wait) > 0 else None
 
-    def fault(self, namespace: str, ref: SourceRef) -> Fault | None:
+    def check(self, namespace: str, ref: SourceRef) -> Fault | None:
         """Says why no request may be sent to this source now."""
         wait = self.current(namespace, ref)
         return _as_fault(namespace, ref, wait) if wait else None
@@ -70,10 +70,10 @@ def _source_name(namespace: str, ref: SourceRef) -> str:
 def _as_fault(namespace: str, ref: SourceRef, wait: SourceWait) -> Fault:
     source = flux.source_of(namespace, ref) or f"{http.FIELD}.url"
     text = f"the server of {source} answered {wait.httpStatus} and asked to wait: the next attempt is at {wait.until}"
-    return Fault(Cause.SOURCE_UNREACHABLE, text)
+    return Fault(FaultCause.SOURCE_UNREACHABLE, text)
 
 
-def _seconds(retry_after: str, now: datetime) -> float:
+def _parse_retry_after(retry_after: str, now: datetime) -> float:
     """Reads the header `Retry-After`, which is a number of seconds or a date."""
     if retry_after.isascii() and retry_after.isdecimal():
         return float(retry_after)
@@ -81,4 +81,4 @@ def _seconds(retry_after: str, now: datetime) -> float:
         date = parsedate_to_datetime(retry_after)
         return ((date if date.tzinfo else date.replace(tzinfo=UTC)) - now).total_seconds()
     except (ValueError, OverflowError):
-        return DEFAULT
+        return DEFAULT_WAIT

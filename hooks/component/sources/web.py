@@ -9,16 +9,16 @@ from urllib.parse import unquote
 
 from hooks.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, Timeout
 
-REDIRECTS = 10
-FAILURES = (HTTPError, InvalidURL, UnicodeError, TimeoutError)
-"""What `requested` and the caller's time limit raise."""
+MAX_REDIRECTS = 10
+REQUEST_ERRORS = (HTTPError, InvalidURL, UnicodeError, TimeoutError)
+"""What `send_request` and the caller's time limit raise."""
 
-Allowed = tuple[str, ...]
-"""The setting http-sources: `ANY`, or the URLs at and below which a source may be."""
-ANY: Allowed = ("any",)
+AllowedUrls = tuple[str, ...]
+"""The setting http-sources: `ANY_URL`, or the URLs at and below which a source may be."""
+ANY_URL: AllowedUrls = ("any",)
 
 
-class Forbidden(Exception):
+class ForbiddenUrlError(Exception):
     """The setting does not allow an address. The text leaves it out, because the target of a redirect can be signed."""
 
 
@@ -29,8 +29,8 @@ class Throttled(NamedTuple):
     retry_after: str
 
 
-def is_allowed(text: str, allowed: Allowed) -> bool:
-    if allowed == ANY:
+def is_allowed(text: str, allowed: AllowedUrls) -> bool:
+    if allowed == ANY_URL:
         return True
     if not is_url(text):
         return False
@@ -40,9 +40,9 @@ def is_allowed(text: str, allowed: Allowed) -> bool:
     if any(part.partition(";")[0] == ".." for part in path.split("/")):
         return False
     return any(
-        (url.scheme, url.host, url.port) == (one.scheme, one.host, one.port)
-        and f"{url.path}/".startswith(f"{one.path.rstrip('/')}/")
-        for one in map(URL, allowed)
+        (url.scheme, url.host, url.port) == (base.scheme, base.host, base.port)
+        and f"{url.path}/".startswith(f"{base.path.rstrip('/')}/")
+        for base in map(URL, allowed)
     )
 
 
@@ -56,19 +56,21 @@ def is_url(text: str) -> bool:
 
 
 @asynccontextmanager
-async def requested(
-    client: AsyncClient, method: str, url: str, until: str = "", allowed: Allowed = ANY
+async def send_request(
+    client: AsyncClient, method: str, url: str, until: str = "", allowed: AllowedUrls = ANY_URL
 ) -> AsyncIterator[list[Response]]:
     """Yields the responses on the way, up to one that is no redirect or has the header `until`. Its body is unread.
 
-    The client must not follow redirects itself, because it would read their bodies without a limit. Raises `Forbidden`.
+    The client must not follow redirects itself, because it would read their bodies without a limit. Raises `ForbiddenUrlError`.
     """
     responses: list[Response] = []
-    for _ in range(REDIRECTS + 1):
+    for _ in range(MAX_REDIRECTS + 1):
         if not is_url(url):
             raise InvalidURL("the address, or that of a redirect, is no HTTP URL")
         if not is_allowed(url, allowed):
-            raise Forbidden("the server redirects to a URL that the operator's setting http-sources does not allow")
+            raise ForbiddenUrlError(
+                "the server redirects to a URL that the operator's setting http-sources does not allow"
+            )
         headers = {"Accept-Encoding": "identity", "User-Agent": client.headers["User-Agent"]}
         request = Request(method, url, headers=headers, extensions={"timeout": Timeout(None).as_dict()})
         async with aclosing(await client.send(request, stream=True, follow_redirects=False)) as response:
@@ -78,14 +80,14 @@ async def requested(
                 yield responses
                 return
             url = str(response.next_request.url)
-    raise InvalidURL(f"more than {REDIRECTS} redirects")
+    raise InvalidURL(f"more than {MAX_REDIRECTS} redirects")
 
 
-def throttled(response: Response) -> Throttled | None:
+def read_throttle(response: Response) -> Throttled | None:
     """Recognises a request to wait: a 429, or a 503 with `Retry-After`."""
     status, retry_after = response.status_code, response.headers.get("Retry-After", "").strip()
     return Throttled(status, retry_after) if status == 429 or (status == 503 and retry_after) else None
 
 
-def why(failure: Exception) -> str:
+def describe_error(failure: Exception) -> str:
     return "no complete answer in time" if isinstance(failure, TimeoutError) else str(failure) or type(failure).__name__

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from hooks.clock import Clock, Random
-from hooks.local.kubernetes.controllers.definitions import Definitions
-from hooks.local.kubernetes.controllers.namespaces import Namespaces
-from hooks.local.kubernetes.controllers.owners import Owners
-from hooks.local.kubernetes.controllers.workloads import Workloads
-from hooks.local.kubernetes.http.app import App
-from hooks.local.kubernetes.http.calls import Context
-from hooks.local.kubernetes.kinds.builtin import INITIAL, builtin
-from hooks.local.kubernetes.kinds.resources import Served
-from hooks.local.kubernetes.registry.lifecycle import Lifecycle, Options, Warn
-from hooks.local.kubernetes.registry.store import HISTORY, Store
+from hooks.local.kubernetes.controllers.definitions import CrdController
+from hooks.local.kubernetes.controllers.namespaces import NamespaceController
+from hooks.local.kubernetes.controllers.owners import GarbageCollector
+from hooks.local.kubernetes.controllers.workloads import WorkloadController
+from hooks.local.kubernetes.http.app import ApiApp
+from hooks.local.kubernetes.http.calls import ApiContext
+from hooks.local.kubernetes.kinds.builtin import INITIAL_NAMESPACES, builtin_kinds
+from hooks.local.kubernetes.kinds.resources import ResourceCatalog
+from hooks.local.kubernetes.registry.lifecycle import Lifecycle, WarningPolicy, WriteOptions
+from hooks.local.kubernetes.registry.store import HISTORY_SIZE, Store
 
 
 class KubernetesApi:
@@ -26,22 +26,27 @@ class KubernetesApi:
         self,
         clock: Clock,
         dice: Random,
-        history: int = HISTORY,
+        history: int = HISTORY_SIZE,
         no_orphans: dict[str, str] | None = None,
-        warn: Warn | None = None,
+        warn: WarningPolicy | None = None,
     ) -> None:
         self._store = Store(history)
-        served = Served(builtin())
-        life = Lifecycle(self._store, clock, dice, warn)
-        self._workloads = Workloads(served, life, clock)
-        controllers = (Definitions(served, life), Namespaces(served, life), Owners(served, life), self._workloads)
+        catalog = ResourceCatalog(builtin_kinds())
+        lifecycle = Lifecycle(self._store, clock, dice, warn)
+        self._workload_controller = WorkloadController(catalog, lifecycle, clock)
+        controllers = (
+            CrdController(catalog, lifecycle),
+            NamespaceController(catalog, lifecycle),
+            GarbageCollector(catalog, lifecycle),
+            self._workload_controller,
+        )
         self._store.observers = [controller.observe for controller in controllers]
-        for name in INITIAL:
+        for name in INITIAL_NAMESPACES:
             body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
-            life.create(served.required("", "v1", "namespaces"), "", body, Options(manager="kube-apiserver"))
-        self.app = App(Context(served, life, clock, dice, no_orphans or {}))
+            lifecycle.create(catalog.require("", "v1", "namespaces"), "", body, WriteOptions(manager="kube-apiserver"))
+        self.app = ApiApp(ApiContext(catalog, lifecycle, clock, dice, no_orphans or {}))
 
     async def aclose(self) -> None:
         """Ends all watches and pending changes, so that a server that runs `app` can stop."""
         self._store.close()
-        await self._workloads.aclose()
+        await self._workload_controller.aclose()

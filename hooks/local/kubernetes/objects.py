@@ -27,7 +27,7 @@ def with_metadata(obj: Object, **fields: Any) -> Object:
     return {**obj, "metadata": {name: value for name, value in meta.items() if value is not None}}
 
 
-def deleting(obj: Object) -> bool:
+def is_terminating(obj: Object) -> bool:
     return metadata(obj).get("deletionTimestamp") is not None
 
 
@@ -35,6 +35,6 @@ def finalizers(obj: Object) -> list[str]:
     return metadata(obj).get("finalizers") or []
 
 
-def timestamp(moment: datetime) -> str:
+def format_time(moment: datetime) -> str:
     """Formats a time like `metav1.Time`: RFC 3339 in UTC, whole seconds."""
     return moment.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")

@@ -6,7 +6,7 @@ their mistakes become visible. Do not use it in production.
 
 from hooks.local.metacontroller.api import Resource
 from hooks.local.metacontroller.cache import Delivery
-from hooks.local.metacontroller.errors import UnmodelledError
+from hooks.local.metacontroller.errors import UnsupportedError
 from hooks.local.metacontroller.run import Metacontroller
 
-__all__ = ["Delivery", "Metacontroller", "Resource", "UnmodelledError"]
+__all__ = ["Delivery", "Metacontroller", "Resource", "UnsupportedError"]

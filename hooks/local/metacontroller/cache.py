@@ -14,18 +14,18 @@ from typing import Protocol, TypeAlias
 
 from hooks.clock import Clock
 from hooks.http import HTTPError, Response
-from hooks.local.metacontroller.api import Api, Object, Resource, key_of
+from hooks.local.metacontroller.api import KubeApi, Object, Resource, key_of
 from hooks.local.metacontroller.errors import ApiError
 
-__all__ = ["AtOnce", "Delivery", "Informer", "Informers"]
+__all__ = ["Delivery", "ImmediateDelivery", "Informer", "InformerFactory"]
 
 log = logging.getLogger(__name__)
 
-FIRST_PAUSE = 0.8
-LONGEST_PAUSE = 30.0
-SHORTEST_WATCH = 1.0
-LONG_ENOUGH = 120.0
-"""If a watch lasted this many seconds, the pause before the next one starts again at `FIRST_PAUSE`, as in client-go."""
+INITIAL_BACKOFF = 0.8
+MAX_BACKOFF = 30.0
+MIN_WATCH_SECONDS = 1.0
+BACKOFF_RESET_AFTER = 120.0
+"""If a watch lasted this many seconds, the pause before the next one starts again at `INITIAL_BACKOFF`, as in client-go."""
 
 Handler: TypeAlias = Callable[[Object | None, Object | None], Awaitable[None]]
 """Receives the old and the new object. The old one is None after a create; the new one is None after a deletion."""
@@ -36,7 +36,7 @@ class Delivery(Protocol):
         """Returns when the event may enter the cache. Later events wait too."""
 
 
-class AtOnce:
+class ImmediateDelivery:
     """Delivers events without a delay."""
 
     async def deliver(self, resource: Resource, event: Object) -> None:
@@ -46,26 +46,26 @@ class AtOnce:
 class Informer:
     """The cache of one resource. `synced` is set after the first list."""
 
-    def __init__(self, resource: Resource, api: Api, delivery: Delivery, clock: Clock) -> None:
+    def __init__(self, resource: Resource, api: KubeApi, delivery: Delivery, clock: Clock) -> None:
         self.resource = resource
         self.synced = asyncio.Event()
         self._api = api
         self._delivery = delivery
         self._clock = clock
-        self._spaces: dict[str, dict[str, Object]] = {}
+        self._by_namespace: dict[str, dict[str, Object]] = {}
         self._handlers: list[Handler] = []
         self._changes: asyncio.Queue[tuple[Object | None, Object | None]] = asyncio.Queue()
         self._version = ""
 
     def get(self, key: str) -> Object | None:
         namespace, _, name = key.rpartition("/")
-        return self._spaces.get(namespace, {}).get(name)
+        return self._by_namespace.get(namespace, {}).get(name)
 
     def objects(self, namespace: str = "") -> list[Object]:
         """Returns all objects, or those of one Namespace."""
         if namespace and self.resource.namespaced:
-            return list(self._spaces.get(namespace, {}).values())
-        return [item for space in self._spaces.values() for item in space.values()]
+            return list(self._by_namespace.get(namespace, {}).values())
+        return [item for by_name in self._by_namespace.values() for item in by_name.values()]
 
     def subscribe(self, handler: Handler) -> None:
         """Calls `handler` for every later change, one at a time."""
@@ -84,23 +84,23 @@ class Informer:
 
     async def _list_and_watch(self) -> None:
         """Lists and watches in a loop. Waits after a failure or an expired version, to protect the server."""
-        pause = FIRST_PAUSE
+        backoff = INITIAL_BACKOFF
         while True:
-            began = self._clock.monotonic()
+            start = self._clock.monotonic()
             try:
                 if not self._version:
                     self._replace(await self._api.list(self.resource))
                 await self._watch()
-            except (ApiError, HTTPError, json.JSONDecodeError) as failure:
-                log.warning("watch of %s failed, trying again: %s", self.resource.plural, failure)
+            except (ApiError, HTTPError, json.JSONDecodeError) as error:
+                log.warning("watch of %s failed, trying again: %s", self.resource.plural, error)
             else:
                 if self._version:
-                    pause = FIRST_PAUSE
+                    backoff = INITIAL_BACKOFF
                     continue
-            if self._clock.monotonic() - began >= LONG_ENOUGH:
-                pause = FIRST_PAUSE
-            await self._clock.sleep(pause)
-            pause = min(pause * 2, LONGEST_PAUSE)
+            if self._clock.monotonic() - start >= BACKOFF_RESET_AFTER:
+                backoff = INITIAL_BACKOFF
+            await self._clock.sleep(backoff)
+            backoff = min(backoff * 2, MAX_BACKOFF)
 
     def _replace(self, listing: Object) -> None:
         kind = {"apiVersion": self.resource.api_version, "kind": self.resource.kind}
@@ -115,32 +115,32 @@ class Informer:
     async def _watch(self) -> None:
         """Watches until the stream ends, and updates `_version`. Empties it if a new list is needed."""
         started = self._clock.monotonic()
-        seen = 0
-        async with self._api.watch(self.resource, self._version) as answer:
-            if not answer.is_success:
-                await answer.aread()
-                self._watch_failed(answer.status_code, answer.text)
+        event_count = 0
+        async with self._api.watch(self.resource, self._version) as response:
+            if not response.is_success:
+                await response.aread()
+                self._on_watch_error(response.status_code, response.text)
                 return
-            async with aclosing(_lines(answer)) as lines:
+            async with aclosing(_iter_lines(response)) as lines:
                 async for line in lines:
                     await self._receive(json.loads(line))
                     if not self._version:
                         return
-                    seen += 1
-        if not seen and self._clock.monotonic() - started < SHORTEST_WATCH:
+                    event_count += 1
+        if not event_count and self._clock.monotonic() - started < MIN_WATCH_SECONDS:
             raise ApiError(503, "the watch ended immediately")
 
     async def _receive(self, event: Object) -> None:
         item = event["object"]
         if event["type"] == "ERROR":
-            self._watch_failed(item.get("code", 500), item.get("message", ""))
+            self._on_watch_error(item.get("code", 500), item.get("message", ""))
             return
         if event["type"] != "BOOKMARK":
             await self._delivery.deliver(self.resource, event)
             self._apply(event["type"], item)
         self._version = item["metadata"]["resourceVersion"]
 
-    def _watch_failed(self, code: int, message: str) -> None:
+    def _on_watch_error(self, code: int, message: str) -> None:
         """Handles an error of the watch. 410 means that the version has expired, so a new list is needed."""
         if code == 410:
             self._version = ""
@@ -149,29 +149,29 @@ class Informer:
 
     def _apply(self, event: str, item: Object) -> None:
         namespace, _, name = key_of(item).rpartition("/")
-        space = self._spaces.setdefault(namespace, {})
-        old = space.get(name)
+        by_name = self._by_namespace.setdefault(namespace, {})
+        old = by_name.get(name)
         if event == "DELETED":
-            space.pop(name, None)
+            by_name.pop(name, None)
             self._changes.put_nowait((item, None))
         else:
-            space[name] = item
+            by_name[name] = item
             self._changes.put_nowait((old, item))
 
 
-async def _lines(answer: Response) -> AsyncGenerator[bytes, None]:
+async def _iter_lines(response: Response) -> AsyncGenerator[bytes, None]:
     """Yields one event per line. `aiter_lines` would also split at characters such as U+2028 inside an object."""
     rest = b""
-    async for chunk in answer.aiter_bytes():
+    async for chunk in response.aiter_bytes():
         *lines, rest = (rest + chunk).split(b"\n")
         for line in lines:
             yield line
 
 
-class Informers:
+class InformerFactory:
     """Starts one cache per resource on first use, and keeps it running."""
 
-    def __init__(self, api: Api, delivery: Delivery, clock: Clock, group: asyncio.TaskGroup) -> None:
+    def __init__(self, api: KubeApi, delivery: Delivery, clock: Clock, group: asyncio.TaskGroup) -> None:
         self._api = api
         self._delivery = delivery
         self._clock = clock

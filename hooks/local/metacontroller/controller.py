@@ -9,21 +9,21 @@ from functools import partial
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient
-from hooks.local.metacontroller.api import Api, Object, key_of
-from hooks.local.metacontroller.cache import Informer, Informers
+from hooks.local.metacontroller.api import KubeApi, Object, key_of
+from hooks.local.metacontroller.cache import Informer, InformerFactory
 from hooks.local.metacontroller.declaration import Composite
-from hooks.local.metacontroller.errors import ApiError, EngineError, NotSynced, RetryLater, UnmodelledError
-from hooks.local.metacontroller.events import Recorder
-from hooks.local.metacontroller.pass_ import Pass
+from hooks.local.metacontroller.errors import ApiError, NotSyncedError, RetryLater, SyncError, UnsupportedError
+from hooks.local.metacontroller.events import EventRecorder
+from hooks.local.metacontroller.pass_ import ParentSyncer
 from hooks.local.metacontroller.queue import WorkQueue
-from hooks.local.metacontroller.related import Related
-from hooks.local.metacontroller.wire import Hook
+from hooks.local.metacontroller.related import RelatedObjects
+from hooks.local.metacontroller.wire import WebhookClient
 
 __all__ = ["Controller"]
 
 log = logging.getLogger(__name__)
 
-DEFINITION_PAUSE = 1.0
+CRD_RETRY_DELAY = 1.0
 
 
 class Controller:
@@ -33,9 +33,9 @@ class Controller:
         self,
         composite: Composite,
         *,
-        api: Api,
-        informers: Informers,
-        events: Recorder,
+        api: KubeApi,
+        informers: InformerFactory,
+        events: EventRecorder,
         hooks: AsyncClient,
         clock: Clock,
         calls: Counter[tuple[str, str]],
@@ -48,63 +48,61 @@ class Controller:
         self._clock = clock
         self._queue = WorkQueue(clock)
         self._hooks = {
-            name: Hook(webhook, hooks, clock, partial(calls.update, [(composite.plural, name)]))
+            name: WebhookClient(webhook, hooks, clock, partial(calls.update, [(composite.plural, name)]))
             for name, webhook in composite.webhooks.items()
         }
 
     async def run(self, workers: int, flush: float) -> None:
         """Runs until cancelled. Every `flush` seconds it queues all parents."""
-        parents = await self._follow_parents()
-        related = Related(
+        parents = await self._watch_parents()
+        related = RelatedObjects(
             self._composite, self._hooks.get("customize"), self._informers, parents, self._enqueue, self._clock
         )
-        work = Pass(self._composite, parents, related, self._hooks, self._api, self._queue, self._events)
+        syncer = ParentSyncer(self._composite, parents, related, self._hooks, self._api, self._queue, self._events)
         try:
             async with asyncio.TaskGroup() as group:
                 for _ in range(workers):
-                    group.create_task(self._work(work))
-                for period in self._periods(flush):
+                    group.create_task(self._run_worker(syncer))
+                for period in self._resync_periods(flush):
                     group.create_task(self._resync(parents, period))
                 self.ready.set()
         finally:
             await self._queue.close()
 
-    async def _follow_parents(self) -> Informer:
+    async def _watch_parents(self) -> Informer:
         """Returns the cache of the parents and queues all of them. Waits until their CRD exists."""
         while (parents := await self._find_parents()) is None:
-            await self._clock.sleep(DEFINITION_PAUSE)
-        parents.subscribe(self._parent_changed)
+            await self._clock.sleep(CRD_RETRY_DELAY)
+        parents.subscribe(self._on_parent_change)
         await parents.synced.wait()
         self._enqueue_all(parents)
         return parents
 
     async def _find_parents(self) -> Informer | None:
         try:
-            await self._check_definition()
+            await self._check_crd()
             return await self._informers.get(self._composite.api_version, self._composite.plural)
         except ApiError as failure:
-            log.warning(
-                "%s cannot start yet, trying again in %g s: %s", self._composite.name, DEFINITION_PAUSE, failure
-            )
+            log.warning("%s cannot start yet, trying again in %g s: %s", self._composite.name, CRD_RETRY_DELAY, failure)
             return None
 
-    async def _check_definition(self) -> None:
+    async def _check_crd(self) -> None:
         """Raises an error if the parents have no status subresource (mc §1.1)."""
-        definition = await self._api.definition(self._composite.definition)
+        crd = await self._api.get_crd(self._composite.crd_name)
         _, _, version = self._composite.api_version.partition("/")
-        for served in definition["spec"]["versions"]:
+        for served in crd["spec"]["versions"]:
             if served["name"] == version and "status" in (served.get("subresources") or {}):
                 return
-        raise UnmodelledError(f"{self._composite.definition} has no status subresource in version {version}")
+        raise UnsupportedError(f"{self._composite.crd_name} has no status subresource in version {version}")
 
-    async def _work(self, work: Pass) -> None:
+    async def _run_worker(self, syncer: ParentSyncer) -> None:
         while True:
             key = await self._queue.get()
             try:
-                await work.run(key)
-            except RetryLater as busy:
-                self._queue.add_after(key, busy.after)
-            except (NotSynced, EngineError) as failure:
+                await syncer.run(key)
+            except RetryLater as throttled:
+                self._queue.add_after(key, throttled.after)
+            except (NotSyncedError, SyncError) as failure:
                 log.info("%s %s: %s", self._composite.plural, key, failure)
                 self._queue.retry(key)
             else:
@@ -112,25 +110,25 @@ class Controller:
             finally:
                 self._queue.done(key)
 
-    async def _parent_changed(self, old: Object | None, new: Object | None) -> None:
+    async def _on_parent_change(self, old: Object | None, new: Object | None) -> None:
         """Queues the parent after any change, by default also after the operator's own status write (mc §3.1)."""
         changed = new or old
-        if changed is None or (self._composite.ignores_status and old and new and _same_wish(old, new)):
+        if changed is None or (self._composite.ignores_status and old and new and _is_status_only_change(old, new)):
             return
         self._enqueue(changed)
 
     def _enqueue(self, parent: Object) -> None:
-        if self._composite.concerns(parent):
+        if self._composite.handles(parent):
             self._queue.add(key_of(parent))
 
     def _enqueue_all(self, parents: Informer) -> None:
         for parent in parents.objects():
             self._enqueue(parent)
 
-    def _periods(self, flush: float) -> list[float]:
+    def _resync_periods(self, flush: float) -> list[float]:
         """Returns the periods of the timers. A resync that is slower than the flush has none (mc §1.1)."""
-        own = self._composite.resync
-        return [flush] if own is None or own >= flush else [own, flush]
+        resync = self._composite.resync
+        return [flush] if resync is None or resync >= flush else [resync, flush]
 
     async def _resync(self, parents: Informer, period: float) -> None:
         """Queues all parents at once, without jitter (mc §3.1)."""
@@ -139,7 +137,7 @@ class Controller:
             self._enqueue_all(parents)
 
 
-def _same_wish(old: Object, new: Object) -> bool:
+def _is_status_only_change(old: Object, new: Object) -> bool:
     """Whether an update changed neither generation, labels nor annotations. Deletions always count (mc §1.1)."""
     before, after = old["metadata"], new["metadata"]
     fields = ("generation", "labels", "annotations")

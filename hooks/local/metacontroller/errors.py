@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-__all__ = ["ApiError", "EngineError", "HookError", "NotSynced", "RetryLater", "UnmodelledError"]
+__all__ = ["ApiError", "NotSyncedError", "RetryLater", "SyncError", "UnsupportedError", "WebhookError"]
 
 
-class EngineError(Exception):
+class SyncError(Exception):
     """The pass failed: emit a Warning Event on the parent, write nothing, retry with backoff."""
 
 
-class HookError(EngineError):
+class WebhookError(SyncError):
     """The webhook returned no valid response."""
 
 
-class ApiError(EngineError):
+class ApiError(SyncError):
     """The Kubernetes API returned an error; `code` is the HTTP status."""
 
     def __init__(self, code: int, message: str) -> None:
@@ -21,7 +21,7 @@ class ApiError(EngineError):
         self.code = code
 
 
-class UnmodelledError(EngineError):
+class UnsupportedError(SyncError):
     """A feature of Metacontroller that this one does not support."""
 
 
@@ -33,7 +33,7 @@ class RetryLater(Exception):
         self.after = after
 
 
-class NotSynced(Exception):
+class NotSyncedError(Exception):
     """A related resource is not cached yet: retry with backoff, without an Event."""
 
     def __init__(self) -> None:

@@ -8,29 +8,29 @@ from __future__ import annotations
 import json
 from collections.abc import Callable
 
-from hooks.local.metacontroller.api import Api, Object, key_of
+from hooks.local.metacontroller.api import KubeApi, Object, key_of
 from hooks.local.metacontroller.cache import Informer
 from hooks.local.metacontroller.declaration import Composite
-from hooks.local.metacontroller.errors import ApiError, EngineError, HookError
-from hooks.local.metacontroller.events import Recorder
+from hooks.local.metacontroller.errors import ApiError, SyncError, WebhookError
+from hooks.local.metacontroller.events import EventRecorder
 from hooks.local.metacontroller.queue import WorkQueue
-from hooks.local.metacontroller.related import Related
-from hooks.local.metacontroller.reply import Reply, composite_reply
-from hooks.local.metacontroller.wire import Hook
+from hooks.local.metacontroller.related import RelatedObjects
+from hooks.local.metacontroller.reply import Reply, parse_composite_reply
+from hooks.local.metacontroller.wire import WebhookClient
 
-__all__ = ["Pass"]
+__all__ = ["ParentSyncer"]
 
 
-class Pass:
+class ParentSyncer:
     def __init__(
         self,
         composite: Composite,
         parents: Informer,
-        related: Related,
-        hooks: dict[str, Hook],
-        api: Api,
+        related: RelatedObjects,
+        hooks: dict[str, WebhookClient],
+        api: KubeApi,
         queue: WorkQueue,
-        events: Recorder,
+        events: EventRecorder,
     ) -> None:
         self._composite = composite
         self._parents = parents
@@ -41,54 +41,54 @@ class Pass:
         self._events = events
 
     async def run(self, key: str) -> None:
-        """Raises an `EngineError` if the pass failed. Emits an Event first, except for `RetryLater` and `NotSynced`."""
+        """Raises an `SyncError` if the pass failed. Emits an Event first, except for `RetryLater` and `NotSyncedError`."""
         parent = self._parents.get(key)
         if parent is None:
             return
         try:
             await self._sync(key, parent)
-        except EngineError as failure:
+        except SyncError as failure:
             self._events.warn(parent, "SyncError", f"Sync error: {failure}")
             raise
 
     async def _sync(self, key: str, parent: Object) -> None:
-        if not self._composite.concerns(parent):
+        if not self._composite.handles(parent):
             return
         parent = await self._sync_finalizer(parent)
-        if not self._composite.concerns(parent):
+        if not self._composite.handles(parent):
             return
-        related = await self._related.objects(parent)
-        reply = await self._call_hook(parent, related)
+        related = await self._related.collect(parent)
+        reply = await self._call_webhook(parent, related)
         if reply.resync_after > 0:
             self._queue.add_after(key, reply.resync_after)
         if reply.finalized:
-            parent = await self._update("can't remove finalizer for", parent, self._remove)
+            parent = await self._update("can't remove finalizer for", parent, self._remove_finalizer)
         await self._write_status(parent, reply.status)
 
     async def _sync_finalizer(self, parent: Object) -> Object:
         """Adds the finalizer before the first hook call, but never to an object that is being deleted."""
-        wanted = "finalize" in self._hooks
-        if (self._composite.finalizer in _finalizers(parent)) == wanted:
+        needs_finalizer = "finalize" in self._hooks
+        if (self._composite.finalizer in _finalizers(parent)) == needs_finalizer:
             return parent
-        if not wanted:
-            return await self._update("can't sync finalizer for", parent, self._remove)
+        if not needs_finalizer:
+            return await self._update("can't sync finalizer for", parent, self._remove_finalizer)
         if parent["metadata"].get("deletionTimestamp"):
             return parent
-        return await self._update("can't sync finalizer for", parent, self._add)
+        return await self._update("can't sync finalizer for", parent, self._add_finalizer)
 
-    def _add(self, live: Object) -> bool:
+    def _add_finalizer(self, live: Object) -> bool:
         if self._composite.finalizer in _finalizers(live):
             return False
         live["metadata"]["finalizers"] = [*_finalizers(live), self._composite.finalizer]
         return True
 
-    def _remove(self, live: Object) -> bool:
+    def _remove_finalizer(self, live: Object) -> bool:
         if self._composite.finalizer not in _finalizers(live):
             return False
         live["metadata"]["finalizers"] = [name for name in _finalizers(live) if name != self._composite.finalizer]
         return True
 
-    async def _call_hook(self, parent: Object, related: dict[str, dict[str, Object]]) -> Reply:
+    async def _call_webhook(self, parent: Object, related: dict[str, dict[str, Object]]) -> Reply:
         finalizing = bool(parent["metadata"].get("deletionTimestamp")) or not self._composite.selects(parent)
         hook = "finalize" if finalizing and "finalize" in self._hooks else "sync"
         body = {
@@ -99,19 +99,19 @@ class Pass:
             "finalizing": hook == "finalize",
         }
         try:
-            return composite_reply(await self._hooks[hook].call(body))
-        except HookError as failure:
+            return parse_composite_reply(await self._hooks[hook].call(body))
+        except WebhookError as failure:
             message = f"sync hook failed for {self._name_of(parent)}: {hook} hook failed (version=v2): {failure}"
-            raise HookError(message) from failure
+            raise WebhookError(message) from failure
 
     async def _write_status(self, parent: Object, status: Object) -> None:
         """Replaces the live status if it differs. Ignores conflicts and deleted objects."""
-        wanted = status | {"observedGeneration": parent["metadata"].get("generation", 0)}
+        desired = status | {"observedGeneration": parent["metadata"].get("generation", 0)}
 
         def replace(live: Object) -> bool:
-            if _same(live.get("status"), wanted):
+            if _is_json_equal(live.get("status"), desired):
                 return False
-            live["status"] = wanted
+            live["status"] = desired
             return True
 
         try:
@@ -121,12 +121,12 @@ class Pass:
                 raise
 
     async def _update(
-        self, failing: str, parent: Object, change: Callable[[Object], bool], *, status: bool = False
+        self, error_prefix: str, parent: Object, change: Callable[[Object], bool], *, status: bool = False
     ) -> Object:
         try:
             return await self._api.update(self._parents.resource, parent, change, status=status)
         except ApiError as error:
-            raise ApiError(error.code, f"{failing} {self._name_of(parent)}: {error}") from error
+            raise ApiError(error.code, f"{error_prefix} {self._name_of(parent)}: {error}") from error
 
     def _name_of(self, parent: Object) -> str:
         return f"{self._parents.resource.kind} {key_of(parent)}"
@@ -136,6 +136,6 @@ def _finalizers(item: Object) -> list[str]:
     return item["metadata"].get("finalizers") or []
 
 
-def _same(one: object, other: object) -> bool:
+def _is_json_equal(left: object, right: object) -> bool:
     """Compares values as Go does: 1, 1.0 and true are different."""
-    return one == other and json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)
+    return left == right and json.dumps(left, sort_keys=True) == json.dumps(right, sort_keys=True)

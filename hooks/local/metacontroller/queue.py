@@ -15,8 +15,8 @@ from hooks.local.metacontroller.rate import TokenBucket
 
 __all__ = ["WorkQueue"]
 
-FIRST_RETRY = 0.005
-LONGEST_RETRY = 1000.0
+INITIAL_BACKOFF = 0.005
+MAX_BACKOFF = 1000.0
 RETRY_INTERVAL = 0.1
 RETRY_BURST = 100
 
@@ -77,9 +77,9 @@ class WorkQueue:
 
     def retry(self, key: str) -> None:
         """Adds the key after its backoff: 5 ms, doubled after each failure. All retries share a rate limit."""
-        own = min(FIRST_RETRY * 2.0 ** min(self._failures[key], 64), LONGEST_RETRY)
+        backoff = min(INITIAL_BACKOFF * 2.0 ** min(self._failures[key], 64), MAX_BACKOFF)
         self._failures[key] += 1
-        self.add_after(key, max(own, self._retries.reserve(self._clock.monotonic())))
+        self.add_after(key, max(backoff, self._retries.reserve(self._clock.monotonic())))
 
     def forget(self, key: str) -> None:
         """Resets the backoff after a success."""

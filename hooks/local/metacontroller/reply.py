@@ -5,15 +5,15 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from hooks.local.metacontroller.errors import HookError, UnmodelledError
+from hooks.local.metacontroller.errors import UnsupportedError, WebhookError
 from hooks.local.metacontroller.selector import Selector
-from hooks.local.metacontroller.strict import Types, fields, parse, strings
+from hooks.local.metacontroller.strict import FieldTypes, check_fields, check_strings, parse_json
 
-__all__ = ["Reply", "Rule", "composite_reply", "customize_reply"]
+__all__ = ["RelatedRule", "Reply", "parse_composite_reply", "parse_customize_reply"]
 
-COMPOSITE: Types = {"status": dict, "children": list, "resyncAfterSeconds": (int, float), "finalized": bool}
-CUSTOMIZE: Types = {"relatedResources": list}
-RULE: Types = {
+COMPOSITE_FIELDS: FieldTypes = {"status": dict, "children": list, "resyncAfterSeconds": (int, float), "finalized": bool}
+CUSTOMIZE_FIELDS: FieldTypes = {"relatedResources": list}
+RULE_FIELDS: FieldTypes = {
     "apiVersion": str,
     "resource": str,
     "labelSelector": dict,
@@ -33,7 +33,7 @@ class Reply:
 
 
 @dataclass(frozen=True)
-class Rule:
+class RelatedRule:
     """A rule that selects related objects (mc §4.2)."""
 
     api_version: str
@@ -45,7 +45,7 @@ class Rule:
     def check(self) -> None:
         """Rejects a rule with both names and a selector. Events skip this check, as in Metacontroller."""
         if self.names and self.selector is not None:
-            raise HookError(f"related rule cannot have both names and labelSelector specified: {self}")
+            raise WebhookError(f"related rule cannot have both names and labelSelector specified: {self}")
 
     def matches(self, item: dict[str, Any]) -> bool:
         """Whether the rule selects this object. A rule without conditions selects every object of its kind."""
@@ -57,13 +57,13 @@ class Rule:
         return self.selector is None or self.selector.matches(meta.get("labels") or {})
 
 
-def composite_reply(raw: bytes) -> Reply:
-    found = fields(parse(raw), COMPOSITE, "")
+def parse_composite_reply(raw: bytes) -> Reply:
+    found = check_fields(parse_json(raw), COMPOSITE_FIELDS, "")
     children = found.get("children", [])
     if None in children:
-        raise HookError(f"children[{children.index(None)}] is null, which crashes the real Metacontroller")
+        raise WebhookError(f"children[{children.index(None)}] is null, which crashes the real Metacontroller")
     if children:
-        raise UnmodelledError("children must be empty: the local Metacontroller does not support child resources")
+        raise UnsupportedError("children must be empty: the local Metacontroller does not support child resources")
     return Reply(
         status=found.get("status", {}),
         resync_after=float(found.get("resyncAfterSeconds", 0)),
@@ -71,21 +71,23 @@ def composite_reply(raw: bytes) -> Reply:
     )
 
 
-def customize_reply(raw: bytes) -> tuple[Rule, ...]:
-    rules = fields(parse(raw), CUSTOMIZE, "").get("relatedResources", [])
-    return tuple(_rule(item, f"relatedResources[{n}]") for n, item in enumerate(rules))
+def parse_customize_reply(raw: bytes) -> tuple[RelatedRule, ...]:
+    rules = check_fields(parse_json(raw), CUSTOMIZE_FIELDS, "").get("relatedResources", [])
+    return tuple(_parse_rule(item, f"relatedResources[{n}]") for n, item in enumerate(rules))
 
 
-def _rule(item: Any, where: str) -> Rule:
+def _parse_rule(item: Any, location: str) -> RelatedRule:
     if item is None:
-        raise HookError(f"{where} is null, which crashes the real Metacontroller")
-    found = fields(item, RULE, where)
+        raise WebhookError(f"{location} is null, which crashes the real Metacontroller")
+    found = check_fields(item, RULE_FIELDS, location)
     if "namespaceSelector" in found:
-        raise UnmodelledError(f"{where}.namespaceSelector is not supported; use namespace, names or labelSelector")
-    return Rule(
+        raise UnsupportedError(f"{location}.namespaceSelector is not supported; use namespace, names or labelSelector")
+    return RelatedRule(
         api_version=found.get("apiVersion", ""),
         resource=found.get("resource", ""),
         namespace=found.get("namespace", ""),
-        names=frozenset(strings(found.get("names", []), f"{where}.names")),
-        selector=Selector.read(found["labelSelector"], f"{where}.labelSelector") if "labelSelector" in found else None,
+        names=frozenset(check_strings(found.get("names", []), f"{location}.names")),
+        selector=Selector.parse(found["labelSelector"], f"{location}.labelSelector")
+        if "labelSelector" in found
+        else None,
     )

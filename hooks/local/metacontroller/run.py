@@ -8,11 +8,11 @@ from collections.abc import Sequence
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient
-from hooks.local.metacontroller.api import Api, Object
-from hooks.local.metacontroller.cache import AtOnce, Delivery, Informers
+from hooks.local.metacontroller.api import KubeApi, Object
+from hooks.local.metacontroller.cache import Delivery, ImmediateDelivery, InformerFactory
 from hooks.local.metacontroller.controller import Controller
 from hooks.local.metacontroller.declaration import Composite
-from hooks.local.metacontroller.events import Recorder
+from hooks.local.metacontroller.events import EventRecorder
 
 __all__ = ["Metacontroller"]
 
@@ -20,7 +20,7 @@ __all__ = ["Metacontroller"]
 class Metacontroller:
     """Runs CompositeControllers without child resources against one Kubernetes API. Call `run` once.
 
-    `calls` counts hook calls by (plural, hook). Raises `UnmodelledError` for a controller with unsupported features.
+    `calls` counts hook calls by (plural, hook). Raises `UnsupportedError` for a controller with unsupported features.
     """
 
     def __init__(
@@ -35,13 +35,13 @@ class Metacontroller:
         delivery: Delivery | None = None,
     ) -> None:
         self.calls: Counter[tuple[str, str]] = Counter()
-        self._composites = [Composite.read(raw) for raw in controllers]
+        self._composites = [Composite.parse(raw) for raw in controllers]
         self._kube = kube
         self._hooks = hooks
         self._clock = clock
         self._workers = workers
-        self._flush = cache_flush_interval
-        self._delivery = delivery or AtOnce()
+        self._flush_interval = cache_flush_interval
+        self._delivery = delivery or ImmediateDelivery()
         self._started = asyncio.Event()
 
     async def started(self) -> None:
@@ -58,9 +58,9 @@ class Metacontroller:
             self._started.set()
 
     async def _start(self, group: asyncio.TaskGroup) -> None:
-        api = Api(self._kube, self._clock)
-        informers = Informers(api, self._delivery, self._clock, group)
-        events = Recorder(api, self._clock)
+        api = KubeApi(self._kube, self._clock)
+        informers = InformerFactory(api, self._delivery, self._clock, group)
+        events = EventRecorder(api, self._clock)
         group.create_task(events.run())
         controllers = [
             Controller(
@@ -75,6 +75,6 @@ class Metacontroller:
             for composite in self._composites
         ]
         for controller in controllers:
-            group.create_task(controller.run(self._workers, self._flush))
+            group.create_task(controller.run(self._workers, self._flush_interval))
         for controller in controllers:
             await controller.ready.wait()

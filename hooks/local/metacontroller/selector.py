@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from hooks.local.metacontroller.errors import HookError
-from hooks.local.metacontroller.strict import Types, fields, strings
+from hooks.local.metacontroller.errors import WebhookError
+from hooks.local.metacontroller.strict import FieldTypes, check_fields, check_strings
 
 __all__ = ["Selector"]
 
-SELECTOR: Types = {"matchLabels": dict, "matchExpressions": list}
-EXPRESSION: Types = {"key": str, "operator": str, "values": list}
+SELECTOR_FIELDS: FieldTypes = {"matchLabels": dict, "matchExpressions": list}
+EXPRESSION_FIELDS: FieldTypes = {"key": str, "operator": str, "values": list}
 OPERATORS = ("In", "NotIn", "Exists", "DoesNotExist")
 
 
@@ -21,7 +21,7 @@ class _Requirement:
     operator: str
     values: frozenset[str]
 
-    def met(self, labels: dict[str, str]) -> bool:
+    def matches(self, labels: dict[str, str]) -> bool:
         if self.operator == "Exists":
             return self.key in labels
         if self.operator == "DoesNotExist":
@@ -36,27 +36,27 @@ class Selector:
     requirements: tuple[_Requirement, ...]
 
     @classmethod
-    def read(cls, raw: Any, where: str) -> Selector:
-        found = fields(raw, SELECTOR, where)
+    def parse(cls, raw: Any, location: str) -> Selector:
+        found = check_fields(raw, SELECTOR_FIELDS, location)
         match_labels = found.get("matchLabels", {})
-        strings(list(match_labels.values()), f"{where}.matchLabels")
+        check_strings(list(match_labels.values()), f"{location}.matchLabels")
         equal = [_Requirement(key, "In", frozenset({value or ""})) for key, value in match_labels.items()]
-        more = [
-            _expression(item, f"{where}.matchExpressions[{n}]")
+        expressions = [
+            _parse_expression(item, f"{location}.matchExpressions[{n}]")
             for n, item in enumerate(found.get("matchExpressions", []))
         ]
-        return cls((*equal, *more))
+        return cls((*equal, *expressions))
 
     def matches(self, labels: dict[str, str]) -> bool:
-        return all(requirement.met(labels) for requirement in self.requirements)
+        return all(requirement.matches(labels) for requirement in self.requirements)
 
 
-def _expression(raw: Any, where: str) -> _Requirement:
-    found = fields(raw, EXPRESSION, where)
+def _parse_expression(raw: Any, location: str) -> _Requirement:
+    found = check_fields(raw, EXPRESSION_FIELDS, location)
     operator = found.get("operator", "")
-    values = strings(found.get("values", []), f"{where}.values")
+    values = check_strings(found.get("values", []), f"{location}.values")
     if operator not in OPERATORS:
-        raise HookError(f"{where}.operator: {operator!r} is not a valid label selector operator")
+        raise WebhookError(f"{location}.operator: {operator!r} is not a valid label selector operator")
     if bool(values) != (operator in ("In", "NotIn")):
-        raise HookError(f"{where}.values: In and NotIn need values, Exists and DoesNotExist take none")
+        raise WebhookError(f"{location}.values: In and NotIn need values, Exists and DoesNotExist take none")
     return _Requirement(found.get("key", ""), operator, frozenset(values))

@@ -9,11 +9,11 @@ from hooks.simulator.resource import Json
 
 _SIZES = "1I1 1A2 1A4 2A4 2A8 4A8 4A16 8A16 8A32 12A24 16A32 16A64 24A48 32A64"
 FLAVORS = frozenset(f"CSO{size}" for size in _SIZES.split())
-FOR_TRIAL = "CSO1A2"
+TRIAL_FLAVOR = "CSO1A2"
 _TOO_SMALL_FOR_WINDOWS = ("CSO1I1", "CSO1A2")
 
 
-def flavor(name: str) -> Json:
+def flavor_body(name: str) -> Json:
     """Returns the flavor as a server shows it. The ID is a GUID derived from the name."""
     cpu, ram = re.findall(r"\d+", name)
     digest = sha256(name.encode()).hexdigest()

@@ -7,24 +7,24 @@ import re
 from hooks.simulator.compute import responses
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Json, Kind, Resource
-from hooks.simulator.rules import Draft, Rules
+from hooks.simulator.rules import CreateRequest, KindRules
 from hooks.simulator.world import World
 
 KEY_PAIR = Kind("KeyPair", "keyPairs", "keyPair", PROJECT, "Aruba.Compute")
 _PUBLIC_KEY = re.compile(r"(?:ssh-|ecdsa-|sk-)\S+\s+\S+.*", re.DOTALL)
 
 
-class KeyPairRules(Rules):
+class KeyPairRules(KindRules):
     kind = KEY_PAIR
     regional = True
-    owned = False
-    puts = None
+    shows_owner = False
+    put_status = None
     delete_body = True
 
-    def draft(self, world: World, draft: Draft) -> Json:
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
         value = draft.properties.text("value", required=True)
         if value and not _PUBLIC_KEY.fullmatch(value.strip()):
-            draft.properties.note("value", "an OpenSSH public key is expected")
+            draft.properties.add_error("value", "an OpenSSH public key is expected")
         return {"value": value}
 
     def properties(self, world: World, resource: Resource) -> Json:

@@ -13,14 +13,14 @@ from hooks.simulator.network.security import SECURITY_GROUP
 from hooks.simulator.network.subnet import SUBNET
 from hooks.simulator.network.vpc import VPC
 from hooks.simulator.resource import Kind, Resource
-from hooks.simulator.rules import Draft
+from hooks.simulator.rules import CreateRequest
 from hooks.simulator.storage.volume import VOLUME
-from hooks.simulator.validation import Reader, resolve
+from hooks.simulator.validation import BodyReader, resolve_uri
 from hooks.simulator.world import World
 
 
 @dataclass(frozen=True)
-class References:
+class ServerReferences:
     """The resources that a new server uses."""
 
     vpc: Resource
@@ -32,60 +32,60 @@ class References:
 
     def __iter__(self) -> Iterator[Resource]:
         yield from (self.vpc, self.boot_volume, *self.subnets, *self.groups)
-        yield from (one for one in (self.key_pair, self.elastic_ip) if one is not None)
+        yield from (item for item in (self.key_pair, self.elastic_ip) if item is not None)
 
 
-def read(world: World, draft: Draft) -> References:
+def read_references(world: World, draft: CreateRequest) -> ServerReferences:
     """Returns all of them; raises an error if one is missing, not ready, or in use."""
-    sent, project = draft.properties, draft.project
-    vpc = required_resource(world, project, VPC, sent.uri("vpc", required=True), "vpc")
-    boot_volume = required_resource(world, project, VOLUME, sent.uri("bootVolume", required=True), "bootVolume")
-    key_pair = ready(resolve(world, project, KEY_PAIR, sent.uri("keyPair"), "keyPair"), "keyPair")
-    elastic_ip = resolve(world, project, ELASTIC_IP, sent.uri("elasticIp"), "elasticIp")
-    subnets = in_vpc(world, vpc, SUBNET, sent, "subnets")
-    groups = in_vpc(world, vpc, SECURITY_GROUP, sent, "securityGroups")
-    check_boot(sent, boot_volume)
+    reader, project = draft.properties, draft.project
+    vpc = require_resource(world, project, VPC, reader.uri("vpc", required=True), "vpc")
+    boot_volume = require_resource(world, project, VOLUME, reader.uri("bootVolume", required=True), "bootVolume")
+    key_pair = require_ready(resolve_uri(world, project, KEY_PAIR, reader.uri("keyPair"), "keyPair"), "keyPair")
+    elastic_ip = resolve_uri(world, project, ELASTIC_IP, reader.uri("elasticIp"), "elasticIp")
+    subnets = require_in_vpc(world, vpc, SUBNET, reader, "subnets")
+    groups = require_in_vpc(world, vpc, SECURITY_GROUP, reader, "securityGroups")
+    check_boot_volume(reader, boot_volume)
     if elastic_ip is not None:
-        check_free(elastic_ip, "elasticIp")
-    return References(vpc, boot_volume, key_pair, elastic_ip, subnets, groups)
+        check_unused(elastic_ip, "elasticIp")
+    return ServerReferences(vpc, boot_volume, key_pair, elastic_ip, subnets, groups)
 
 
-def required_resource(world: World, project: Resource, kind: Kind, uri: str | None, what: str) -> Resource:
+def require_resource(world: World, project: Resource, kind: Kind, uri: str | None, label: str) -> Resource:
     """Returns the referenced resource; raises an error if it is missing or not ready."""
-    found = ready(resolve(world, project, kind, uri or "-", what), what)
+    found = require_ready(resolve_uri(world, project, kind, uri or "-", label), label)
     if found is None:
-        raise dependency(f"{what} not found")
+        raise dependency(f"{label} not found")
     return found
 
 
-def ready(found: Resource | None, what: str) -> Resource | None:
+def require_ready(found: Resource | None, label: str) -> Resource | None:
     if found is not None and not found.settled:
-        raise not_settled(what)
+        raise not_settled(label)
     return found
 
 
-def in_vpc(world: World, vpc: Resource, kind: Kind, sent: Reader, name: str) -> list[Resource]:
+def require_in_vpc(world: World, vpc: Resource, kind: Kind, reader: BodyReader, name: str) -> list[Resource]:
     """Returns the referenced subnets or security groups, which must be in the server's VPC."""
-    found = [required_resource(world, vpc.project, kind, uri, kind.typology) for uri in sent.uris(name)]
-    if any(one.parent is not vpc for one in found):
-        sent.note(name, OTHER_VPC)
+    found = [require_resource(world, vpc.project, kind, uri, kind.typology) for uri in reader.uris(name)]
+    if any(item.parent is not vpc for item in found):
+        reader.add_error(name, OTHER_VPC)
     return list(dict.fromkeys(found))
 
 
-def check_boot(sent: Reader, volume: Resource) -> None:
+def check_boot_volume(reader: BodyReader, volume: Resource) -> None:
     if volume.state != "NotUsed":
         raise boot_volume_in_use()
     if not volume.properties["bootable"]:
-        sent.note("bootVolume", NOT_BOOTABLE)
-    check_zone(sent, volume, sent.text("dataCenter"), "bootVolume")
+        reader.add_error("bootVolume", NOT_BOOTABLE)
+    check_zone(reader, volume, reader.text("dataCenter"), "bootVolume")
 
 
-def check_zone(sent: Reader, volume: Resource, zone: str | None, name: str) -> None:
+def check_zone(reader: BodyReader, volume: Resource, zone: str | None, name: str) -> None:
     """A volume without a data center is available in the whole region."""
     if volume.properties["dataCenter"] not in (None, zone):
-        sent.note(name, OTHER_ZONE)
+        reader.add_error(name, OTHER_ZONE)
 
 
-def check_free(resource: Resource, what: str) -> None:
+def check_unused(resource: Resource, label: str) -> None:
     if resource.state != "NotUsed":
-        raise not_settled(what)
+        raise not_settled(label)

@@ -3,40 +3,40 @@
 from __future__ import annotations
 
 from hooks.simulator import wire
-from hooks.simulator.compute.flavors import flavor
+from hooks.simulator.compute.flavors import flavor_body
 from hooks.simulator.resource import Json, Resource
 from hooks.simulator.world import World
 
-_LINKED = {"SecurityGroup": "noGroups", "ElasticIP": "noAddress", "BlockStorage": "noVolumes"}
+_LINK_QUIRKS = {"SecurityGroup": "noGroups", "ElasticIP": "noAddress", "BlockStorage": "noVolumes"}
 
 
 def key_pair(world: World, resource: Resource) -> Json:
-    return {"linkedResources": wire.linked(world, list(resource.links.values()))} | resource.properties
+    return {"linkedResources": wire.links(world, list(resource.links.values()))} | resource.properties
 
 
 def cloud_server(world: World, resource: Resource) -> Json:
     """Shows no interfaces by default: Aruba's SDK looks for the subnets in them, and found none in two live tests."""
     hidden, stored = resource.hidden, dict(resource.properties)
     name = stored.pop("flavorName", None)
-    shown: Json = {
+    properties: Json = {
         "linkedResources": _links(world, resource),
         "vpc": wire.reference(world, hidden["vpc"]),
-        "flavor": flavor(name) if name else None,
+        "flavor": flavor_body(name) if name else None,
         "bootVolume": wire.reference(world, hidden["boot"]),
     }
     if world.quirks.server_interfaces is not None:
-        shown["networkInterfaces"] = _interfaces(world, resource)
+        properties["networkInterfaces"] = _interfaces(world, resource)
     if hidden["key"] is not None:
-        shown["keyPair"] = wire.reference(world, hidden["key"])
-    return shown | stored
+        properties["keyPair"] = wire.reference(world, hidden["key"])
+    return properties | stored
 
 
 def _links(world: World, server: Resource) -> list[Json] | None:
     quirk = world.quirks.server_links
     if quirk == "null":
         return None
-    kinds = [kind for kind, without in _LINKED.items() if quirk not in (without, "empty")]
-    return wire.linked(world, [one for kind in kinds for one in server.bound(kind)])
+    kinds = [kind for kind, without in _LINK_QUIRKS.items() if quirk not in (without, "empty")]
+    return wire.links(world, [linked for kind in kinds for linked in server.linked(kind)])
 
 
 def _interfaces(world: World, server: Resource) -> list[Json] | None:
@@ -44,7 +44,7 @@ def _interfaces(world: World, server: Resource) -> list[Json] | None:
     quirk = world.quirks.server_interfaces
     if quirk not in ("withSubnet", "noSubnet"):
         return [] if quirk == "empty" else None
-    public = [ip.properties["address"] for ip in server.bound("ElasticIP")]
+    public = [ip.properties["address"] for ip in server.linked("ElasticIP")]
     return [
         {
             "subnet": wire.uri(world, interface["subnet"]) if quirk == "withSubnet" else None,

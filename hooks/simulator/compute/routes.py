@@ -12,65 +12,69 @@ from hooks.simulator import listing
 from hooks.simulator.api import ApiRequest, Handler, endpoint
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute import actions
-from hooks.simulator.compute.flavors import FLAVORS, flavor
+from hooks.simulator.compute.flavors import FLAVORS, flavor_body
 from hooks.simulator.compute.keypair import KeyPairRules
 from hooks.simulator.compute.server import CloudServerRules
 from hooks.simulator.resource import Json
-from hooks.simulator.validation import Reader
+from hooks.simulator.validation import BodyReader
 from hooks.simulator.world import World
 
 ACTIONS: Mapping[str, actions.Action] = MappingProxyType(
     {
-        "poweron": actions.power("Active", needed="Stopped"),
-        "poweroff": actions.power("Stopped", needed="Active"),
-        "associateDisassociateSubnets": actions.subnets,
-        "associateDisassociateSecurityGroups": actions.groups,
-        "associateDisassociateElasticIPs": actions.elastic_ips,
-        "attachDetachDataVolumes": actions.volumes,
-        "restore": actions.restore,
+        "poweron": actions.power_action("Active", from_state="Stopped"),
+        "poweroff": actions.power_action("Stopped", from_state="Active"),
+        "associateDisassociateSubnets": actions.change_subnets,
+        "associateDisassociateSecurityGroups": actions.change_groups,
+        "associateDisassociateElasticIPs": actions.change_elastic_ips,
+        "attachDetachDataVolumes": actions.change_volumes,
+        "restore": actions.restore_boot_volume,
     }
 )
 
 
-def catalog(world: World) -> Route:
+def flavor_catalog_route(world: World) -> Route:
     """Returns the route of the flavor catalog, which belongs to no project (api §10.3)."""
 
-    def browse(request: ApiRequest) -> Response:
+    def handle_list(request: ApiRequest) -> Response:
         def show(name: str) -> Json:
-            return {member: value for member, value in flavor(name).items() if member in ("name", "cpu", "ram")}
+            return {member: value for member, value in flavor_body(name).items() if member in ("name", "cpu", "ram")}
 
-        return JSONResponse(listing.envelope(sorted(FLAVORS), show, request.path, request.query, world.quirks))
+        return JSONResponse(listing.build_page(sorted(FLAVORS), show, request.path, request.query, world.quirks))
 
-    return endpoint(world, "/providers/aruba.compute/catalog/cloudserverflavors", {"GET": browse})
+    return endpoint(world, "/providers/aruba.compute/catalog/cloudserverflavors", {"GET": handle_list})
 
 
 def collections(world: World) -> list[Collection]:
-    return [Collection(world, KeyPairRules()), Servers(world, CloudServerRules())]
+    return [Collection(world, KeyPairRules()), ServerCollection(world, CloudServerRules())]
 
 
-class Servers(Collection):
+class ServerCollection(Collection):
     """The collection of servers, with their actions."""
 
     def routes(self) -> list[Route]:
-        handlers = {name: self._action(action) for name, action in ACTIONS.items()} | {"password": self.password}
+        handlers = {name: self._action_handler(action) for name, action in ACTIONS.items()} | {
+            "password": self.handle_password
+        }
         item = f"{self.kind.pattern}/{{cloudserver}}"
-        named = [endpoint(self.world, f"{item}/{name.lower()}", {"POST": does}) for name, does in handlers.items()]
-        return [*super().routes(), *named, catalog(self.world)]
+        action_routes = [
+            endpoint(self.world, f"{item}/{name.lower()}", {"POST": handler}) for name, handler in handlers.items()
+        ]
+        return [*super().routes(), *action_routes, flavor_catalog_route(self.world)]
 
-    def password(self, request: ApiRequest) -> Response:
+    def handle_password(self, request: ApiRequest) -> Response:
         """Checks the request only; the simulator does not store passwords."""
         actions.refuse_while_changing(self.find(request))
-        sent = Reader(request.body)
-        sent.text("password", required=True)
-        sent.check()
+        reader = BodyReader(request.body)
+        reader.text("password", required=True)
+        reader.check()
         return Response(status_code=204)
 
-    def _action(self, action: actions.Action) -> Handler:
-        def act(request: ApiRequest) -> Response:
-            server, sent = self.find(request), Reader(request.body)
-            sent.check()
+    def _action_handler(self, action: actions.Action) -> Handler:
+        def handle(request: ApiRequest) -> Response:
+            server, reader = self.find(request), BodyReader(request.body)
+            reader.check()
             actions.refuse_while_changing(server)
-            action(self.world, server, sent)
+            action(self.world, server, reader)
             return JSONResponse(self.body(server), 202)
 
-        return act
+        return handle

@@ -9,73 +9,73 @@ from datetime import datetime
 
 from hooks.simulator import lifecycle
 from hooks.simulator.compute import errors, flavors, references, responses
-from hooks.simulator.network.addresses import lease
+from hooks.simulator.network.addresses import lease_address
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Done, Json, Kind, Resource, link
-from hooks.simulator.rules import Draft, Rules
-from hooks.simulator.validation import ZONES, Reader
+from hooks.simulator.rules import CreateRequest, KindRules
+from hooks.simulator.validation import ZONES, BodyReader
 from hooks.simulator.world import World
 
 CLOUD_SERVER = Kind("CloudServer", "cloudServers", "cloudServer", PROJECT, "Aruba.Compute", binds=True)
-CASCADE = "deleteBootVolumeOnCascade"
+CASCADE_FLAG = "deleteBootVolumeOnCascade"
 
 
-class CloudServerRules(Rules):
+class CloudServerRules(KindRules):
     kind = CLOUD_SERVER
     regional = True
-    owned = False
+    shows_owner = False
     delete_body = True
-    flags = ("vpcPreset",)
-    delete_flags = (CASCADE,)
+    unsafe_flags = ("vpcPreset",)
+    delete_flags = (CASCADE_FLAG,)
 
-    def draft(self, world: World, draft: Draft) -> Json:
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
         if draft.query.get("api-version") != "1.1":
             raise errors.version_required()
-        sent = draft.properties
-        zone, flavor = sent.choice("dataCenter", ZONES), sent.text("flavorName", required=True)
+        reader = draft.properties
+        zone, flavor = reader.choice("dataCenter", ZONES), reader.text("flavorName", required=True)
         if flavor and flavor not in flavors.FLAVORS:
-            sent.note("flavorName", errors.NO_FLAVOR)
+            reader.add_error("flavorName", errors.NO_FLAVOR)
         for name in ("vpc", "bootVolume"):
-            sent.uri(name, required=True)
+            reader.uri(name, required=True)
         for name in ("subnets", "securityGroups"):
-            sent.uris(name, required=not sent.flag("vpcPreset"))
+            reader.uris(name, required=not reader.flag("vpcPreset"))
         draft.check()
-        used = references.read(world, draft)
+        used = references.read_references(world, draft)
         if flavor and not flavors.supports_image(flavor, used.boot_volume.properties["image"]):
-            sent.note("flavorName", errors.WINDOWS_TOO_SMALL)
-        if flavor and world.quirks.trial_account and flavor != flavors.FOR_TRIAL:
-            sent.note("FlavorId", f"{flavors.flavor(flavor)['id']} {errors.NOT_FOR_TRIAL}")
+            reader.add_error("flavorName", errors.WINDOWS_TOO_SMALL)
+        if flavor and world.quirks.trial_account and flavor != flavors.TRIAL_FLAVOR:
+            reader.add_error("FlavorId", f"{flavors.flavor_body(flavor)['id']} {errors.NOT_FOR_TRIAL}")
         return {"dataCenter": zone, "flavorName": flavor}
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
         """Binds all referenced resources at once. Addresses are assigned when the creation is complete."""
-        used = references.read(world, draft)
+        used = references.read_references(world, draft)
         resource.hidden |= {"vpc": used.vpc, "boot": used.boot_volume, "key": used.key_pair}
         resource.hidden["interfaces"] = [{"subnet": subnet, "mac": None, "ip": None} for subnet in used.subnets]
         resource.hidden["early"] = world.quirks.early_active
         resource.hidden["halts"] = _powers_off(world, draft.properties.text("userData") or "")
-        for one in used:
-            bind(resource, one, world.now())
+        for other in used:
+            bind(resource, other, world.now())
 
-    def completed(self, world: World, resource: Resource, when: datetime) -> None:
+    def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         assign_addresses(world, resource)
         if resource.hidden["halts"]:
             resource.hidden["power"] = "Stopped"
 
-    def read(self, world: World, resource: Resource, body: Json, *, listed: bool) -> Json:
+    def read_response(self, world: World, resource: Resource, body: Json, *, listed: bool) -> Json:
         if resource.hidden.pop("early", False) and resource.state == "InCreation":
             body["status"]["state"] = "Active"
         if listed and world.quirks.thin_server_list:
             body["properties"] |= {"networkInterfaces": None, "linkedResources": None}
         return body
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         raise errors.boot_volume_in_use()
 
-    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
         """Deletes the boot volume after the server, if the query asks for it."""
-        taken = world.quirks.server_takes_volumes or ("boot" if query.get(CASCADE, "").lower() == "true" else "")
-        volumes = {"": [], "boot": [resource.hidden["boot"]], "all": resource.bound("BlockStorage")}[taken]
+        scope = world.quirks.server_takes_volumes or ("boot" if query.get(CASCADE_FLAG, "").lower() == "true" else "")
+        volumes = {"": [], "boot": [resource.hidden["boot"]], "all": resource.linked("BlockStorage")}[scope]
 
         def delete_volumes(when: datetime) -> None:
             for volume in volumes:
@@ -84,7 +84,7 @@ class CloudServerRules(Rules):
 
         return delete_volumes
 
-    def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         """A server can always be deleted, because no other resource depends on it."""
 
     def properties(self, world: World, resource: Resource) -> Json:
@@ -108,4 +108,4 @@ def assign_addresses(world: World, server: Resource) -> None:
     """Assigns a MAC and an IP address to each interface that has none."""
     for interface in server.hidden["interfaces"]:
         if interface["mac"] is None:
-            interface |= {"mac": world.ids.mac(), "ip": lease(interface["subnet"])}
+            interface |= {"mac": world.ids.mac(), "ip": lease_address(interface["subnet"])}

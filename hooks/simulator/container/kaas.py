@@ -8,7 +8,7 @@ from datetime import datetime
 from hooks.simulator import lifecycle, wire
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute.errors import OTHER_VPC
-from hooks.simulator.compute.references import required_resource
+from hooks.simulator.compute.references import require_resource
 from hooks.simulator.compute.server import bind
 from hooks.simulator.container import kubeconfig, pools
 from hooks.simulator.errors import ApiError
@@ -17,72 +17,72 @@ from hooks.simulator.network.subnet import SUBNET
 from hooks.simulator.network.vpc import VPC
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Done, Json, Kind, Resource
-from hooks.simulator.rules import Draft, Rules
-from hooks.simulator.validation import REGION, Reader, read_plan
+from hooks.simulator.rules import CreateRequest, KindRules
+from hooks.simulator.validation import REGION, BodyReader, read_billing_plan
 from hooks.simulator.world import World
 
 KAAS = Kind("KaaS", "kaas", "kaas", PROJECT, "Aruba.Container", binds=True)
 VERSIONS = ("1.32.3", "1.33.2", "1.34.1")
-CASCADE = "deleteOnCascade"
+CASCADE_FLAG = "deleteOnCascade"
 
 
-class KaaSRules(Rules):
+class KaaSRules(KindRules):
     kind = KAAS
     regional = True
     deleted_flag = "ignoreDeletedStatus"
-    flags = ("preset",)
-    delete_flags = (CASCADE,)
+    unsafe_flags = ("preset",)
+    delete_flags = (CASCADE_FLAG,)
 
-    def __init__(self, others: Mapping[str, Collection]) -> None:
-        self._others = others
+    def __init__(self, collections: Mapping[str, Collection]) -> None:
+        self._collections = collections
 
-    def draft(self, world: World, draft: Draft) -> Json:
-        sent = draft.properties
-        if sent.flag("preset"):
-            sent.note("preset", "the simulator has no preset network for a cluster")
-        pods = sent.text("podCidr") or "10.244.0.0/16"
-        if addresses.network_of(pods) is None:
-            sent.note("podCidr", f"'{pods}' is not a CIDR")
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        reader = draft.properties
+        if reader.flag("preset"):
+            reader.add_error("preset", "the simulator has no preset network for a cluster")
+        pods = reader.text("podCidr") or "10.244.0.0/16"
+        if addresses.parse_network(pods) is None:
+            reader.add_error("podCidr", f"'{pods}' is not a CIDR")
         stored = {
             "preset": False,
-            "kubernetesVersion": {"value": _version(sent)},
-            "nodePools": pools.read_all(world, sent, []),
+            "kubernetesVersion": {"value": _read_version(reader)},
+            "nodePools": pools.read_pools(world, reader, []),
             "podcidr": {"address": pods},
-            "ha": bool(sent.flag("ha")),
+            "ha": bool(reader.flag("ha")),
             "managementIp": None,
-            **_settings(sent),
+            **_read_settings(reader),
         }
         for name, member in (("vpc", "uri"), ("subnet", "uri"), ("securityGroup", "name"), ("nodeCidr", "name")):
-            if not sent.inner(name).text(member):
-                sent.note(name, f"{name}.{member} must not be empty")
+            if not reader.nested(name).text(member):
+                reader.add_error(name, f"{name}.{member} must not be empty")
         draft.check()
-        vpc, _ = _network(world, draft)
-        nodes = Reader({"network": {"address": sent.inner("nodeCidr").text("address")}})
-        addresses.read_network(nodes, addresses.taken(world.store.children(vpc, "Subnet")), required=True)
+        vpc, _ = _require_network(world, draft)
+        nodes = BodyReader({"network": {"address": reader.nested("nodeCidr").text("address")}})
+        addresses.read_network(nodes, addresses.used_networks(world.store.children(vpc, "Subnet")), required=True)
         for _, problem in nodes.findings:
-            sent.note("NodeCidr.Address", problem)
+            reader.add_error("NodeCidr.Address", problem)
         groups = world.store.children(vpc, "SecurityGroup")
-        if any(group.name == sent.inner("securityGroup").text("name") for group in groups):
-            sent.note("SecurityGroup.Name", "a security group with this name already exists")
+        if any(group.name == reader.nested("securityGroup").text("name") for group in groups):
+            reader.add_error("SecurityGroup.Name", "a security group with this name already exists")
         return stored
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        vpc, subnet = _network(world, draft)
-        nodes, group = draft.properties.inner("nodeCidr"), draft.properties.inner("securityGroup")
-        ranged = {"type": "Advanced", "network": {"address": nodes.text("address")}}
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        vpc, subnet = _require_network(world, draft)
+        nodes, group = draft.properties.nested("nodeCidr"), draft.properties.nested("securityGroup")
+        subnet_properties = {"type": "Advanced", "network": {"address": nodes.text("address")}}
         own = (
-            self._make("Subnet", vpc, nodes.text("name"), ranged),
-            self._make("SecurityGroup", vpc, group.text("name")),
+            self._create_part("Subnet", vpc, nodes.text("name"), subnet_properties),
+            self._create_part("SecurityGroup", vpc, group.text("name")),
         )
         resource.hidden |= {"vpc": vpc, "subnet": subnet, "own": own}
-        for one in (vpc, subnet, *own):
-            bind(resource, one, world.now())
+        for item in (vpc, subnet, *own):
+            bind(resource, item, world.now())
         kubeconfig.rotate(world, resource)
 
-    def completed(self, world: World, resource: Resource, when: datetime) -> None:
+    def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         resource.properties["managementIp"] = world.ids.public_address()
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """The pools of the request replace all pools. A new version shows in `upgradeTo` until the update ends.
 
         With `upgradeDate`, it stays there: the simulator never starts a scheduled upgrade. Any other PUT cancels it.
@@ -90,42 +90,42 @@ class KaaSRules(Rules):
         stored, quirks = resource.properties, world.quirks
         if not properties.items("nodePools"):
             raise ApiError(500, "Internal Server Error")
-        version, wanted = _version(properties), pools.read_all(world, properties, stored["nodePools"])
+        version, requested = _read_version(properties), pools.read_pools(world, properties, stored["nodePools"])
         running = stored["kubernetesVersion"]["value"]
-        if version and _numbers(version) < _numbers(running):
-            properties.note("KubernetesVersion", "the version cannot be downgraded")
+        if version and _version_key(version) < _version_key(running):
+            properties.add_error("KubernetesVersion", "the version cannot be downgraded")
         if stored["ha"] and properties.flag("ha") is False:
-            properties.note("Ha", "high availability cannot be disabled")
-        settings, ha = _settings(properties), properties.flag("ha")
-        date = None if quirks.upgrade_date_ignored else properties.inner("kubernetesVersion").text("upgradeDate")
+            properties.add_error("Ha", "high availability cannot be disabled")
+        settings, ha = _read_settings(properties), properties.flag("ha")
+        date = None if quirks.upgrade_date_ignored else properties.nested("kubernetesVersion").text("upgradeDate")
         properties.check()
         stored |= {name: value for name, value in settings.items() if name in properties or quirks.put_resets_omitted}
-        names = {pool["name"] for pool in wanted}
+        names = {pool["name"] for pool in requested}
         kept = [pool for pool in stored["nodePools"] if quirks.put_keeps_pools and pool["name"] not in names]
-        stored |= {"nodePools": wanted + kept, "ha": stored["ha"] or bool(ha)}
+        stored |= {"nodePools": requested + kept, "ha": stored["ha"] or bool(ha)}
         stored["kubernetesVersion"] = {"value": running}
         if version != running:
             stored["kubernetesVersion"]["upgradeTo"] = {"value": version} | ({"scheduledAt": date} if date else {})
 
-    def updated(self, world: World, resource: Resource, when: datetime) -> None:
+    def on_updated(self, world: World, resource: Resource, when: datetime) -> None:
         version = resource.properties["kubernetesVersion"]
         if version.get("upgradeTo") and not version["upgradeTo"].get("scheduledAt"):
             resource.properties["kubernetesVersion"] = version["upgradeTo"]
             kubeconfig.rotate(world, resource, resource.hidden["kubeconfig"])
 
-    def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         """No other resource depends on a cluster."""
 
-    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
         """With the query's flag, deletes the elastic IPs of its load balancers too."""
-        taken = resource.bound("ElasticIP") if query.get(CASCADE, "").lower() == "true" else []
+        addresses_to_delete = resource.linked("ElasticIP") if query.get(CASCADE_FLAG, "").lower() == "true" else []
 
         def clean_up(when: datetime) -> None:
-            for address in taken:
+            for address in addresses_to_delete:
                 if address.alive:
                     lifecycle.delete(world, address, when)
             if world.quirks.cluster_leaves_volume:
-                self._make(
+                self._create_part(
                     "BlockStorage", resource.project, f"pvc-{resource.id}", {"sizeGb": 10, "billingPeriod": "Hour"}
                 )
 
@@ -133,57 +133,57 @@ class KaaSRules(Rules):
 
     def properties(self, world: World, resource: Resource) -> Json:
         nodes, group = resource.hidden["own"]
-        shown: Json = {
-            "linkedResources": wire.linked(world, list(resource.links.values())),
+        result: Json = {
+            "linkedResources": wire.links(world, list(resource.links.values())),
             "vpc": wire.reference(world, resource.hidden["vpc"]),
             "subnet": wire.reference(world, resource.hidden["subnet"]),
             "nodecidr": {"address": nodes.properties["network"]["address"], "name": nodes.name},
             "securityGroup": {"name": group.name},
         }
         for name, own in (("nodecidr", nodes), ("securityGroup", group)):
-            shown[name] |= wire.reference(world, own) | ({"name": None} if world.quirks.thin_cluster else {})
-        shown |= resource.properties
+            result[name] |= wire.reference(world, own) | ({"name": None} if world.quirks.thin_cluster else {})
+        result |= resource.properties
         if world.quirks.thin_cluster:
-            shown |= {"managementIp": None, "podcidr": None}
+            result |= {"managementIp": None, "podcidr": None}
         if world.quirks.pools_misnamed:
-            shown["nodesPool"] = shown.pop("nodePools")
-        return shown
+            result["nodesPool"] = result.pop("nodePools")
+        return result
 
-    def _make(self, kind: str, parent: Resource, name: str | None, properties: Json | None = None) -> Resource:
+    def _create_part(self, kind: str, parent: Resource, name: str | None, properties: Json | None = None) -> Resource:
         body = {"metadata": {"name": name, "location": {"value": REGION}}, "properties": properties or {}}
-        return self._others[kind].make(parent, body, {}, parent.owner)
+        return self._collections[kind].create_resource(parent, body, {}, parent.owner)
 
 
-def _network(world: World, draft: Draft) -> tuple[Resource, Resource]:
-    sent = draft.properties
-    vpc = required_resource(world, draft.project, VPC, sent.uri("vpc"), "vpc")
-    subnet = required_resource(world, draft.project, SUBNET, sent.uri("subnet"), "subnet")
+def _require_network(world: World, draft: CreateRequest) -> tuple[Resource, Resource]:
+    reader = draft.properties
+    vpc = require_resource(world, draft.project, VPC, reader.uri("vpc"), "vpc")
+    subnet = require_resource(world, draft.project, SUBNET, reader.uri("subnet"), "subnet")
     if subnet.parent is not vpc:
-        sent.note("subnet", OTHER_VPC)
+        reader.add_error("subnet", OTHER_VPC)
     return vpc, subnet
 
 
-def _version(sent: Reader) -> str | None:
-    version = sent.inner("kubernetesVersion").text("value")
+def _read_version(reader: BodyReader) -> str | None:
+    version = reader.nested("kubernetesVersion").text("value")
     if version not in VERSIONS:
-        sent.note("KubernetesVersion", f"version {version} not found")
+        reader.add_error("KubernetesVersion", f"version {version} not found")
         return None
     return version
 
 
-def _numbers(version: str) -> list[int]:
+def _version_key(version: str) -> list[int]:
     return [int(part) for part in version.split(".")]
 
 
-def _settings(sent: Reader) -> Json:
+def _read_settings(reader: BodyReader) -> Json:
     """Reads the optional members that a create and a PUT share."""
-    access = sent.inner("apiServerAccessProfile")
+    access = reader.nested("apiServerAccessProfile")
     ranges = access.items("authorizedIpRanges")
-    if not all(isinstance(one, str) and addresses.network_of(one) for one in ranges):
-        sent.note("ApiServerAccessProfile.AuthorizedIpRanges", "CIDRs are expected")
+    if not all(isinstance(item, str) and addresses.parse_network(item) for item in ranges):
+        reader.add_error("ApiServerAccessProfile.AuthorizedIpRanges", "CIDRs are expected")
     private = bool(access.flag("enablePrivateCluster"))
     return {
-        "storage": {"maxCumulativeVolumeSize": sent.inner("storage").number("maxCumulativeVolumeSize")},
-        "billingPlan": read_plan(sent),
+        "storage": {"maxCumulativeVolumeSize": reader.nested("storage").number("maxCumulativeVolumeSize")},
+        "billingPlan": read_billing_plan(reader),
         "apiServerAccessProfile": {"authorizedIpRanges": ranges, "enablePrivateCluster": private},
     }

@@ -13,11 +13,11 @@ def rotate(world: World, cluster: Resource, content: str | None = None) -> None:
     cluster.hidden |= {"kubeconfig": content, "token": world.ids.hex(32)}
 
 
-def current(world: World, cluster: Resource) -> str:
-    return cluster.hidden["kubeconfig"] or world.kubeconfig or _generated(world, cluster)
+def current_kubeconfig(world: World, cluster: Resource) -> str:
+    return cluster.hidden["kubeconfig"] or world.kubeconfig or _generate(world, cluster)
 
 
-def _generated(world: World, cluster: Resource) -> str:
+def _generate(world: World, cluster: Resource) -> str:
     user: Json = {"token": cluster.hidden["token"]}
     if world.quirks.kubeconfig_form == "exec":
         user = {"exec": {"apiVersion": "client.authentication.k8s.io/v1", "command": "cloud-login"}}

@@ -11,75 +11,75 @@ from hooks.simulator import lifecycle, wire
 from hooks.simulator.api import ApiRequest, endpoint, locate
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute.errors import OTHER_VPC
-from hooks.simulator.compute.references import check_free, required_resource
+from hooks.simulator.compute.references import check_unused, require_resource
 from hooks.simulator.compute.server import bind
-from hooks.simulator.network.addresses import lease
+from hooks.simulator.network.addresses import lease_address
 from hooks.simulator.network.elasticip import ELASTIC_IP
 from hooks.simulator.network.security import SECURITY_GROUP
 from hooks.simulator.network.subnet import SUBNET
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Json, Kind, Resource, unlink
-from hooks.simulator.rules import Draft, Rules
+from hooks.simulator.rules import CreateRequest, KindRules
 from hooks.simulator.storage.volume import VOLUME
-from hooks.simulator.validation import Reader, last_segment, read_plan
+from hooks.simulator.validation import BodyReader, last_segment, read_billing_plan
 from hooks.simulator.world import World
 
 REGISTRY = Kind("ContainerRegistry", "registries", "registry", PROJECT, "Aruba.Container", binds=True)
 
 SIZES = ("Small", "Medium", "HighPerf")
-_USES = {"subnet": SUBNET, "securityGroup": SECURITY_GROUP, "publicIp": ELASTIC_IP, "blockStorage": VOLUME}
+_REFERENCE_KINDS = {"subnet": SUBNET, "securityGroup": SECURITY_GROUP, "publicIp": ELASTIC_IP, "blockStorage": VOLUME}
 
 
-class RegistryRules(Rules):
+class RegistryRules(KindRules):
     kind = REGISTRY
     regional = True
-    owned = False
+    shows_owner = False
     deleted_flag = "ignoreDeletedStatus"
-    flags = ("preset",)
+    unsafe_flags = ("preset",)
 
-    def draft(self, world: World, draft: Draft) -> Json:
-        sent = draft.properties
-        user = sent.inner("adminUser").text("username", required=True)
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        reader = draft.properties
+        user = reader.nested("adminUser").text("username", required=True)
         if (user or "").lower() == "admin":
-            sent.note("AdminUser.Username", "admin is reserved")
-        sent.inner("adminUser").text("password", required=world.quirks.registry_needs_password)
+            reader.add_error("AdminUser.Username", "admin is reserved")
+        reader.nested("adminUser").text("password", required=world.quirks.registry_needs_password)
         stored = {
-            "preset": bool(sent.flag("preset")),
-            "billingPlan": read_plan(sent),
+            "preset": bool(reader.flag("preset")),
+            "billingPlan": read_billing_plan(reader),
             "adminUser": {"username": user},
-            "size": sent.choice("size", SIZES, "Small"),
+            "size": reader.choice("size", SIZES, "Small"),
         }
-        for name in _USES:
-            sent.uri(name, required=True)
+        for name in _REFERENCE_KINDS:
+            reader.uri(name, required=True)
         draft.check()
-        _used(world, draft)
+        _require_references(world, draft)
         return stored
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        resource.hidden["uses"] = _used(world, draft)
-        for one in resource.hidden["uses"].values():
-            bind(resource, one, world.now())
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        resource.hidden["uses"] = _require_references(world, draft)
+        for other in resource.hidden["uses"].values():
+            bind(resource, other, world.now())
 
-    def completed(self, world: World, resource: Resource, when: datetime) -> None:
-        name, address = f"{resource.id}.registry.invalid", lease(resource.hidden["uses"]["subnet"])
+    def on_created(self, world: World, resource: Resource, when: datetime) -> None:
+        name, address = f"{resource.id}.registry.invalid", lease_address(resource.hidden["uses"]["subnet"])
         urls = {"publicBaseUrl": f"https://{name}", "privateBaseUrl": f"https://{address}"}
         resource.hidden["info"] = {"version": "2.12.2", "fqdn": name, **urls}
 
-    def failure(self, world: World, resource: Resource) -> str | None:
+    def failure_reason(self, world: World, resource: Resource) -> str | None:
         """A registry fails without a reason unless its group lets HTTPS in and traffic out."""
         rules = world.store.children(resource.hidden["uses"]["securityGroup"], "SecurityRule")
         tcp = [rule.properties for rule in rules if rule.settled and rule.properties["protocol"] in ("TCP", "ANY")]
-        https_in = any(rule["direction"] == "Ingress" and _covers(rule["port"], 443) for rule in tcp)
+        https_in = any(rule["direction"] == "Ingress" and _includes_port(rule["port"], 443) for rule in tcp)
         traffic_out = any(rule["direction"] == "Egress" for rule in tcp)
         return None if https_in and traffic_out and not world.quirks.registry_fails else ""
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         uses, uri = resource.hidden["uses"], properties.uri("publicIp")
-        plan = read_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
+        plan = read_billing_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
         properties.check()
         if uri and last_segment(uri) != uses["publicIp"].id:
-            address = required_resource(world, resource.project, ELASTIC_IP, uri, "publicIp")
-            check_free(address, "publicIp")
+            address = require_resource(world, resource.project, ELASTIC_IP, uri, "publicIp")
+            check_unused(address, "publicIp")
             unlink(resource, uses["publicIp"])
             lifecycle.refresh_state(uses["publicIp"], world.now())
             uses["publicIp"] = address
@@ -88,47 +88,50 @@ class RegistryRules(Rules):
 
     def properties(self, world: World, resource: Resource) -> Json:
         uses = resource.hidden["uses"]
-        references = {name: wire.reference(world, one) for name, one in uses.items()}
-        return {"linkedResources": wire.linked(world, list(uses.values())), **references} | resource.properties
+        references = {name: wire.reference(world, other) for name, other in uses.items()}
+        return {"linkedResources": wire.links(world, list(uses.values())), **references} | resource.properties
 
-    def extras(self, resource: Resource) -> Json:
+    def extra_fields(self, resource: Resource) -> Json:
         private = {"passwordSet": resource.hidden.get("passwordSet", False)}
         return {"data": {"private": private, "info": resource.hidden.get("info", {})}}
 
 
-class Registries(Collection):
+class RegistryCollection(Collection):
     def routes(self) -> list[Route]:
         reset = f"{self.kind.pattern}/{{containerregistry}}/resetadminpassword"
-        return [*super().routes(), endpoint(self.world, reset, {"PUT": self.reset_password})]
+        return [*super().routes(), endpoint(self.world, reset, {"PUT": self.handle_password_reset})]
 
-    def reset_password(self, request: ApiRequest) -> Response:
+    def handle_password_reset(self, request: ApiRequest) -> Response:
         """Neither the published request nor its response has the password."""
         self.find(request).hidden["passwordSet"] = True
         return Response(status_code=200)
 
-    def remove(self, request: ApiRequest) -> Response:
+    def handle_delete(self, request: ApiRequest) -> Response:
         if self.world.quirks.registry_fails and locate(self.world, request, self.kind).state == "Failed":
             return Response(status_code=202)
-        return super().remove(request)
+        return super().handle_delete(request)
 
 
-def _covers(ports: str | None, port: int) -> bool:
+def _includes_port(ports: str | None, port: int) -> bool:
     if ports in (None, "*"):
         return True
     first, _, last = str(ports).partition("-")
     return int(first) <= port <= int(last or first)
 
 
-def _used(world: World, draft: Draft) -> dict[str, Resource]:
+def _require_references(world: World, draft: CreateRequest) -> dict[str, Resource]:
     """Returns what the registry uses; raises an error if something is missing, not ready, or in use."""
-    sent = draft.properties
-    used = {name: required_resource(world, draft.project, kind, sent.uri(name), name) for name, kind in _USES.items()}
+    reader = draft.properties
+    used = {
+        name: require_resource(world, draft.project, kind, reader.uri(name), name)
+        for name, kind in _REFERENCE_KINDS.items()
+    }
     vpc = used["subnet"].parent
     assert vpc is not None, "a subnet is in a VPC"
-    if used["securityGroup"].parent is not vpc or last_segment(sent.uri("vpc") or vpc.id) != vpc.id:
-        sent.note("Subnet", OTHER_VPC)
+    if used["securityGroup"].parent is not vpc or last_segment(reader.uri("vpc") or vpc.id) != vpc.id:
+        reader.add_error("Subnet", OTHER_VPC)
     if used["blockStorage"].properties["bootable"]:
-        sent.note("BlockStorage", "the volume must not be bootable")
+        reader.add_error("BlockStorage", "the volume must not be bootable")
     for name in ("publicIp", "blockStorage"):
-        check_free(used[name], name)
+        check_unused(used[name], name)
     return {"vpc": vpc, **used}

@@ -17,33 +17,33 @@ from hooks.simulator.resource import Json
 _RENAMED = {"minNode": "minCount", "maxNode": "maxCount"}
 
 
-class Clusters(Collection):
+class ClusterCollection(Collection):
     def routes(self) -> list[Route]:
         item = f"{self.kind.pattern}/{{kaas}}"
         return [
             *super().routes(),
-            endpoint(self.world, f"{item}/download", {"GET": self.download}),
-            endpoint(self.world, f"{item}/nodepools/{{pool}}", {"PUT": self.replace_pool}),
+            endpoint(self.world, f"{item}/download", {"GET": self.handle_download}),
+            endpoint(self.world, f"{item}/nodepools/{{pool}}", {"PUT": self.handle_pool_update}),
         ]
 
-    def download(self, request: ApiRequest) -> Response:
+    def handle_download(self, request: ApiRequest) -> Response:
         cluster = self.find(request)
         if cluster.state not in ("Active", "Updating"):
             raise wrong_state()
-        content = kubeconfig.current(self.world, cluster)
+        content = kubeconfig.current_kubeconfig(self.world, cluster)
         if self.world.quirks.kubeconfig_form != "plain":
             content = b64encode(content.encode()).decode()
         return JSONResponse({"name": f"{cluster.name}.yaml", "content": content})
 
-    def replace_pool(self, request: ApiRequest) -> Response:
+    def handle_pool_update(self, request: ApiRequest) -> Response:
         cluster, name = self.find(request), request.path.rpartition("/")[2]
-        existing, sent = cluster.properties["nodePools"], wire.dig(request.body, "properties")
+        existing, properties = cluster.properties["nodePools"], wire.dig(request.body, "properties")
         if all(pool["name"] != name for pool in existing):
             raise not_found()
         if not cluster.settled:
             raise wrong_state()
-        given: Json = sent if isinstance(sent, dict) else {}
-        changes = {_RENAMED.get(member, member): value for member, value in given.items() if value is not None}
-        cluster.properties["nodePools"] = pools.changed(self.world, existing, changes | {"name": name})
-        lifecycle.begin(self.world, cluster, "Updating", "update")
+        fields: Json = properties if isinstance(properties, dict) else {}
+        changes = {_RENAMED.get(member, member): value for member, value in fields.items() if value is not None}
+        cluster.properties["nodePools"] = pools.with_changed_pool(self.world, existing, changes | {"name": name})
+        lifecycle.begin_transition(self.world, cluster, "Updating", "update")
         return JSONResponse(self.body(cluster))

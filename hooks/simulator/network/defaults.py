@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from hooks.simulator.errors import dependency
-from hooks.simulator.network.errors import default_kept
+from hooks.simulator.network.errors import default_not_deletable
 from hooks.simulator.resource import Resource
 from hooks.simulator.validation import last_segment
 from hooks.simulator.world import World
@@ -15,8 +15,8 @@ def siblings(world: World, resource: Resource) -> list[Resource]:
     """Returns the other resources with the same kind, parent and region."""
     if resource.parent is None:
         return []
-    family = world.store.children(resource.parent, resource.kind.name)
-    return [one for one in family if one is not resource and one.region == resource.region]
+    children = world.store.children(resource.parent, resource.kind.name)
+    return [other for other in children if other is not resource and other.region == resource.region]
 
 
 def clear_other_defaults(world: World, resource: Resource) -> None:
@@ -26,27 +26,27 @@ def clear_other_defaults(world: World, resource: Resource) -> None:
             other.properties["default"] = False
 
 
-def successor(world: World, resource: Resource, given: str | None) -> Resource | None:
+def find_new_default(world: World, resource: Resource, uri: str | None) -> Resource | None:
     """Returns the new default that the query names; None if it names none."""
-    if not given:
+    if not uri:
         return None
     for other in siblings(world, resource):
-        if other.id == last_segment(given):
+        if other.id == last_segment(uri):
             return other
     raise dependency(f"new default {resource.kind.typology} not found")
 
 
-def check_delete(world: World, resource: Resource, query: Mapping[str, str], flag: str, *, last_may_go: bool) -> None:
+def check_delete(world: World, resource: Resource, query: Mapping[str, str], flag: str, *, allow_last: bool) -> None:
     """Rejects the deletion of a default if the query names no new one."""
-    if not resource.properties.get("default") or successor(world, resource, query.get(flag)) is not None:
+    if not resource.properties.get("default") or find_new_default(world, resource, query.get(flag)) is not None:
         return
-    if not (last_may_go and not siblings(world, resource)):
-        raise default_kept(resource.kind.name if resource.kind.name == "VPC" else resource.kind.typology)
+    if not (allow_last and not siblings(world, resource)):
+        raise default_not_deletable(resource.kind.name if resource.kind.name == "VPC" else resource.kind.typology)
 
 
-def move_default(world: World, resource: Resource, given: str | None) -> None:
+def move_default(world: World, resource: Resource, uri: str | None) -> None:
     """Makes the named resource the new default, after the deletion was accepted."""
-    new_default = successor(world, resource, given)
+    new_default = find_new_default(world, resource, uri)
     if new_default is not None:
         new_default.properties["default"] = True
         resource.properties["default"] = False

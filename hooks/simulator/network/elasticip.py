@@ -7,27 +7,27 @@ from datetime import datetime
 from hooks.simulator.network import responses
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Json, Kind, Resource
-from hooks.simulator.rules import Draft, Rules
-from hooks.simulator.validation import Reader, read_plan
+from hooks.simulator.rules import CreateRequest, KindRules
+from hooks.simulator.validation import BodyReader, read_billing_plan
 from hooks.simulator.world import World
 
 ELASTIC_IP = Kind("ElasticIP", "elasticIps", "elasticIp", PROJECT, "Aruba.Network", settled="NotUsed")
 
 
-class ElasticIpRules(Rules):
+class ElasticIpRules(KindRules):
     kind = ELASTIC_IP
     regional = True
-    filters = False
+    supports_filter = False
     deleted_flag = "ignoreDeletedStatus"
 
-    def draft(self, world: World, draft: Draft) -> Json:
-        return {"address": None, "billingPlan": read_plan(draft.properties)}
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        return {"address": None, "billingPlan": read_billing_plan(draft.properties)}
 
-    def completed(self, world: World, resource: Resource, when: datetime) -> None:
+    def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         resource.properties["address"] = world.ids.public_address()
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        plan = read_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        plan = read_billing_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
         properties.check()
         resource.properties["billingPlan"] = plan
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from hooks.simulator.errors import ApiError, dependency, invalid
 
 
-def default_kept(what: str) -> ApiError:
+def default_not_deletable(label: str) -> ApiError:
     """The deletion of a default VPC, subnet or security group must name a new default."""
-    return dependency(f"cannot delete default {what}")
+    return dependency(f"cannot delete default {label}")
 
 
 def location_invalid() -> ApiError:

@@ -8,7 +8,7 @@ from hooks.simulator.network.peering import PeeringRouteRules, PeeringRules
 from hooks.simulator.network.security import SecurityGroupRules, SecurityRuleRules
 from hooks.simulator.network.subnet import SubnetRules
 from hooks.simulator.network.vpc import VpcRules
-from hooks.simulator.network.vpn import TunnelRules, Tunnels, VpnRouteRules
+from hooks.simulator.network.vpn import TunnelCollection, TunnelRules, VpnRouteRules
 from hooks.simulator.world import World
 
 
@@ -18,5 +18,5 @@ def collections(world: World) -> list[Collection]:
     subnets = Collection(world, SubnetRules())
     vpcs = Collection(world, VpcRules(subnets, groups))
     others = (ElasticIpRules(), PeeringRules(), PeeringRouteRules(), VpnRouteRules())
-    tunnels = Tunnels(world, TunnelRules(subnets))
-    return [vpcs, subnets, groups, rules, *(Collection(world, one) for one in others), tunnels]
+    tunnels = TunnelCollection(world, TunnelRules(subnets))
+    return [vpcs, subnets, groups, rules, *(Collection(world, kind_rules) for kind_rules in others), tunnels]

@@ -8,55 +8,55 @@ from hooks.simulator.collection import Collection
 from hooks.simulator.network import defaults, responses
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Json, Kind, Resource
-from hooks.simulator.rules import Draft, Rules
-from hooks.simulator.validation import Reader
+from hooks.simulator.rules import CreateRequest, KindRules
+from hooks.simulator.validation import BodyReader
 from hooks.simulator.world import World
 
 VPC = Kind("VPC", "vpcs", "vpc", PROJECT, "Aruba.Network")
 _PRESET: Json = {"metadata": {"name": "default"}}
 
 
-class VpcRules(Rules):
+class VpcRules(KindRules):
     kind = VPC
     regional = True
-    filters = False
+    supports_filter = False
     deleted_flag = "ignoreDeletedStatus"
-    parts = ("Subnet", "SecurityGroup", "VPCPeering")
-    flags = ("default", "preset")
+    blocking_kinds = ("Subnet", "SecurityGroup", "VPCPeering")
+    unsafe_flags = ("default", "preset")
 
     def __init__(self, subnets: Collection, groups: Collection) -> None:
         self._subnets = subnets
         self._groups = groups
 
-    def draft(self, world: World, draft: Draft) -> Json:
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
         """Reads `default` from `properties` only. Clients that nest it deeper send an unknown member (api §8.2)."""
         draft.properties.flag("preset")
         default = draft.properties.flag("default") or False
-        first = not any(one.region == draft.region for one in world.store.children(draft.project, "VPC"))
+        first = not any(vpc.region == draft.region for vpc in world.store.children(draft.project, "VPC"))
         return {"default": default or (world.quirks.first_vpc_default and first)}
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
         defaults.clear_other_defaults(world, resource)
         if draft.properties.flag("preset"):
             self.create_preset(resource)
 
     def create_preset(self, vpc: Resource) -> None:
         """Creates a subnet and a security group with default settings."""
-        self._subnets.make(vpc, _PRESET | {"properties": {"type": "Basic", "default": True}}, {}, vpc.owner)
-        self._groups.make(vpc, _PRESET | {"properties": {"default": True, "preset": True}}, {}, vpc.owner)
+        self._subnets.create_resource(vpc, _PRESET | {"properties": {"type": "Basic", "default": True}}, {}, vpc.owner)
+        self._groups.create_resource(vpc, _PRESET | {"properties": {"default": True, "preset": True}}, {}, vpc.owner)
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         default = properties.flag("default")
         properties.check()
         if default is not None:
             resource.properties["default"] = default
             defaults.clear_other_defaults(world, resource)
 
-    def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.check_delete(world, resource, query, "newDefaultVpc", last_may_go=world.quirks.last_default_vpc_goes)
-        super().removable(world, resource, query)
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        defaults.check_delete(world, resource, query, "newDefaultVpc", allow_last=world.quirks.last_default_vpc_goes)
+        super().check_deletable(world, resource, query)
 
-    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         defaults.move_default(world, resource, query.get("newDefaultVpc"))
 
     def properties(self, world: World, resource: Resource) -> Json:

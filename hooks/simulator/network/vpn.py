@@ -11,7 +11,7 @@ from starlette.routing import Route
 from hooks.simulator import wire
 from hooks.simulator.api import ApiRequest, endpoint
 from hooks.simulator.collection import Collection
-from hooks.simulator.compute.references import check_free, ready, required_resource
+from hooks.simulator.compute.references import check_unused, require_ready, require_resource
 from hooks.simulator.compute.server import bind
 from hooks.simulator.errors import in_use
 from hooks.simulator.network import addresses
@@ -19,106 +19,113 @@ from hooks.simulator.network.elasticip import ELASTIC_IP
 from hooks.simulator.network.vpc import VPC
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Json, Kind, Resource, link
-from hooks.simulator.rules import Draft, Rules
-from hooks.simulator.validation import Reader, read_plan
+from hooks.simulator.rules import CreateRequest, KindRules
+from hooks.simulator.validation import BodyReader, read_billing_plan
 from hooks.simulator.world import World
 
 TUNNEL = Kind("VPNTunnel", "vpnTunnels", "vpnTunnel", PROJECT, "Aruba.Network", binds=True)
 VPN_ROUTE = Kind("VPNRoute", "vpnRoutes", "vpnRoute", TUNNEL, "Aruba.Network", binds=True)
-_GROUP = "1|2|5|1[4-9]|2[0-9]|3[0-2]"
+_DH_GROUP = "1|2|5|1[4-9]|2[0-9]|3[0-2]"
 _CIPHER = {"encryption": "[a-z0-9]+", "hash": "[a-z0-9_]+"}
-_WORDS = {
-    "ike": {**_CIPHER, "dhGroup": _GROUP, "dpdAction": "trap|clear|restart"},
-    "esp": {**_CIPHER, "pfs": f"enable|disable|dh-group({_GROUP})"},
+_TEXT_PATTERNS = {
+    "ike": {**_CIPHER, "dhGroup": _DH_GROUP, "dpdAction": "trap|clear|restart"},
+    "esp": {**_CIPHER, "pfs": f"enable|disable|dh-group({_DH_GROUP})"},
     "psk": {"cloudSite": ".+", "onPremSite": ".+"},
 }
-_NUMBERS = {"ike": ("lifetime", "dpdInterval", "dpdTimeout"), "esp": ("lifetime",), "psk": ()}
+_NUMBER_FIELDS = {"ike": ("lifetime", "dpdInterval", "dpdTimeout"), "esp": ("lifetime",), "psk": ()}
 
 
-class Tunnels(Collection):
+class TunnelCollection(Collection):
     def routes(self) -> list[Route]:
-        state = endpoint(self.world, f"{self.kind.pattern}/{{vpntunnel}}/connectionstate", {"GET": self.link})
+        state = endpoint(
+            self.world, f"{self.kind.pattern}/{{vpntunnel}}/connectionstate", {"GET": self.handle_connection_state}
+        )
         return [*super().routes(), state]
 
-    def link(self, request: ApiRequest) -> Response:
+    def handle_connection_state(self, request: ApiRequest) -> Response:
         """No peer ever answers. Nobody has published the words for the states."""
         state = {"linkedResources": [], "ikeStatus": "down", "vpnStatus": "down"}
         return JSONResponse(self.body(self.find(request)) | {"properties": state})
 
 
-class TunnelRules(Rules):
+class TunnelRules(KindRules):
     kind = TUNNEL
     regional = True
-    filters = False
+    supports_filter = False
     deleted_flag = "ignoreDeletedStatus"
-    puts = 202
+    put_status = 202
 
     def __init__(self, subnets: Collection) -> None:
         self._subnets = subnets
 
-    def draft(self, world: World, draft: Draft) -> Json:
-        sent, place = draft.properties, draft.properties.inner("ipConfigurations")
-        stored = _settings(sent) | {"billingPlan": read_plan(sent)}
-        _key(world, sent, required=True)
-        place.inner("subnet").text("name", required=True)
-        own = Reader({"network": {"address": place.inner("subnet").text("cidr", required=True)}})
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        reader, ip_config = draft.properties, draft.properties.nested("ipConfigurations")
+        stored = _read_settings(reader) | {"billingPlan": read_billing_plan(reader)}
+        _read_key(world, reader, required=True)
+        ip_config.nested("subnet").text("name", required=True)
+        own_subnet = BodyReader({"network": {"address": ip_config.nested("subnet").text("cidr", required=True)}})
         draft.check()
-        vpc, _ = _network(world, draft)
-        addresses.read_network(own, addresses.taken(world.store.children(vpc, "Subnet")), required=True)
-        for _, problem in own.findings:
-            sent.note("IpConfigurations.Subnet.Cidr", problem)
+        vpc, _ = _require_network(world, draft)
+        addresses.read_network(own_subnet, addresses.used_networks(world.store.children(vpc, "Subnet")), required=True)
+        for _, problem in own_subnet.findings:
+            reader.add_error("IpConfigurations.Subnet.Cidr", problem)
         return stored
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        (vpc, address), asked = _network(world, draft), draft.properties.inner("ipConfigurations").inner("subnet")
-        ranged = {"type": "Advanced", "network": {"address": asked.text("cidr")}}
-        own = self._subnets.make(vpc, {"metadata": {"name": asked.text("name")}, "properties": ranged}, {}, vpc.owner)
-        key = _key(world, draft.properties, required=True)
-        resource.hidden |= {"vpc": vpc, "address": address, "own": (own,), "key": key}
-        for one in (vpc, address, own):
-            bind(resource, one, world.now())
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        (vpc, address), requested = (
+            _require_network(world, draft),
+            draft.properties.nested("ipConfigurations").nested("subnet"),
+        )
+        subnet_properties = {"type": "Advanced", "network": {"address": requested.text("cidr")}}
+        own_subnet = self._subnets.create_resource(
+            vpc, {"metadata": {"name": requested.text("name")}, "properties": subnet_properties}, {}, vpc.owner
+        )
+        key = _read_key(world, draft.properties, required=True)
+        resource.hidden |= {"vpc": vpc, "address": address, "own": (own_subnet,), "key": key}
+        for other in (vpc, address, own_subnet):
+            bind(resource, other, world.now())
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """Aruba's Terraform provider changes tags with a request that has no key."""
-        settings = _settings(properties) if "vpnClientSettings" in properties else {}
-        key = _key(world, properties, required=False)
+        settings = _read_settings(properties) if "vpnClientSettings" in properties else {}
+        key = _read_key(world, properties, required=False)
         properties.check()
         resource.properties |= settings
         if key or world.quirks.put_resets_omitted:
             resource.hidden["key"] = key
 
-    def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         if world.store.children(resource, "VPNRoute"):
             raise in_use()
 
     def properties(self, world: World, resource: Resource) -> Json:
-        (own,) = resource.hidden["own"]
-        place = {
+        (own_subnet,) = resource.hidden["own"]
+        ip_config = {
             "vpc": wire.reference(world, resource.hidden["vpc"]),
-            "subnet": {"cidr": own.properties["network"]["address"]} | wire.reference(world, own),
+            "subnet": {"cidr": own_subnet.properties["network"]["address"]} | wire.reference(world, own_subnet),
             "publicIp": wire.reference(world, resource.hidden["address"]),
         }
         routes = len(world.store.children(resource, "VPNRoute"))
-        return {"ipConfigurations": place, "routesNumber": routes} | resource.properties
+        return {"ipConfigurations": ip_config, "routesNumber": routes} | resource.properties
 
 
-class VpnRouteRules(Rules):
+class VpnRouteRules(KindRules):
     kind = VPN_ROUTE
-    filters = False
+    supports_filter = False
     deleted_flag = "ignoreDeletedStatus"
 
-    def draft(self, world: World, draft: Draft) -> Json:
-        sent = draft.properties
-        sent.text("cloudSubnet", required=True)
-        theirs = sent.text("onPremSubnet", required=True)
-        if theirs and addresses.network_of(theirs) is None:
-            sent.note("onPremSubnet", f"'{theirs}' is not a CIDR")
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        reader = draft.properties
+        reader.text("cloudSubnet", required=True)
+        remote_cidr = reader.text("onPremSubnet", required=True)
+        if remote_cidr and addresses.parse_network(remote_cidr) is None:
+            reader.add_error("onPremSubnet", f"'{remote_cidr}' is not a CIDR")
         draft.check()
-        _cloud_subnet(world, draft)
-        return {"onPremSubnet": theirs}
+        _find_cloud_subnet(world, draft)
+        return {"onPremSubnet": remote_cidr}
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        subnet = resource.hidden["subnet"] = _cloud_subnet(world, draft)
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        subnet = resource.hidden["subnet"] = _find_cloud_subnet(world, draft)
         assert subnet is not None
         link(resource, subnet)
 
@@ -132,49 +139,49 @@ class VpnRouteRules(Rules):
             "resource": {"metadata": wire.metadata(world, subnet, owned=True), "properties": network},
             "flat": network,
         }
-        shown = {"vpnTunnel": wire.reference(world, resource.parent), "cloudSubnet": shapes[world.quirks.cloud_subnet]}
-        return {"linkedResources": [], **shown} | resource.properties
+        result = {"vpnTunnel": wire.reference(world, resource.parent), "cloudSubnet": shapes[world.quirks.cloud_subnet]}
+        return {"linkedResources": [], **result} | resource.properties
 
 
-def _network(world: World, draft: Draft) -> tuple[Resource, Resource]:
-    place = draft.properties.inner("ipConfigurations")
-    vpc = required_resource(world, draft.project, VPC, place.uri("vpc"), "vpc")
-    address = required_resource(world, draft.project, ELASTIC_IP, place.uri("publicIp"), "publicIp")
-    check_free(address, "publicIp")
+def _require_network(world: World, draft: CreateRequest) -> tuple[Resource, Resource]:
+    ip_config = draft.properties.nested("ipConfigurations")
+    vpc = require_resource(world, draft.project, VPC, ip_config.uri("vpc"), "vpc")
+    address = require_resource(world, draft.project, ELASTIC_IP, ip_config.uri("publicIp"), "publicIp")
+    check_unused(address, "publicIp")
     return vpc, address
 
 
-def _cloud_subnet(world: World, draft: Draft) -> Resource | None:
+def _find_cloud_subnet(world: World, draft: CreateRequest) -> Resource | None:
     assert draft.parent is not None
-    subnet = addresses.subnet_with(world, draft.parent.hidden["vpc"], draft.properties, "cloudSubnet")
+    subnet = addresses.find_subnet(world, draft.parent.hidden["vpc"], draft.properties, "cloudSubnet")
     if subnet in draft.parent.hidden["own"]:
-        draft.properties.note("cloudSubnet", "the subnet of the tunnel cannot be routed")
-    return ready(subnet, "subnet")
+        draft.properties.add_error("cloudSubnet", "the subnet of the tunnel cannot be routed")
+    return require_ready(subnet, "subnet")
 
 
-def _settings(sent: Reader) -> Json:
+def _read_settings(reader: BodyReader) -> Json:
     """Reads what a create and a PUT share, but the key."""
-    client = sent.inner("vpnClientSettings")
+    client = reader.nested("vpnClientSettings")
     peer = client.text("peerClientPublicIp", required=True)
-    if peer and addresses.address_of(peer) is None:
-        client.note("peerClientPublicIp", f"'{peer}' is not an IP address")
+    if peer and addresses.parse_address(peer) is None:
+        client.add_error("peerClientPublicIp", f"'{peer}' is not an IP address")
     stored: Json = {"peerClientPublicIp": peer}
-    for part, words in _WORDS.items():
-        given = client.inner(part)
-        stored[part] = {name: given.number(name) or 0 for name in _NUMBERS[part]}
-        for name, pattern in words.items():
-            word = stored[part][name] = given.text(name)
-            if word is not None and not re.fullmatch(pattern, word):
-                given.note(f"{part}.{name}", f"'{word}' is not allowed")
+    for part, patterns in _TEXT_PATTERNS.items():
+        section = client.nested(part)
+        stored[part] = {name: section.number(name) or 0 for name in _NUMBER_FIELDS[part]}
+        for name, pattern in patterns.items():
+            value = stored[part][name] = section.text(name)
+            if value is not None and not re.fullmatch(pattern, value):
+                section.add_error(f"{part}.{name}", f"'{value}' is not allowed")
     return {
-        "vpnType": sent.choice("vpnType", ("Site-To-Site",)),
-        "vpnClientProtocol": sent.choice("vpnClientProtocol", ("ikev2",)),
+        "vpnType": reader.choice("vpnType", ("Site-To-Site",)),
+        "vpnClientProtocol": reader.choice("vpnClientProtocol", ("ikev2",)),
         "vpnClientSettings": stored,
     }
 
 
-def _key(world: World, sent: Reader, *, required: bool) -> str | None:
-    key = sent.inner("vpnClientSettings").inner("psk").text("secret", required=required)
+def _read_key(world: World, reader: BodyReader, *, required: bool) -> str | None:
+    key = reader.nested("vpnClientSettings").nested("psk").text("secret", required=required)
     if key and world.quirks.refusal_quotes_key:
-        sent.note("Psk.Secret", f"'{key}' is not allowed")
+        reader.add_error("Psk.Secret", f"'{key}' is not allowed")
     return key

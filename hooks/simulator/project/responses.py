@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hooks.simulator import wire
-from hooks.simulator.calls import stamp
+from hooks.simulator.calls import format_time
 from hooks.simulator.resource import Json, Resource
 from hooks.simulator.world import World
 
@@ -14,23 +14,23 @@ def body(world: World, resource: Resource) -> Json:
         "name": resource.name,
         "tags": resource.tags,
         "createdBy": wire.ACCOUNT,
-        "creationDate": stamp(resource.created),
+        "creationDate": format_time(resource.created),
         "ownerId": wire.ACCOUNT,
     }
     return {"metadata": metadata | resource.overrides, "properties": properties(world, resource)}
 
 
 def properties(world: World, resource: Resource) -> Json:
-    return {"resourcesNumber": world.store.count_inside(resource)} | resource.properties
+    return {"resourcesNumber": world.store.count_in_project(resource)} | resource.properties
 
 
-def content(world: World, resource: Resource) -> Json:
+def resource_entry(world: World, resource: Resource) -> Json:
     """Returns one item of `resources`; the format is the same for all kinds."""
     period = resource.properties.get("billingPeriod")
     plan = resource.properties.get("billingPlan") or ({"billingPeriod": period} if period else None)
-    shown: Json = {"linkedResources": wire.linked(world, list(resource.links.values()))}
+    links: Json = {"linkedResources": wire.links(world, list(resource.links.values()))}
     return {
         "metadata": wire.metadata(world, resource, owned=True),
         "status": wire.status(resource),
-        "properties": shown | ({"billingPlan": plan} if plan else {}),
+        "properties": links | ({"billingPlan": plan} if plan else {}),
     }

@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.simulator import listing
-from hooks.simulator.api import ApiRequest, endpoint, locate, visible_project
+from hooks.simulator.api import ApiRequest, can_see_project, endpoint, locate
 from hooks.simulator.collection import Collection
 from hooks.simulator.errors import not_found
 from hooks.simulator.project import responses
@@ -24,7 +24,7 @@ _PRESET_VPC: Json = {
 }
 
 
-class Projects(Collection):
+class ProjectCollection(Collection):
     """The collection of projects. `vpcs` creates the default VPC of the quirk `projectPreset`."""
 
     def __init__(self, world: World, rules: ProjectRules, vpcs: Collection) -> None:
@@ -33,37 +33,46 @@ class Projects(Collection):
 
     def routes(self) -> list[Route]:
         """`/projects/resources` must come first; otherwise the router takes `resources` for a project ID."""
-        everything = endpoint(self.world, "/projects/resources", {"GET": self.everything})
-        inside = endpoint(self.world, "/projects/{project}/resources", {"GET": self.inside})
-        return [everything, *super().routes(), inside]
+        all_resources = endpoint(self.world, "/projects/resources", {"GET": self.handle_all_resources})
+        project_resources = endpoint(
+            self.world, "/projects/{project}/resources", {"GET": self.handle_project_resources}
+        )
+        return [all_resources, *super().routes(), project_resources]
 
-    def make(self, parent: Resource | None, body: Any, query: Mapping[str, str], owner: str | None) -> Resource:
-        project = super().make(parent, body, query, owner)
+    def create_resource(
+        self, parent: Resource | None, body: Any, query: Mapping[str, str], owner: str | None
+    ) -> Resource:
+        project = super().create_resource(parent, body, query, owner)
         if self.world.quirks.project_preset:
-            self._vpcs.make(project, _PRESET_VPC, {}, owner)
+            self._vpcs.create_resource(project, _PRESET_VPC, {}, owner)
         return project
 
     def body(self, resource: Resource) -> Json:
         return responses.body(self.world, resource)
 
-    def everything(self, request: ApiRequest) -> Response:
-        projects = [project for project in self.world.store.projects() if visible_project(request, project)]
-        return self._contents(request, projects)
+    def handle_all_resources(self, request: ApiRequest) -> Response:
+        projects = [project for project in self.world.store.projects() if can_see_project(request, project)]
+        return self._list_resources(request, projects)
 
-    def inside(self, request: ApiRequest) -> Response:
+    def handle_project_resources(self, request: ApiRequest) -> Response:
         project = locate(self.world, request, PROJECT)
-        if not self.world.readable(project):
+        if not self.world.is_readable(project):
             raise not_found()
-        return self._contents(request, [project])
+        return self._list_resources(request, [project])
 
-    def _contents(self, request: ApiRequest, projects: list[Resource]) -> Response:
+    def _list_resources(self, request: ApiRequest, projects: list[Resource]) -> Response:
         world = self.world
-        items = [one for project in projects for one in world.store.inside(project) if world.listed(one)]
+        items = [
+            resource
+            for project in projects
+            for resource in world.store.in_project(project)
+            if world.is_listed(resource)
+        ]
         if text := request.query.get("filter"):
             test = listing.parse_filter(text)
-            items = [item for item in items if test(responses.content(world, item))]
+            items = [item for item in items if test(responses.resource_entry(world, item))]
 
-        def show(item: Resource) -> Json:
-            return responses.content(world, item)
+        def to_json(item: Resource) -> Json:
+            return responses.resource_entry(world, item)
 
-        return JSONResponse(listing.envelope(items, show, request.path, request.query, world.quirks))
+        return JSONResponse(listing.build_page(items, to_json, request.path, request.query, world.quirks))

@@ -7,40 +7,40 @@ from collections.abc import Mapping
 from hooks.simulator.errors import dependency
 from hooks.simulator.project import responses
 from hooks.simulator.resource import Json, Kind, Resource
-from hooks.simulator.rules import Draft, Rules
-from hooks.simulator.validation import Reader
+from hooks.simulator.rules import CreateRequest, KindRules
+from hooks.simulator.validation import BodyReader
 from hooks.simulator.world import World
 
 PROJECT = Kind("Project", "projects", "project")
 DEFAULT_FOLDER = "5f0000000000000000000001"
 
 
-class ProjectRules(Rules):
+class ProjectRules(KindRules):
     kind = PROJECT
-    deletes = 204
-    flags = ("default",)
+    delete_status = 204
+    unsafe_flags = ("default",)
 
-    def draft(self, world: World, draft: Draft) -> Json:
-        return _read(draft.properties)
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        return _read_properties(draft.properties)
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        _only_default(world, resource)
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        _clear_other_defaults(world, resource)
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        read = _read(properties)
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        values = _read_properties(properties)
         properties.check()
-        resource.properties.update(read)
-        _only_default(world, resource)
+        resource.properties.update(values)
+        _clear_other_defaults(world, resource)
 
-    def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        if world.store.count_inside(resource):
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        if world.store.count_in_project(resource):
             raise dependency("project can't be deleted due to the presence of resources")
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.properties(world, resource)
 
 
-def _read(properties: Reader) -> Json:
+def _read_properties(properties: BodyReader) -> Json:
     return {
         "description": properties.text("description"),
         "default": properties.flag("default") or False,
@@ -48,7 +48,7 @@ def _read(properties: Reader) -> Json:
     }
 
 
-def _only_default(world: World, resource: Resource) -> None:
+def _clear_other_defaults(world: World, resource: Resource) -> None:
     """A client has at most one default project."""
     if not resource.properties["default"]:
         return

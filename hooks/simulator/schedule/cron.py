@@ -9,7 +9,7 @@ from typing import NamedTuple
 _LIMITS = ((0, 59), (0, 23), (1, 31), (1, 12), (0, 7))
 _NAMES = ("", "", "", "jan feb mar apr may jun jul aug sep oct nov dec", "sun mon tue wed thu fri sat")
 _ITEM = re.compile(r"(?:\*|([0-9]{1,2})(?:-([0-9]{1,2}))?)(?:/([1-9][0-9]?))?")
-_DAYS_AHEAD = 8 * 366
+_MAX_DAYS_AHEAD = 8 * 366
 """The longest gap between two leap days."""
 
 
@@ -19,31 +19,31 @@ class Cron(NamedTuple):
     days: list[int]
     months: list[int]
     weekdays: list[int]
-    either: bool
+    day_or_weekday: bool
     """Both the days and the weekdays are limited, so one of the two is enough."""
 
-    def after(self, moment: datetime) -> datetime | None:
+    def next_after(self, moment: datetime) -> datetime | None:
         """Returns the next time, or None if there is none, as for February 30."""
         midnight = moment.replace(hour=0, minute=0, second=0, microsecond=0)
-        for day in filter(self._has, (midnight + timedelta(days=ahead) for ahead in range(_DAYS_AHEAD))):
+        for day in filter(self._matches_day, (midnight + timedelta(days=ahead) for ahead in range(_MAX_DAYS_AHEAD))):
             times = (day.replace(hour=hour, minute=minute) for hour in self.hours for minute in self.minutes)
-            if found := next((one for one in times if one > moment), None):
+            if found := next((time for time in times if time > moment), None):
                 return found
         return None
 
-    def _has(self, day: datetime) -> bool:
-        fits = (day.day in self.days, any(one % 7 == day.isoweekday() % 7 for one in self.weekdays))
-        return day.month in self.months and (any(fits) if self.either else all(fits))
+    def _matches_day(self, day: datetime) -> bool:
+        matches = (day.day in self.days, any(weekday % 7 == day.isoweekday() % 7 for weekday in self.weekdays))
+        return day.month in self.months and (any(matches) if self.day_or_weekday else all(matches))
 
 
 def parse(text: str) -> Cron:
     """Raises ValueError for an invalid expression."""
     fields = text.lower().split()
-    minutes, hours, days, months, weekdays = (_values(*one) for one in zip(fields, _LIMITS, _NAMES, strict=True))
+    minutes, hours, days, months, weekdays = (_parse_field(*spec) for spec in zip(fields, _LIMITS, _NAMES, strict=True))
     return Cron(minutes, hours, days, months, weekdays, not (fields[2].startswith("*") or fields[4].startswith("*")))
 
 
-def _values(field: str, limits: tuple[int, int], names: str) -> list[int]:
+def _parse_field(field: str, limits: tuple[int, int], names: str) -> list[int]:
     for number, name in enumerate(names.split(), limits[0]):
         field = field.replace(name, str(number))
     found: set[int] = set()

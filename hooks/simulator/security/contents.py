@@ -8,24 +8,24 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.simulator.api import ApiRequest, endpoint
-from hooks.simulator.calls import stamp
+from hooks.simulator.calls import format_time
 from hooks.simulator.collection import Collection
 from hooks.simulator.errors import ApiError, not_found, not_settled, wrong_state
 from hooks.simulator.resource import Json, Kind, Resource
-from hooks.simulator.rules import Draft, Rules
+from hooks.simulator.rules import CreateRequest, KindRules
 from hooks.simulator.security.kms import KMS
-from hooks.simulator.validation import Reader
+from hooks.simulator.validation import BodyReader
 from hooks.simulator.world import World
 
 KEY = Kind("KMSKey", "keys", "key", KMS, KMS.provider, inner=True)
 KMIP = Kind("KMIP", "kmip", "kmip", KMS, KMS.provider, settled="CertificateAvailable", inner=True)
 
 
-class KeyRules(Rules):
+class KeyRules(KindRules):
     kind = KEY
     delete_body = True
 
-    def draft(self, world: World, draft: Draft) -> Json:
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
         algorithm = draft.properties.choice("algorithm", ("Aes", "Rsa"))
         pair = algorithm == "Rsa"
         return {
@@ -35,56 +35,61 @@ class KeyRules(Rules):
             "type": "Asymmetric" if pair else "Symmetric",
         }
 
-    def extras(self, resource: Resource) -> Json:
+    def extra_fields(self, resource: Resource) -> Json:
         return {"keyId": resource.id}
 
 
-class KMIPRules(Rules):
+class KMIPRules(KindRules):
     kind = KMIP
     delete_body = True
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
         resource.hidden["serial"] = world.ids.hex(32)
 
-    def extras(self, resource: Resource) -> Json:
-        return {"id": resource.id, "type": "Kmip", "creationDate": stamp(resource.created)}
+    def extra_fields(self, resource: Resource) -> Json:
+        return {"id": resource.id, "type": "Kmip", "creationDate": format_time(resource.created)}
 
 
-class Flat(Collection):
+class FlatBodyCollection(Collection):
     """The API of one of the two kinds."""
 
-    def create(self, request: ApiRequest) -> Response:
-        service = self._parent(request)
+    def handle_create(self, request: ApiRequest) -> Response:
+        service = self._find_parent(request)
         if service is not None and not service.settled:
             raise not_settled(KMS.typology)
-        body = {"metadata": {"name": Reader(request.body).text("name")}, "properties": request.body}
-        resource, thin = self.make(service, body, request.query, request.client), self.world.quirks.thin_create
+        body = {"metadata": {"name": BodyReader(request.body).text("name")}, "properties": request.body}
+        resource, thin = (
+            self.create_resource(service, body, request.query, request.client),
+            self.world.quirks.thin_create,
+        )
         if thin in ("noBody", "204"):
             return Response(status_code=204 if thin == "204" else 201)
         return JSONResponse(self.body(resource), 201)
 
-    def replace(self, request: ApiRequest) -> Response:
-        resource, sent = self.find(request), Reader(request.body)
-        name = sent.text("name", required=True) or ""
-        sent.check()
+    def handle_update(self, request: ApiRequest) -> Response:
+        resource, reader = self.find(request), BodyReader(request.body)
+        name = reader.text("name", required=True) or ""
+        reader.check()
         if not resource.settled:
             raise wrong_state()
         resource.name = name
         return JSONResponse(self.body(resource))
 
     def body(self, resource: Resource) -> Json:
-        return self.rules.extras(resource) | {"name": resource.name, "status": resource.state} | resource.properties
+        return (
+            self.rules.extra_fields(resource) | {"name": resource.name, "status": resource.state} | resource.properties
+        )
 
-    def _item(self, resource: Resource) -> Json:
+    def _list_entry(self, resource: Resource) -> Json:
         return self.body(resource)
 
 
-class Endpoints(Flat):
+class KmipCollection(FlatBodyCollection):
     def routes(self) -> list[Route]:
-        download = endpoint(self.world, f"{self.kind.pattern}/{{kmip}}/download", {"GET": self.download})
+        download = endpoint(self.world, f"{self.kind.pattern}/{{kmip}}/download", {"GET": self.handle_download})
         return [*super().routes(), download]
 
-    def download(self, request: ApiRequest) -> Response:
+    def handle_download(self, request: ApiRequest) -> Response:
         """The texts look like PEM, but no program can use them."""
         resource = self.find(request)
         if not resource.settled:
@@ -94,11 +99,11 @@ class Endpoints(Flat):
         texts = {name: f"-----BEGIN {label}-----\n{content}\n-----END {label}-----\n" for name, label in labels.items()}
         return JSONResponse(texts)
 
-    def remove(self, request: ApiRequest) -> Response:
-        response = super().remove(request)
+    def handle_delete(self, request: ApiRequest) -> Response:
+        response = super().handle_delete(request)
         if self.world.quirks.kmip_delete_errs:
             raise ApiError(500, "Internal Server Error")
         return response
 
-    def _deleted_but_shown(self, resource: Resource, request: ApiRequest) -> bool:
+    def _is_deleted_but_visible(self, resource: Resource, request: ApiRequest) -> bool:
         return not resource.alive

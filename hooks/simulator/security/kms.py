@@ -9,50 +9,50 @@ from hooks.simulator.api import ApiRequest, locate
 from hooks.simulator.collection import Collection
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Json, Kind, Resource
-from hooks.simulator.rules import Draft, Rules
-from hooks.simulator.validation import PERIODS, Reader
+from hooks.simulator.rules import CreateRequest, KindRules
+from hooks.simulator.validation import PERIODS, BodyReader
 from hooks.simulator.world import World
 
 KMS = Kind("KMS", "kms", "kms", PROJECT, "Aruba.Security")
 
 
-class KMSRules(Rules):
+class KMSRules(KindRules):
     kind = KMS
     regional = True
-    owned = False
+    shows_owner = False
     deleted_flag = "ignoreDeletedStatus"
-    puts = 202
+    put_status = 202
     delete_body = True
-    parts = ("KMSKey", "KMIP")
+    blocking_kinds = ("KMSKey", "KMIP")
 
-    def draft(self, world: World, draft: Draft) -> Json:
-        return {"billingPeriod": draft.properties.choice("billingPeriod", _periods(world), "Hour")}
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        return {"billingPeriod": draft.properties.choice("billingPeriod", _billing_periods(world), "Hour")}
 
-    def failure(self, world: World, resource: Resource) -> str | None:
+    def failure_reason(self, world: World, resource: Resource) -> str | None:
         return "Ecommerce" if world.quirks.kms_order_fails else None
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        period = properties.choice("billingPeriod", _periods(world), resource.properties["billingPeriod"])
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        period = properties.choice("billingPeriod", _billing_periods(world), resource.properties["billingPeriod"])
         properties.check()
         resource.properties["billingPeriod"] = period
 
 
-def _periods(world: World) -> frozenset[str]:
+def _billing_periods(world: World) -> frozenset[str]:
     return frozenset({"Hour"}) if world.quirks.kms_hourly_only else PERIODS
 
 
-class Services(Collection):
+class KmsCollection(Collection):
     def body(self, resource: Resource) -> Json:
         body = super().body(resource)
         del body["metadata"]["createdUser"], body["metadata"]["updatedUser"]
         return body
 
-    def remove(self, request: ApiRequest) -> Response:
+    def handle_delete(self, request: ApiRequest) -> Response:
         service = locate(self.world, request, self.kind)
         ignored = service.hidden.get("ignoredDeletes", 0)
         if ignored >= self.world.quirks.kms_ignores_deletes or not service.settled:
-            return super().remove(request)
-        self.rules.removable(self.world, service, request.query)
+            return super().handle_delete(request)
+        self.rules.check_deletable(self.world, service, request.query)
         service.hidden["ignoredDeletes"] = ignored + 1
-        lifecycle.begin(self.world, service, "Deleting", "delete")
+        lifecycle.begin_transition(self.world, service, "Deleting", "delete")
         return JSONResponse(self.body(service), 202)

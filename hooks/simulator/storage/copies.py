@@ -6,33 +6,33 @@ from typing import ClassVar
 
 from hooks.simulator.errors import not_settled
 from hooks.simulator.resource import Resource
-from hooks.simulator.rules import Draft, Rules
+from hooks.simulator.rules import CreateRequest, KindRules
 from hooks.simulator.storage.volume import VOLUME
-from hooks.simulator.validation import PERIODS, Reader, resolve
+from hooks.simulator.validation import PERIODS, BodyReader, resolve_uri
 from hooks.simulator.world import World
 
 
-class CopyRules(Rules):
+class CopyRules(KindRules):
     source: ClassVar[str]  # the property that names the volume
     periods: ClassVar[frozenset[str]] = PERIODS
     regional = True
     deleted_flag = "includeDeleted"
-    puts = 202
+    put_status = 202
     delete_body = True
 
-    def volume(self, world: World, draft: Draft) -> Resource:
+    def require_volume(self, world: World, draft: CreateRequest) -> Resource:
         """Returns the volume of a create. Raises an error if the request is invalid or the volume is not ready."""
         uri = draft.properties.uri(self.source, required=True)
         draft.check()
-        volume = resolve(world, draft.project, VOLUME, uri, self.source)
+        volume = resolve_uri(world, draft.project, VOLUME, uri, self.source)
         if volume is None or not volume.settled:
             raise not_settled(self.source)
         return volume
 
-    def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        resource.hidden["volume"] = self.volume(world, draft)
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        resource.hidden["volume"] = self.require_volume(world, draft)
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         period = properties.choice("billingPeriod", self.periods, resource.properties["billingPeriod"])
         properties.check()
         resource.properties["billingPeriod"] = period

@@ -11,14 +11,14 @@ from hooks.simulator.world import World
 
 def volume(world: World, resource: Resource) -> Json:
     """Links to the server that uses the volume."""
-    others = copies(world, resource, "Snapshot", "Backup") if world.quirks.volume_links_copies else []
-    return {"linkedResources": wire.users(world, resource, others)} | resource.properties
+    others = copies_of(world, resource, "Snapshot", "Backup") if world.quirks.volume_links_copies else []
+    return {"linkedResources": wire.user_links(world, resource, others)} | resource.properties
 
 
-def copies(world: World, volume: Resource, *kinds: str) -> list[Resource]:
+def copies_of(world: World, volume: Resource, *kinds: str) -> list[Resource]:
     """Returns the existing snapshots or backups of a volume."""
-    found = [one for kind in kinds for one in world.store.children(volume.project, kind)]
-    return [one for one in found if one.hidden.get("volume") is volume]
+    found = [copy for kind in kinds for copy in world.store.children(volume.project, kind)]
+    return [copy for copy in found if copy.hidden.get("volume") is volume]
 
 
 def snapshot(world: World, resource: Resource) -> Json:
@@ -28,8 +28,8 @@ def snapshot(world: World, resource: Resource) -> Json:
 
 def backup(world: World, resource: Resource) -> Json:
     source: Resource = resource.hidden["volume"]
-    shown = {"uri": wire.uri(world, source), "name": source.name, "bootable": source.properties["bootable"]}
-    return {"sourceVolume": shown} | resource.properties
+    reference = {"uri": wire.uri(world, source), "name": source.name, "bootable": source.properties["bootable"]}
+    return {"sourceVolume": reference} | resource.properties
 
 
 def backup_data(resource: Resource) -> Json:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from hooks.simulator.resource import Json, Resource
-from hooks.simulator.rules import Draft
+from hooks.simulator.rules import CreateRequest
 from hooks.simulator.storage import responses
 from hooks.simulator.storage.copies import CopyRules
 from hooks.simulator.storage.errors import orphan_snapshot
@@ -18,13 +18,13 @@ class SnapshotRules(CopyRules):
     kind = SNAPSHOT
     source = "volume"
 
-    def draft(self, world: World, draft: Draft) -> Json:
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
         period = draft.properties.choice("billingPeriod", PERIODS)
-        volume = self.volume(world, draft)
+        volume = self.require_volume(world, draft)
         copied = {name: volume.properties[name] for name in ("sizeGb", "dataCenter", "type", "bootable")}
         return {"billingPeriod": period, **copied}
 
-    def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         if not resource.hidden["volume"].alive:
             raise orphan_snapshot()
 

@@ -9,10 +9,10 @@ from hooks.simulator import lifecycle
 from hooks.simulator.errors import not_settled
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Done, Json, Kind, Resource
-from hooks.simulator.rules import Draft, Rules
+from hooks.simulator.rules import CreateRequest, KindRules
 from hooks.simulator.storage import responses
 from hooks.simulator.storage.errors import FIXED_TYPE, FIXED_ZONE, SHRINK, has_snapshots
-from hooks.simulator.validation import PERIODS, ZONES, Reader, resolve
+from hooks.simulator.validation import PERIODS, ZONES, BodyReader, resolve_uri
 from hooks.simulator.world import World
 
 VOLUME = Kind("BlockStorage", "blockStorages", "blockStorage", PROJECT, "Aruba.Storage", settled="NotUsed")
@@ -34,20 +34,20 @@ IMAGES = frozenset(
     }
 )
 TYPES = ("Standard", "Performance")
-LARGEST = 16384
+MAX_SIZE_GB = 16384
 
 
-class VolumeRules(Rules):
+class VolumeRules(KindRules):
     kind = VOLUME
     regional = True
     deleted_flag = "includeDeleted"
-    puts = 202
+    put_status = 202
     delete_body = True
 
-    def draft(self, world: World, draft: Draft) -> Json:
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
         properties = draft.properties
         for name, kind in (("snapshot", SNAPSHOT), ("backup", BACKUP)):
-            source = resolve(world, draft.project, kind, properties.uri(name), name)
+            source = resolve_uri(world, draft.project, kind, properties.uri(name), name)
             if source is not None and not source.settled:
                 raise not_settled(name)
         zone = properties.choice("dataCenter", ZONES, "")
@@ -59,33 +59,33 @@ class VolumeRules(Rules):
             **_read_image(properties),
         }
 
-    def pace(self, resource: Resource) -> str:
+    def create_operation(self, resource: Resource) -> str:
         return "createBootable" if resource.properties["bootable"] else "create"
 
-    def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """The size can grow and the billing period can change. A different type or data center is an error."""
-        now = resource.properties
+        current = resource.properties
         size = properties.number("sizeGb")
-        period = properties.choice("billingPeriod", PERIODS, now["billingPeriod"])
-        if size is not None and size < now["sizeGb"]:
-            properties.note("sizeGb", SHRINK)
-        if size is not None and size > LARGEST:
-            properties.note("sizeGb", f"at most {LARGEST} GB")
-        if properties.choice("type", TYPES, now["type"]) != now["type"]:
-            properties.note("type", FIXED_TYPE)
-        if "dataCenter" in properties and properties.text("dataCenter") != now["dataCenter"]:
-            properties.note("dataCenter", FIXED_ZONE)
+        period = properties.choice("billingPeriod", PERIODS, current["billingPeriod"])
+        if size is not None and size < current["sizeGb"]:
+            properties.add_error("sizeGb", SHRINK)
+        if size is not None and size > MAX_SIZE_GB:
+            properties.add_error("sizeGb", f"at most {MAX_SIZE_GB} GB")
+        if properties.choice("type", TYPES, current["type"]) != current["type"]:
+            properties.add_error("type", FIXED_TYPE)
+        if "dataCenter" in properties and properties.text("dataCenter") != current["dataCenter"]:
+            properties.add_error("dataCenter", FIXED_ZONE)
         properties.check()
-        now |= {"sizeGb": size or now["sizeGb"], "billingPeriod": period}
+        current |= {"sizeGb": size or current["sizeGb"], "billingPeriod": period}
 
-    def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        super().removable(world, resource, query)
-        if responses.copies(world, resource, "Snapshot"):
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        super().check_deletable(world, resource, query)
+        if responses.copies_of(world, resource, "Snapshot"):
             raise has_snapshots()
 
-    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
         def delete_backups(when: datetime) -> None:
-            for backup in responses.copies(world, resource, "Backup"):
+            for backup in responses.copies_of(world, resource, "Backup"):
                 lifecycle.delete(world, backup, when)
 
         return delete_backups if world.quirks.volume_takes_backups else None
@@ -94,18 +94,18 @@ class VolumeRules(Rules):
         return responses.volume(world, resource)
 
 
-def _read_size(properties: Reader) -> int | None:
+def _read_size(properties: BodyReader) -> int | None:
     size = properties.number("sizeGb", required=True)
-    if size is not None and not 1 <= size <= LARGEST:
-        properties.note("sizeGb", f"1 to {LARGEST} GB are expected")
+    if size is not None and not 1 <= size <= MAX_SIZE_GB:
+        properties.add_error("sizeGb", f"1 to {MAX_SIZE_GB} GB are expected")
     return size
 
 
-def _read_image(properties: Reader) -> Json:
+def _read_image(properties: BodyReader) -> Json:
     """An image requires a bootable volume."""
     bootable, image = properties.flag("bootable") or False, properties.text("image") or None
     if image and image not in IMAGES:
-        properties.note("image", f"image '{image}' not found")
+        properties.add_error("image", f"image '{image}' not found")
     if image and not bootable:
-        properties.note("image", "an image needs bootable to be true")
+        properties.add_error("image", "an image needs bootable to be true")
     return {"bootable": bootable, "image": image}

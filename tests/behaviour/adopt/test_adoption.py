@@ -214,8 +214,8 @@ async def test_two_objects_adopt_one_resource_at_the_same_time(kind: str) -> Non
         await asyncio.gather(system.apply(one), system.apply(other))
         await asyncio.sleep(70)
         status = [(await shown(system, kind, space))["status"] for space in ("default", "team-b")]
-        assert sorted(one["phase"] for one in status) == ["Active", "Failed"], [one["message"] for one in status]
-        [loser] = [one for one in status if one["phase"] == "Failed"]
+        assert sorted(item["phase"] for item in status) == ["Active", "Failed"], [item["message"] for item in status]
+        [loser] = [item for item in status if item["phase"] == "Failed"]
         assert loser.get("resourceID") is None
         assert resource in loser["message"]
         assert kinds.name(kind) in loser["message"]
@@ -263,7 +263,7 @@ async def test_two_objects_of_one_name_are_created_at_the_same_time(kind: str) -
         await asyncio.gather(system.apply(item), system.apply(other))
         await asyncio.sleep(90)
         status = [(await shown(system, kind, space))["status"] for space in ("default", "team-b")]
-        ids = [one["resourceID"] for one in status if one["phase"] == "Active"]
+        ids = [entry["resourceID"] for entry in status if entry["phase"] == "Active"]
         exclusive = any(field.exclusive and field.name in item["spec"] for field in kinds.KINDS[kind].references)
         if exclusive or kind in ("KaaS", "Subnet"):  # only one of them can have the volume, the address or the range
             assert len(ids) == 1

@@ -475,7 +475,7 @@ async def test_one_name_in_two_namespaces_with_adoption_by_name(kind: str, polic
         await asyncio.sleep(150)
         made = {row["id"] for row in await kinds.ever(system, kind)}
         has = [(await shown(system, kind, space))["status"].get("resourceID") for space in ("default", "team-b")]
-        taken = [one for one in has if one]
+        taken = [entry for entry in has if entry]
         assert set(taken) == made
         assert len(taken) == len(set(taken))
         for space, resource in zip(("default", "team-b"), has, strict=True):

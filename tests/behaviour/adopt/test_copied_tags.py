@@ -35,7 +35,7 @@ async def copied(system: System, kind: str, name: str = "") -> str:
 
 
 async def remains(system: System, resource: str) -> bool:
-    return resource in {one["id"] for one in await system.resources()}
+    return resource in {item["id"] for item in await system.resources()}
 
 
 @pytest.mark.quick

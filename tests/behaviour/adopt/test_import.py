@@ -16,7 +16,7 @@ async def test_an_imported_project_is_adopted_without_a_write() -> None:
     async with running_system() as system:
         foreign = await make_foreign_project(system.cloud)
         made, items = await imported(system, foreign.project)
-        assert made.left == ()
+        assert made.skipped == ()
         assert {item["kind"] for item in items} == set(system.plurals)
         assert len(items) == len(await system.resources())
         await check_adoption(system, items)
@@ -31,8 +31,8 @@ async def test_an_import_takes_over_resources_of_a_lost_cluster() -> None:
         system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
         (project,) = await system.resources("Project")
         made, items = await imported(system, project["id"])
-        assert (len(made.left), items) == (len(await system.resources()), [])
+        assert (len(made.skipped), items) == (len(await system.resources()), [])
         made, items = await imported(system, project["id"], take_over=True)
-        assert made.left == ()
+        assert made.skipped == ()
         assert not any("k8s-" in tag for item in items for tag in item["spec"].get("tags", ()))
         await check_adoption(system, items)

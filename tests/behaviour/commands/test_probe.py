@@ -16,9 +16,9 @@ from hooks.__main__ import main
 from hooks.aruba.settings import Settings
 from hooks.cli import probe
 from hooks.cli.probe.extras import TRIALS
-from hooks.cli.probe.findings import ASSUMPTIONS, shape
+from hooks.cli.probe.findings import ASSUMPTIONS, anonymize
 from hooks.http import AsyncClient
-from hooks.simulator import ADMIN, FAST, Simulator
+from hooks.simulator import ADMIN_PATH, FAST, Simulator
 from tests.support.foreign_project import make_foreign_project
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
@@ -120,7 +120,7 @@ class Cloud(Loopback):
         probe.add_arguments(parser)
         args = parser.parse_args([f"--journal={self.journal}", f"--report={self.report}", *words])
         settings = Settings.load({}, {}, ENVIRON).settings
-        self.task = asyncio.create_task(probe.probe(args, settings, self.http, LoopClock(), self.connect))
+        self.task = asyncio.create_task(probe.run_probe(args, settings, self.http, LoopClock(), self.connect))
         await asyncio.wait([self.task])
         return None if self.task.cancelled() else self.task.result()
 
@@ -128,10 +128,10 @@ class Cloud(Loopback):
         return AsyncClient(transport=self, base_url=access.server)
 
     async def quirks(self, quirks) -> None:
-        (await self.http.post(f"{ADMIN}/quirks", json=quirks)).raise_for_status()
+        (await self.http.post(f"{ADMIN_PATH}/quirks", json=quirks)).raise_for_status()
 
     async def resources(self):
-        rows = (await self.http.get(f"{ADMIN}/state")).json()["resources"]
+        rows = (await self.http.get(f"{ADMIN_PATH}/state")).json()["resources"]
         return [row for row in rows if row.get("state") != "Deleted"]
 
     def having(self, verdict: str) -> dict[str, str]:
@@ -149,7 +149,7 @@ async def test_the_simulator_confirms_every_assumption_and_the_report_identifies
     assert cloud.having("confirmed").keys() == ASSUMPTIONS.keys() - MANAGED - OF_TRIALS
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{16}|probe|ssh-|aruba-local|ARU-", cloud.report.read_text())
-    assert not [one for one in cloud.writes if re.search(rb'"(default|preset)": ?true', one.content)]
+    assert not [write for write in cloud.writes if re.search(rb'"(default|preset)": ?true', write.content)]
 
 
 @pytest.mark.quick
@@ -164,7 +164,9 @@ async def test_by_default_it_only_reads_and_a_trial_leaves_other_projects_alone(
     assert cloud.having("confirmed"), "a probe that saw nothing keeps the earlier report"
     assert await cloud.probe("--network") == 0
     assert [row["id"] for row in await cloud.resources()] == [row["id"] for row in before]
-    assert not [one for one in cloud.writes[sent:] if re.search(f"{world.project}|Storage|cloudServers", one.url.path)]
+    assert not [
+        write for write in cloud.writes[sent:] if re.search(f"{world.project}|Storage|cloudServers", write.url.path)
+    ]
 
 
 @pytest.mark.parametrize(("key", "quirk"), QUIRKS, ids=str)
@@ -229,7 +231,7 @@ def test_it_asks_first_and_keeps_an_old_journal(tmp_path, monkeypatch, capsys):
 
 def test_the_shape_of_a_response_has_no_values():
     body = {"name": "shop", "10.0.0.1": 1, "size": 20, "state": "Active", "type": "a b", "uri": "/projects/1/vpcs/2"}
-    assert shape([body, body]) == [{"name": "…", "size": 0, "state": "Active", "type": "…", "uri": "…/vpcs/…"}]
+    assert anonymize([body, body]) == [{"name": "…", "size": 0, "state": "Active", "type": "…", "uri": "…/vpcs/…"}]
 
 
 async def test_the_simulator_can_replay_a_report(tmp_path):
@@ -242,9 +244,11 @@ async def test_the_simulator_can_replay_a_report(tmp_path):
     seen = having(report, "contradicted")
     again = Cloud(tmp_path)
     for key, words in seen.items():
-        quirks = [quirk for known, quirk in QUIRKS + MANAGED_QUIRKS + [one[1:] for one in TRIAL_QUIRKS] if known == key]
+        quirks = [
+            quirk for known, quirk in QUIRKS + MANAGED_QUIRKS + [quirk[1:] for quirk in TRIAL_QUIRKS] if known == key
+        ]
         assert quirks, f"no quirk for {key}"
-        await again.quirks(next((one for one in quirks if str(*one.values()) in words), quirks[0]))
+        await again.quirks(next((quirk for quirk in quirks if str(*quirk.values()) in words), quirks[0]))
     skipped = having(report, "not tried").keys()
     usual = "--managed" if MANAGED - skipped else "--billable"
     await again.probe(*(["--trial", *TRIALS] if OF_TRIALS - skipped else [usual]))
@@ -257,7 +261,7 @@ async def test_the_simulator_can_replay_a_report(tmp_path):
 def members(shapes, path: str = "") -> set[str]:
     """Returns the paths of all members."""
     if isinstance(shapes, list):
-        return {one for item in shapes for one in members(item, path)}
+        return {member for item in shapes for member in members(item, path)}
     if isinstance(shapes, dict):
-        return {one for name, item in shapes.items() for one in members(item, f"{path}.{name}")} | {path}
+        return {member for name, item in shapes.items() for member in members(item, f"{path}.{name}")} | {path}
     return {path}

@@ -11,12 +11,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 import trustme
 
-from hooks.cli.probe.clusters import UNREACHED, expiry
-from hooks.clock import seeded
+from hooks.cli.probe.clusters import EXIT_UNREACHABLE, login_expiry
+from hooks.clock import seeded_random
 from hooks.http import Response
-from hooks.kube.kubeconfig import Access
+from hooks.kube.kubeconfig import RestConfig
 from hooks.local.kubernetes import KubernetesApi
-from hooks.simulator import ADMIN, REALISTIC, Simulator
+from hooks.simulator import ADMIN_PATH, REALISTIC, Simulator
 from tests.behaviour.commands.test_probe import MANAGED, MANAGED_QUIRKS, Cloud
 from tests.support.time import LoopClock
 
@@ -26,7 +26,7 @@ class WithCluster(Cloud):
 
     def __init__(self, folder, kill_at=0, exit_code=0, shift=timedelta(0)) -> None:
         super().__init__(folder, kill_at)
-        self.hosts["kaas.test"] = KubernetesApi(LoopClock(), seeded(1)).app
+        self.hosts["kaas.test"] = KubernetesApi(LoopClock(), seeded_random(1)).app
         self.exit_code, self.shift = exit_code, shift
 
     async def login(self, life=timedelta(days=30)) -> None:
@@ -37,7 +37,7 @@ class WithCluster(Cloud):
             "context": {"cluster": "x", "user": "x"},
         }
         whole = {"current-context": "x"} | {f"{name}s": [{"name": "x", name: one}] for name, one in parts.items()}
-        (await self.http.post(f"{ADMIN}/kubeconfig", json={"content": json.dumps(whole)})).raise_for_status()
+        (await self.http.post(f"{ADMIN_PATH}/kubeconfig", json={"content": json.dumps(whole)})).raise_for_status()
 
     async def handle_async_request(self, request):
         response = await super().handle_async_request(request)
@@ -68,7 +68,7 @@ async def test_all_is_confirmed_in_time_and_nothing_shows_a_password_or_a_login(
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|kaas\.test|ARU-", cloud.report.read_text())
     assert not re.search(r"aA1!|x\.eyJ", "".join(capsys.readouterr()))
-    assert not [one for one in cloud.writes if re.search("Storage|cloudServers", one.url.path)]
+    assert not [write for write in cloud.writes if re.search("Storage|cloudServers", write.url.path)]
 
 
 @pytest.mark.parametrize("first", range(8))
@@ -84,7 +84,7 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, first):
 
 
 async def test_what_only_a_cluster_or_a_clock_can_show(tmp_path):
-    cloud = WithCluster(tmp_path, exit_code=UNREACHED, shift=timedelta(hours=2))
+    cloud = WithCluster(tmp_path, exit_code=EXIT_UNREACHABLE, shift=timedelta(hours=2))
     await cloud.login(timedelta(hours=8))
     assert await cloud.probe("--managed") == 1
     seen = {"date-zone": "+2.0 hours", "kubeconfig-life": "8 hours", "pods-reach": "no connection"}
@@ -100,7 +100,7 @@ async def test_a_pod_that_fails_for_another_reason_proves_nothing(tmp_path):
 async def test_a_cleanup_after_a_kill_at_later_writes_leaves_nothing(tmp_path):
     first = Cloud(tmp_path)
     await first.probe("--managed")
-    paths = [one.url.path for one in first.writes]
+    paths = [write.url.path for write in first.writes]
     for kill_at in [number for number, path in enumerate(paths, 1) if re.search("/dbaas|/kaas", path)][::4]:
         cloud = Cloud(tmp_path, kill_at)
         assert await cloud.probe("--managed") is None
@@ -111,7 +111,7 @@ async def test_a_cleanup_after_a_kill_at_later_writes_leaves_nothing(tmp_path):
 async def test_reading_settles_what_existing_resources_show(tmp_path):
     first = Cloud(tmp_path)
     await first.probe("--managed")
-    cloud = Cloud(tmp_path, kill_at=[one.url.path.endswith("/kaas") for one in first.writes].index(True) + 1)
+    cloud = Cloud(tmp_path, kill_at=[write.url.path.endswith("/kaas") for write in first.writes].index(True) + 1)
     await cloud.probe("--managed")
     await asyncio.sleep(10)
     assert (await cloud.probe(), len(cloud.writes)) == (0, cloud.kill_at)
@@ -127,5 +127,5 @@ async def test_reading_settles_what_existing_resources_show(tmp_path):
 def test_the_end_of_a_certificate(year):
     end = datetime(year, 3, 4, 5, 6, 7, tzinfo=UTC)
     pem = trustme.CA().issue_cert("admin.test", not_after=end).cert_chain_pems[0].bytes()
-    assert expiry(Access("", certificate=pem)) == end
-    assert [expiry(Access("", token=token)) for token in ("", "opaque", "a.b.c", "a.W10.c")] == [None] * 4
+    assert login_expiry(RestConfig("", certificate=pem)) == end
+    assert [login_expiry(RestConfig("", token=token)) for token in ("", "opaque", "a.b.c", "a.W10.c")] == [None] * 4

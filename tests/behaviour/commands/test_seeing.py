@@ -29,7 +29,7 @@ def said(capsys, monkeypatch):
 @pytest.mark.quick
 async def test_why_names_a_shared_root_cause_once(said):
     async with running_system() as system:
-        await system.apply(*(one for one in kinds.needs("CloudServer") if one["kind"] != "VPC"))
+        await system.apply(*(need for need in kinds.needs("CloudServer") if need["kind"] != "VPC"))
         await system.apply(kinds.subject("CloudServer"), kinds.subject("VPC", tenant="ARU-000009"))
         await asyncio.sleep(20)
         text = await said(system, "why cs shop")

@@ -64,7 +64,7 @@ async def test_everything_that_a_running_server_uses_comes_back_twice():
         await system.until(system.all_active)
         writes = await system.writes()
         used = [
-            (one["kind"], one["metadata"]["name"]) for one in kinds.needs("CloudServer") if one["kind"] != "Project"
+            (need["kind"], need["metadata"]["name"]) for need in kinds.needs("CloudServer") if need["kind"] != "Project"
         ]
         for kind, name in used:
             await system.delete(kind, name)

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from hooks.simulator import ADMIN
+from hooks.simulator import ADMIN_PATH
 from tests.behaviour.commands.test_probe import Cloud
 from tests.fakes.contract.oracle import faults_of_request
 from tests.support import kinds
@@ -85,7 +85,9 @@ async def test_the_probe_reports_how_a_peering_names_its_mirror(tmp_path: Path) 
     cloud = Cloud(tmp_path)
 
     async def made(kind: str, **more: Any) -> Object:
-        return (await cloud.http.post(f"{ADMIN}/resources", json={"kind": kind, "name": "hush-hush", **more})).json()
+        return (
+            await cloud.http.post(f"{ADMIN_PATH}/resources", json={"kind": kind, "name": "hush-hush", **more})
+        ).json()
 
     place = {"projectId": (await made("Project"))["id"]}
     local, remote = await made("VPC", **place), await made("VPC", **place)

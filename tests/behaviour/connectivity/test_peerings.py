@@ -87,7 +87,7 @@ async def test_two_projects_leave_nothing(first: str) -> None:
     """The second deletion comes a minute later. The mirrors have our tags, and the create of the route has no body."""
     async with running_system() as system:
         await system.quirks(mirrorsHaveTags=True)
-        others = [one for one in kinds.needs(ROUTE) if one["metadata"]["name"] == "shop"]
+        others = [need for need in kinds.needs(ROUTE) if need["metadata"]["name"] == "shop"]
         subnet = make("Subnet", "remote", {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"})
         await up(system, *others, make("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", "other"), subnet)
         await system.quirks(thinCreate="noBody")
@@ -130,7 +130,7 @@ async def test_an_import_has_no_mirror_and_refers_to_the_right_subnets() -> None
     async with running_system() as system:
         ids = await orphaned_resources(system, *kinds.needs(ROUTE), kinds.subject(ROUTE), vpc("third"), twin)
         made, items = await imported(system, ids["Project", "shop"])
-        assert (made.left, len(items)) == ((), len(ids))
+        assert (made.skipped, len(items)) == ((), len(ids))
         [spec] = [item["spec"] for item in items if item["kind"] == ROUTE]
         assert [spec[f"{side}SubnetReference"]["name"] for side in ("local", "remote")] == ["shop", "remote"]
 

@@ -160,7 +160,7 @@ async def test_the_subnet_of_a_route_is_read_in_every_shape(shape: str) -> None:
         await system.quirks(cloudSubnet=shape)
         ids = await orphaned_resources(system, *kinds.needs("VPNRoute"), kinds.subject("VPNRoute"))
         made, items = await imported(system, ids["Project", "shop"])
-        assert (made.left, len(items)) == ((), len(ids))
+        assert (made.skipped, len(items)) == ((), len(ids))
         assert [item["spec"]["subnetReference"]["name"] for item in items if item["kind"] == "VPNRoute"] == ["shop"]
 
 

@@ -31,7 +31,7 @@ async def sources(system: System) -> list[str]:
         call["requestBody"] for call in calls if call["method"] == "POST" and call["path"].endswith("blockStorages")
     ]
     made = [body["properties"] for body in bodies if body["metadata"]["name"] == RESTORED[1]]
-    return ["/".join((one.get("snapshot") or one["backup"])["uri"].split("/")[-2:]) for one in made]
+    return ["/".join((item.get("snapshot") or item["backup"])["uri"].split("/")[-2:]) for item in made]
 
 
 @pytest.mark.quick

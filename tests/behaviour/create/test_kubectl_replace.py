@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from hooks.local.kubernetes.registry.store import Change
+from hooks.local.kubernetes.registry.store import StoreEvent
 from tests.support.apply_and_delete import all_settled, apply_all, ended, order
 from tests.support.checks import owner_tags, settled
 from tests.support.manifests import make, name_of, ref
@@ -39,7 +39,7 @@ class Replacer:
     def watch(self, item: Object, *after: int) -> None:
         self.left[item["kind"], name_of(item)] = (item, set(after))
 
-    def _see(self, table: str, change: Change) -> None:
+    def _see(self, table: str, change: StoreEvent) -> None:
         key = change.new.get("kind", ""), name_of(change.new)
         if key not in self.left or change.verb == "DELETED":
             return
@@ -172,4 +172,4 @@ async def test_the_project_is_deleted_before_a_replaced_child_has_its_labels_aga
         await asyncio.sleep(1)
         replica = system.start_hooks()
         await ended(system, within=120)
-        replica.gate.cut_off()
+        replica.limiter.cancel_all()

@@ -30,7 +30,7 @@ def changed(item: Object, **spec: Any) -> Object:
 
 
 def stored(system: System, kind: str) -> Object:
-    return next(one.properties for one in system.simulator.world.store if one.kind.name == kind)
+    return next(item.properties for item in system.simulator.world.store if item.kind.name == kind)
 
 
 async def created(system: System, kind: str, **spec: Any) -> Object:
@@ -68,7 +68,7 @@ async def test_a_basic_subnet_is_ready_with_a_warning_about_its_ignored_range() 
         message = (await created(system, "Subnet", type="Basic"))["status"]["message"]
         assert "spec.cidr is 192.168.1.0/24, the cloud has 192.168.0.0/24" in message
         await asyncio.sleep(5)
-        assert [one["message"] for one in await system.events() if one["type"] == "Warning"] == [message]
+        assert [event["message"] for event in await system.events() if event["type"] == "Warning"] == [message]
         await edit(system, "Subnet", "cidr", None)
         await system.until(lambda: up_to_date(system, "Subnet"))
         assert "message" not in await system.status("Subnet", "shop")
@@ -134,7 +134,7 @@ async def test_import_finds_all_of_it_again() -> None:
         system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
         made, items = await imported(system, (await system.resources("Project"))[0]["id"], take_over=True)
         specs = {item["kind"]: item["spec"] for item in items}
-        assert made.left == ()
+        assert made.skipped == ()
         assert {kind: {name: specs[kind].get(name) for name in spec} for kind, spec in unusual.items()} == unusual
         await check_adoption(system, items)
 

@@ -55,7 +55,9 @@ def direct(kind: str) -> list[str]:
 
 async def ids(system: System, kind: str, namespace: str) -> set[str]:
     """Returns the IDs of the subject's references in this Namespace."""
-    sent = (one for one in references(kinds.subject(kind)) if not kinds.KINDS[kind].by_name[one[0]].within)
+    sent = (
+        reference for reference in references(kinds.subject(kind)) if not kinds.KINDS[kind].by_name[reference[0]].within
+    )
     found = [(TARGETS[field], target["name"]) for field, target in sent]  # of a route's subnet, only the range is sent
     return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in found}
 
@@ -82,8 +84,8 @@ async def test_case_101_an_object_of_the_same_name_in_the_own_namespace_is_not_u
         [post] = await kinds.posts(system, kind)
         sent = f"{post['path']} {post['requestBody']}"
         there, here = await ids(system, kind, ELSEWHERE), await ids(system, kind, "default")
-        assert [one for one in there if one not in sent] == []
-        assert [one for one in here if one in sent] == []
+        assert [item for item in there if item not in sent] == []
+        assert [item for item in here if item in sent] == []
         waited = datetime.fromisoformat(post["time"]) - last_active(history, kind)
         assert 0 <= waited.total_seconds() < 2
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.manifests.samples import shortened
+from hooks.aruba.manifests.samples import shorten_references
 from tests.support import kinds
 from tests.support.checks import no_leftovers, no_refusals
 from tests.support.manifests import make, ref
@@ -18,7 +18,7 @@ Object = dict[str, Any]
 
 
 def short(item: Object) -> Object:
-    spec = shortened(kinds.KINDS[item["kind"]], item["spec"])
+    spec = shorten_references(kinds.KINDS[item["kind"]], item["spec"])
     if item["kind"] != "Project":
         spec.pop("tenant", None)
     return {**item, "spec": spec}

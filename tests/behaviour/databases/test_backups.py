@@ -147,4 +147,4 @@ async def test_a_plan_marks_the_deletion() -> None:
     async with running_system() as system:
         await with_service(system, database(), backup())
         made = await plan(system, backup(), delete=True)
-        assert [(one["kind"], one.get("irreversible")) for one in made.data["changes"]] == [(BACKUP, True)]
+        assert [(change["kind"], change.get("irreversible")) for change in made.data["changes"]] == [(BACKUP, True)]

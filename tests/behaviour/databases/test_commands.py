@@ -10,7 +10,7 @@ import pytest
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.aruba.model.marks import PASSWORD
-from hooks.cli.plan.output import Report
+from hooks.cli.plan.output import PlanReport
 from tests.support import kinds
 from tests.support.adoption import with_resource_id
 from tests.support.daily import annotate
@@ -43,13 +43,13 @@ async def test_all_are_imported_without_a_write() -> None:
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), len(await system.writes())
         made, items = await imported(system, project["id"], take_over=True)
-        assert (made.left, [one["kind"] for one in items if one["kind"] in FLAT]) == ((), [FLAT[0], *FLAT])
+        assert (made.skipped, [item["kind"] for item in items if item["kind"] in FLAT]) == ((), [FLAT[0], *FLAT])
         meta = {"name": "adopted", "annotations": {ADOPTION_GRANTS: project["id"]}}
         await system.kube.post("/api/v1/namespaces", json={"apiVersion": "v1", "kind": "Namespace", "metadata": meta})
         await system.apply(*reversed(items))
         await system.until(system.all_active)
         await system.clock.sleep(400)
-        assert [one["status"].get("message") for one in await system.objects() if one["kind"] in FLAT] == [None] * 4
+        assert [obj["status"].get("message") for obj in await system.objects() if obj["kind"] in FLAT] == [None] * 4
         assert len(await system.writes()) == writes
 
 
@@ -63,7 +63,7 @@ async def test_a_plan_foresees_a_life_and_a_database_that_is_in_the_way() -> Non
         made = await plan(system, *items, delete=True)
         assert (codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
         marked = [before.split()[1] for before, line in pairwise(made.lines) if "cannot be undone" in line]
-        assert marked == [one["kind"] for one in made.data["changes"] if one.get("irreversible")]
+        assert marked == [change["kind"] for change in made.data["changes"] if change.get("irreversible")]
         assert marked == ["DBaaSDatabase", "DBaaS"]
         await by_hand(system, "DBaaSDatabase", "theirs")
         made = await plan(system, *items, delete=True)
@@ -76,7 +76,7 @@ def secret(text: str, **metadata: Any) -> dict[str, Any]:
     return head | {"stringData": {"password": text}}
 
 
-def password_changes(made: Report) -> list[str]:
+def password_changes(made: PlanReport) -> list[str]:
     shown = f"{made.lines} {made.data}"
     assert "Canary" not in shown
     assert b64encode(b"Canary").decode() not in shown

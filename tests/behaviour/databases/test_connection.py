@@ -95,7 +95,7 @@ async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() 
         await until_value(system, "password", word(2))
         await until_reason(system, GRANT, "Available")
         text = await shown(system)
-        assert [one for one in (word(), word(2), b64encode(word(2).encode()).decode()) if one in text] == []
+        assert [item for item in (word(), word(2), b64encode(word(2).encode()).decode()) if item in text] == []
         await system.delete(GRANT, "shop")
         await until_value(system, "host", None, within=120)
 

@@ -51,7 +51,7 @@ async def test_a_changed_secret_changes_the_password_once_and_keeps_the_user() -
         await set_password(system, word(2))
         await system.until(lambda: has(system, word(2)), within=25)
         await system.clock.sleep(900)
-        assert [(one["method"], one["path"].rpartition("/")[2]) for one in await system.writes(since)] == [
+        assert [(write["method"], write["path"].rpartition("/")[2]) for write in await system.writes(since)] == [
             ("PUT", "password")
         ]
         await until_reason(system, "DBaaSUser", "Available")
@@ -82,7 +82,7 @@ async def test_a_cloud_without_the_call_keeps_the_user() -> None:
         await set_password(system, word(2))
         await system.clock.sleep(900)
         ready = (await system.status("DBaaSUser", "shop"))["conditions"]
-        assert [one["status"] for one in ready if one["type"] == "Ready"] != ["True"]
+        assert [item["status"] for item in ready if item["type"] == "Ready"] != ["True"]
         assert (await has(system, word()), await kinds.deletes(system)) == (True, [])
 
 

@@ -198,7 +198,7 @@ def test_case_09_paths_with_invalid_segments_are_rejected(bad: str) -> None:
         for part in (*kind.collection.placeholders, "own"):
             ids = dict.fromkeys((*kind.collection.placeholders, "own"), "0123456789abcdef01234567") | {part: bad}
             with pytest.raises(ValueError, match="is not valid in the path"):
-                paths.item(kind.collection.at(ids), ids["own"])
+                paths.item_path(kind.collection.at(ids), ids["own"])
 
 
 @pytest.mark.quick

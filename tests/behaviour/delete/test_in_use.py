@@ -210,12 +210,12 @@ async def test_state_and_user_are_shown_within_seconds() -> None:
         await system.apply(*stack_of("full"))
         await system.until(system.all_active)
         await asyncio.sleep(3)
-        shown = {one: await _use(system, *one) for one in (*LOOSE.values(), ("BlockStorage", "shop"))}
+        shown = {item: await _use(system, *item) for item in (*LOOSE.values(), ("BlockStorage", "shop"))}
         assert set(shown.values()) == {("Used", "default/shop")}, shown
         await system.patch("CloudServer", "shop", {"spec": dict.fromkeys(LOOSE)})
         await system.until(lambda: _lets_go(system), within=20)
         await asyncio.sleep(3)
-        assert {await _use(system, *one) for one in LOOSE.values()} == {("NotUsed", None)}
+        assert {await _use(system, *item) for item in LOOSE.values()} == {("NotUsed", None)}
         await system.delete("CloudServer", "shop")
         await system.until(lambda: gone(system, "CloudServer", "shop"), within=30)
         await asyncio.sleep(3)

@@ -24,7 +24,7 @@ OTHER = {"ARUBA_CLIENT_ID": "other-account", "ARUBA_CLIENT_SECRET": "other-secre
 
 def restart(system: System, environ: dict[str, str]) -> None:
     """Replaces the webhooks by ones with other settings."""
-    system.operator.gate.cut_off()
+    system.operator.limiter.cancel_all()
     system.environ = environ
     system.operator = system.start_hooks()
 

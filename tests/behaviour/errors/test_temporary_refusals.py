@@ -73,7 +73,7 @@ async def test_case_97_ready_is_false_while_an_update_fails(kind: str, reason: s
         assert waited == sorted(waited), "once Ready is True, it stays True"
         assert [row["status"] for row in await system.writes(since)][-1] in (200, 202)
         for item, _ in history.samples:
-            types = [one["type"] for one in item["status"]["conditions"]]
+            types = [entry["type"] for entry in item["status"]["conditions"]]
             assert len(set(types)) == len(types)
             assert "Ready" in types
 

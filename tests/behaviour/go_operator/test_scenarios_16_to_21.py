@@ -131,6 +131,6 @@ async def test_s21_a_project_with_children_in_two_namespaces_is_deleted() -> Non
     asked_at = {call["path"].rsplit("/", 1)[1]: call["time"] for call in deletes}
     for call in deletes:
         inside = [row["id"] for row in history.resources if row["uri"].startswith(f"{call['path']}/")]
-        assert all(ended_at[one] <= asked_at[call["path"].rsplit("/", 1)[1]] for one in inside), call["path"]
+        assert all(ended_at[item] <= asked_at[call["path"].rsplit("/", 1)[1]] for item in inside), call["path"]
     assert deletes[0]["path"].split("/")[-2] == "cloudServers"
     assert deletes[-1]["path"].split("/")[-2] == "projects"

@@ -38,8 +38,8 @@ async def test_s01_a_new_object_passes_the_phases_to_active(kind: str) -> None:
     creating = ["Creating/ShallSynchronize", "Creating/Synchronizing"]
     assert steps(frames) == [*pending, *creating, *making, "Active/Synchronized"]
     for frame in frames:
-        true = [one for one in phases(frame.object).values() if one["status"] == "True"]
-        assert [one["message"] for one in true] == [f"{one['type']} {one['reason']} - OK" for one in true]
+        true = [phase for phase in phases(frame.object).values() if phase["status"] == "True"]
+        assert [entry["message"] for entry in true] == [f"{entry['type']} {entry['reason']} - OK" for entry in true]
     finalizer = f"metacontroller.io/compositecontroller-{PLURALS[kind]}.arubacloud.com"
     assert {tuple(frame.meta["finalizers"]) for frame in frames if frame.phase} == {(finalizer,)}
 
@@ -57,7 +57,7 @@ async def test_s02_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
             assert await standing(system, kind) == "Pending/Synchronized"
             assert f"{parent} default/{kinds.name(parent)}" in (await shown(system, kind))["status"]["message"]
             await system.until(system.all_active)
-    ready = max(first(history.of(one["kind"], one["metadata"]["name"]), "Active").at for one in kinds.needs(kind))
+    ready = max(first(history.of(need["kind"], need["metadata"]["name"]), "Active").at for need in kinds.needs(kind))
     [post] = [call for call in history.calls if creates(call, kind)]
     assert 0 < (when(post) - ready).total_seconds() < 3
 

@@ -37,7 +37,7 @@ async def test_s22_two_resources_of_one_name(kind: str) -> None:
         await asyncio.sleep(60)
         told = await shown(system, kind)
         assert condition(told, "Ready")["reason"] == "AlreadyExists"
-        assert any(one in told["status"]["message"] for one in ids)
+        assert any(entry in told["status"]["message"] for entry in ids)
         assert await system.writes(since) == []
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: absent(system, kind), within=20)
@@ -59,7 +59,7 @@ async def test_s22_two_resources_have_the_objects_owner_tag(kind: str) -> None:
         await until_standing(system, kind, "Failed/IntentionValidationFailed")
         told = await shown(system, kind)
         assert condition(told, "Ready")["reason"] == "Ambiguous"
-        assert any(one in told["status"]["message"] for one in ids)
+        assert any(entry in told["status"]["message"] for entry in ids)
         await system.admin("DELETE", f"resources/{ids[0]}")
         await system.until(lambda: _is(system, kind, ids[1]), within=120)
         changes = [call["path"] for call in await system.writes(since)]

@@ -37,7 +37,7 @@ async def test_s09_an_object_is_deleted_while_pending(kind: str) -> None:
         item = kinds.subject(kind)
         if len(kinds.needs(kind)) == 1:
             item["spec"]["projectReference"] = ref("not-yet-made")
-        await system.apply(*(one for one in kinds.needs(kind) if one["kind"] == "Project"))
+        await system.apply(*(need for need in kinds.needs(kind) if need["kind"] == "Project"))
         await system.until(system.all_active)
         await system.apply(item)
         await until_standing(system, kind, "Pending/Synchronized")

@@ -79,7 +79,7 @@ def status_of(left: Left, item: Object, ids: dict[tuple[str, str], str]) -> Obje
     for field in kinds.KINDS[item["kind"]].references:
         value = item["spec"].get(field.name)
         if field.to is not None and value:
-            found = [ids[field.to.kind, one["name"]] for one in (value if isinstance(value, list) else [value])]
+            found = [ids[field.to.kind, entry["name"]] for entry in (value if isinstance(value, list) else [value])]
             parents[field.id_field] = found if field.many else found[0]
     return {"phase": left.phase, "observedGeneration": 1, "conditions": conditions, **known, **parents}
 

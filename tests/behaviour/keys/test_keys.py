@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
-from hooks.simulator import ADMIN, REALISTIC
+from hooks.simulator import ADMIN_PATH, REALISTIC
 from tests.behaviour.commands.test_probe import Cloud
 from tests.behaviour.databases.test_connection import OUT, until_value, url, values
 from tests.support import kinds
@@ -184,13 +184,13 @@ async def test_certificate_and_key_come_from_one_download() -> None:
 async def test_plan_and_import() -> None:
     async with running_system() as system:
         items = [*kinds.needs("ContainerRegistry"), kinds.subject("ContainerRegistry")]
-        items = list({(one["kind"], one["metadata"]["name"]): one for one in [*family(), *items]}.values())
+        items = list({(item["kind"], item["metadata"]["name"]): item for item in [*family(), *items]}.values())
         made = await plan(system, *items)
         assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
         await up(system, *items)
         assert codes(await plan(system, *items)) == (0, 0)
         made = await plan(system, *items, delete=True)
-        marked = {one["kind"] for one in made.data["changes"] if one.get("irreversible")}
+        marked = {change["kind"] for change in made.data["changes"] if change.get("irreversible")}
         assert (codes(made), {"KMS", "KMSKey", "KMIP", "ContainerRegistry"} - marked) == ((0, 2), set()), made.lines
 
         await by_hand(system, "KMSKey", "Old key", algorithm="Rsa")
@@ -199,19 +199,19 @@ async def test_plan_and_import() -> None:
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), await system.writes()
         made, found = await imported(system, project["id"], take_over=True)
-        assert (made.left, len(found)) == ((), len(items) + 1)
+        assert (made.skipped, len(found)) == ((), len(items) + 1)
         meta = {"name": "adopted", "annotations": {ADOPTION_GRANTS: project["id"]}}
         await system.kube.post("/api/v1/namespaces", json={"apiVersion": "v1", "kind": "Namespace", "metadata": meta})
         await up(system, *reversed(found))
         await system.clock.sleep(100)
-        assert {one["status"].get("message") for one in await system.objects()} == {None}
+        assert {obj["status"].get("message") for obj in await system.objects()} == {None}
         assert await system.writes() == writes
 
 
 async def test_the_probe_reports_the_shape_of_keys_without_their_names(tmp_path) -> None:
     cloud, place = Cloud(tmp_path), {}
     for kind in ("Project", "KMS", "KMSKey", "KMIP"):
-        made = await cloud.http.post(f"{ADMIN}/resources", json={"kind": kind, "name": "hush-hush", **place})
+        made = await cloud.http.post(f"{ADMIN_PATH}/resources", json={"kind": kind, "name": "hush-hush", **place})
         place = {"projectId": made.json()["projectId"]}
     assert (await cloud.probe(), cloud.writes) == (0, [])
     report = cloud.report.read_text()

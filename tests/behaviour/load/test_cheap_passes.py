@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from itertools import pairwise
 
-from hooks.aruba.engine.report.progress import QUIET
+from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME
 from hooks.simulator import FAST, REALISTIC
 from tests.support.apply_and_delete import apply_all, delete_all, order
 from tests.support.kubernetes_faults import FaultyKubernetes, late, straight
@@ -17,11 +17,11 @@ from tests.support.watch_events import watching
 
 def reads(system: System) -> float:
     """Returns how often the hooks have read the Kubernetes API."""
-    lines = system.operator.telemetry.metrics.page().decode().splitlines()
+    lines = system.operator.telemetry.metrics.render().decode().splitlines()
     return sum(
-        float(one.split()[-1])
-        for one in lines
-        if "kubernetes_request_duration_seconds_count{" in one and '"GET"' in one
+        float(line.split()[-1])
+        for line in lines
+        if "kubernetes_request_duration_seconds_count{" in line and '"GET"' in line
     )
 
 
@@ -55,7 +55,7 @@ async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
     async with running_system() as system:
         await system.quirks(neverSettle="Subnet")
         await system.apply(*stack_of("full"))
-        await asyncio.sleep(QUIET.total_seconds() + 35)
+        await asyncio.sleep(MESSAGE_HOLD_TIME.total_seconds() + 35)
         message = (await system.status("CloudServer", "shop"))["message"]
         assert message == "Waiting until Subnet default/shop is Active. No action is needed"
         before = reads(system)

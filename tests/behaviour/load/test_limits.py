@@ -10,17 +10,17 @@ from typing import Any
 import pytest
 
 from hooks import stack
-from hooks.aruba.credentials.access import Access
-from hooks.aruba.credentials.threads import THREADS, Threads
+from hooks.aruba.credentials.access import VaultConfig
+from hooks.aruba.credentials.threads import MAX_THREADS, ThreadedRunner
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
 from hooks.aruba.sources import VaultPort
-from hooks.clock import SystemClock, seeded
+from hooks.clock import SystemClock, seeded_random
 from hooks.edge import Server
 from hooks.http import AsyncClient
 from hooks.simulator import token_path
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import logger
+from hooks.telemetry.log import create_logger
 from hooks.telemetry.metrics import Metrics
 from tests.support import kinds
 from tests.support import system as whole
@@ -210,11 +210,11 @@ class Slow(FakeVault):
         self.go = threading.Event()
         self.busy = threading.Semaphore(0)
 
-    def read(self, access: Access, token: str, tenant: str) -> tuple[str, str]:
+    def read_api_key(self, config: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
         if tenant != "quick":
             self.busy.release()
             self.go.wait(20)
-        return super().read(access, token, tenant)
+        return super().read_api_key(config, token, tenant)
 
 
 @pytest.mark.real_time
@@ -232,7 +232,7 @@ async def test_case_93_a_slow_vault_does_not_block_other_calls() -> None:
         async with AsyncClient(base_url=server.url, timeout=60) as client:
             bodies = [await first_call(system, name) for name in names]
             waiting = [asyncio.ensure_future(client.post("/v2/projects/sync", json=body)) for body in bodies]
-            for _ in range(THREADS):
+            for _ in range(MAX_THREADS):
                 await asyncio.to_thread(vault.busy.acquire)
             spent = [await timed(system.clock, client.get("/healthz")) for _ in range(30)]
             spent.append(await timed(system.clock, client.post("/v2/projects/customize", json=bodies[0])))
@@ -240,31 +240,31 @@ async def test_case_93_a_slow_vault_does_not_block_other_calls() -> None:
             assert max(spent) < 2, (
                 spent
             )  # generous, since the machine may be busy; a blocked loop would take ten times as long
-            assert not any(one.done() for one in waiting)
+            assert not any(item.done() for item in waiting)
             vault.go.set()
             answers = await asyncio.gather(*waiting)
             assert {answer.status_code for answer in answers} <= {200, 429}
     finally:
         vault.go.set()
         await server.stop()
-        operator.gate.cut_off()
+        operator.limiter.cancel_all()
         await system.kubernetes.aclose()
 
 
-def served(system: System, vault: FakeVault) -> stack.Operator:
+def served(system: System, vault: FakeVault) -> stack.OperatorApp:
     """Builds the webhooks as in production: Vault is read in worker threads, in real time."""
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
     kube = AsyncClient(transport=system.net, base_url=f"http://{KUBE}")
-    telemetry = Telemetry(logger(system.log, "info", system.clock.now), Metrics("aruba"))
+    telemetry = Telemetry(create_logger(system.log, "info", system.clock.now), Metrics("aruba"))
     return assemble(
         settings,
         kube=kube,
         http=AsyncClient(transport=system.net),
         clock=system.clock,
-        chance=seeded(1),
+        chance=seeded_random(1),
         telemetry=telemetry,
-        vault=VaultPort(vault, Threads()),
+        vault=VaultPort(vault, ThreadedRunner()),
     )
 
 

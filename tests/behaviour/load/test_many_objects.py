@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from hooks.local.metacontroller.api import Resource
-from hooks.manifests.controllers import HOOK_TIMEOUT
+from hooks.manifests.controllers import WEBHOOK_TIMEOUT
 from tests.behaviour.errors.test_every_refusal import ANSWERS
 from tests.support import system as whole
 from tests.support.apply_and_delete import all_settled
@@ -86,7 +86,7 @@ async def hung_in_time(system: System) -> None:
     """Checks that some calls got no answer and that no webhook call exceeded Metacontroller's timeout."""
     assert None in {row["status"] for row in await system.calls()}
     spent = [json.loads(line).get("ms", 0) for line in system.log.getvalue().splitlines()]
-    assert max(spent) < 1000 * HOOK_TIMEOUT
+    assert max(spent) < 1000 * WEBHOOK_TIMEOUT
 
 
 @pytest.mark.parametrize("busy", [False, True], ids=["at rest", "busy"])

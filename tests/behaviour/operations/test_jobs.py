@@ -50,12 +50,12 @@ async def until_told(system: System, text: str) -> None:
 @pytest.mark.quick
 async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None:
     [text] = [step.text for step in steps("docs/how-to/night.md") if step.file]
-    jobs = [make(JOB, one["metadata"]["name"], one["spec"]) for one in yaml.safe_load_all(text)]
+    jobs = [make(JOB, item["metadata"]["name"], item["spec"]) for item in yaml.safe_load_all(text)]
     async with running_system() as system:
         server = make("CloudServer", "shop-web", kinds.subject("CloudServer")["spec"])
         await system.apply(*jobs, *kinds.needs("CloudServer"), server)
         await system.until(lambda: all_settled(system))
-        runs = [(await system.status(JOB, one["metadata"]["name"]))["nextExecution"] for one in jobs]
+        runs = [(await system.status(JOB, job["metadata"]["name"]))["nextExecution"] for job in jobs]
         assert runs == ["2026-07-01T20:00:00Z", "2026-07-02T06:00:00Z"]
         states = [await server_after(system, hours) for hours in (11, 2, 8, 2, 48, 24, 24)]
         assert states == ["Active", "Stopped", "Stopped", "Active", "Stopped", "Stopped", "Active"]
@@ -157,7 +157,7 @@ async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
         ids = await orphaned_resources(system, *kinds.needs(JOB), kinds.subject(JOB, cron="0 9 * * *"))
         assert await server_after(system, 2) == "Stopped"
         made, items = await imported(system, ids["Project", "shop"])
-        assert (made.left, [one for one in items if "powerState" in one["spec"]]) == ((), [])
+        assert (made.skipped, [item for item in items if "powerState" in item["spec"]]) == ((), [])
         await check_adoption(system, items)
 
 
@@ -165,7 +165,9 @@ async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
 async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api() -> None:
     async with running_system() as system:
         items = (*kinds.needs(JOB), *kinds.needs("DBaaSBackup"), kinds.subject("DBaaSBackup"), once())
-        await system.apply(*{key(one): one for one in items}.values(), make(JOB, "daily", kinds.subject(JOB)["spec"]))
+        await system.apply(
+            *{key(item): item for item in items}.values(), make(JOB, "daily", kinds.subject(JOB)["spec"])
+        )
         await system.until(lambda: all_settled(system))
         await edit(system, JOB, "enabled", False)
         await system.until(lambda: up_to_date(system, JOB))
@@ -177,8 +179,8 @@ async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api(
 CRON = ("0 20 * *", "0 0 20 * * *", "60 20 * * *", "0 24 * * *", "0 0 0 * *", "0 0 * 13 *", "0 0 * * 8", "@daily", "")
 TIMES = ("2035-12-31", "2035-12-31T20:00Z", "2035-12-31T20:00:00", "2035-02-29T00:00:00Z", "2035-04-31T00:00:00Z")
 REFUSED = [
-    *(({"cron": one}, "spec.cron needs five fields") for one in CRON),
-    *(({"until": one}, "spec.until needs a valid date") for one in TIMES),
+    *(({"cron": item}, "spec.cron needs five fields") for item in CRON),
+    *(({"until": time}, "spec.until needs a valid date") for time in TIMES),
     ({"cron": None, "until": None, "at": "tomorrow"}, "spec.at needs a valid date"),
     ({"until": None}, "go together"),
     ({"at": "2035-01-01T00:00:00Z"}, "either spec.cron"),

@@ -328,8 +328,8 @@ async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_the
     monkeypatch.setattr(claims, "MANY", 1)
     async with running_system() as system:
         await start(system, network()[0], *(renamed(volume()[0], name) for name in ("first", "second", "shop")))
-        lists, listed = [], claims.Candidates.among
-        monkeypatch.setattr(claims.Candidates, "among", lambda *args: lists.append(args) or listed(*args))
+        lists, listed = [], claims.ClaimCandidates.from_objects
+        monkeypatch.setattr(claims.ClaimCandidates, "among", lambda *args: lists.append(args) or listed(*args))
         await system.delete("BlockStorage", "first")
         await asyncio.sleep(2)
         await system.delete("BlockStorage", "shop")

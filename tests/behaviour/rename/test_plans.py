@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.cli.plan import components
-from hooks.component.planning.changes import Change, Key, Verb, Wave
+from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
 from tests.support.running_system import running_system
 from tests.support.shop import KINDS, network, renamed, server, start, volume, with_references
 from tests.unit.cli.test_plan_report import codes, plan
@@ -61,9 +61,9 @@ async def test_a_rename_that_keeps_the_cloud_name_would_wait():
 def test_the_plan_of_a_component_warns_too(annotations, warnings):
     new = renamed(VOLUME, "files", **annotations)
     changes = [
-        Change(Wave(False, 0), Verb.CREATE, Key.of(new), after=new),
-        Change(Wave(True, 0), Verb.DELETE, Key.of(VOLUME), VOLUME),
+        ObjectChange(Wave(False, 0), ChangeVerb.CREATE, Key.of(new), after=new),
+        ObjectChange(Wave(True, 0), ChangeVerb.DELETE, Key.of(VOLUME), VOLUME),
     ]
     planned = SimpleNamespace(name="default/app", rights="", changes=changes, obstacles=(), notes=(), possible=True)
-    notes = components.report([planned], [], hider=None).data["notes"]
+    notes = components.build_report([planned], [], hider=None).data["notes"]
     assert ["arubacloud.com/moved-from: shop" in note for note in notes] == [True] * warnings

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.kinds.cloudserver import data_volumes
+from hooks.aruba.kinds.cloudserver import data_volume_ids
 from hooks.aruba.model.live import Live, last_segment
 from hooks.simulator import FAST, Timings
 from hooks.simulator.resource import unlink
@@ -233,7 +233,7 @@ def test_case_40_an_empty_uri_refers_to_nothing() -> None:
     """A response without links says nothing about them."""
     assert last_segment("") == ""
     assert Live({"properties": {}}).linked("elasticIps") is None
-    assert data_volumes(Live({"properties": {"linkedResources": None}})) is None
+    assert data_volume_ids(Live({"properties": {"linkedResources": None}})) is None
 
 
 async def test_case_40_another_spelling_of_uris_is_no_drift() -> None:
@@ -341,7 +341,7 @@ async def test_case_44_an_attached_volume_is_deleted() -> None:
         await system.until(lambda: _gone(system, "BlockStorage", "vol-b"), within=20)
         detach, delete = await system.writes(since)
         assert (detach["path"].endswith(ATTACH), detach["status"]) == (True, 202)
-        assert [last_segment(one["uri"]) for one in detach["requestBody"]["volumesToDetach"]] == [volume]
+        assert [last_segment(item["uri"]) for item in detach["requestBody"]["volumesToDetach"]] == [volume]
         assert (delete["method"], delete["status"]) == ("DELETE", 202)
         assert delete["path"].endswith(f"/{volume}")
         assert len((await system.status("CloudServer", "shop"))["dataVolumeIDs"]) == 1

@@ -40,7 +40,7 @@ async def _life() -> dict[str, Object]:
 
 async def put(tool: Kubectl, item: Object) -> None:
     """Installs the CRD and creates the object with its status, without an operator."""
-    definition = next(one for one in crds(discover()) if one["spec"]["names"]["kind"] == item["kind"])
+    definition = next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == item["kind"])
     await tool.ok("create", "-f", "-", stdin=definition)
     bare = {**item, "metadata": {"name": item["metadata"]["name"]}}
     await tool.ok("create", "-f", "-", stdin=bare)

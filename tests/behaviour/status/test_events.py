@@ -50,7 +50,7 @@ async def test_events_that_repeat_the_status_need_the_setting(environ: dict[str,
         await system.until(system.all_active)
         await system.delete("VPC", "shop")
         await asyncio.sleep(10)
-        told = {one["reason"] for one in await system.events() if one["involvedObject"]["kind"] == "VPC"}
+        told = {event["reason"] for event in await system.events() if event["involvedObject"]["kind"] == "VPC"}
         assert told == {"Created", "Deleting", *more}
 
 

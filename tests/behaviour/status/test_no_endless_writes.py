@@ -132,7 +132,9 @@ async def test_case_17_two_ready_statuses_do_not_replace_each_other_without_end(
     """Two replicas have each reported Active, with other times. Each call shows the version before the last write."""
     async with manual_calls("VPC", settled=True) as caller:
         shown = await caller.parent()
-        conditions = [one | {"lastTransitionTime": "2026-07-01T07:00:00Z"} for one in shown["status"]["conditions"]]
+        conditions = [
+            condition | {"lastTransitionTime": "2026-07-01T07:00:00Z"} for condition in shown["status"]["conditions"]
+        ]
         await caller.keep(shown["status"] | {"conditions": conditions})
         for _ in range(10):
             answer, shown = await caller.call("sync", shown), await caller.parent()

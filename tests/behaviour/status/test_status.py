@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from hooks.clock import seeded
-from hooks.runtime.replies import LONGEST_LAG
+from hooks.clock import seeded_random
+from hooks.runtime.replies import MAX_LAG
 from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.support import kinds
 from tests.support.checks import condition
@@ -105,7 +105,7 @@ async def test_case_12_no_error_erases_an_id_from_the_status(kind: str, finalizi
             await hand.sync()  # updates the labels for its new references; the next call sends the change
         if finalizing:
             await hand.system.delete(kind, kinds.name(kind))
-        chance = seeded(12)
+        chance = seeded_random(12)
         lost, answered = [], 0
         for where in WHERE:
             for branch, then in BRANCHES.items():
@@ -139,7 +139,7 @@ async def test_case_12_two_calls_with_an_outdated_parent_after_a_create(kind: st
         unmarked = {**before, "status": {}, "metadata": {**before["metadata"], "annotations": {}}}
         answers = [await hand.call("sync", parent) for parent in (stale, stale, unmarked)]
         assert all(answer.code == 429 or answer.status.get("resourceID") == made for answer in answers), answers
-        await asyncio.sleep(LONGEST_LAG + 1)
+        await asyncio.sleep(MAX_LAG + 1)
         again = await hand.call("sync", stale)
         assert again.status["resourceID"] == made
         assert len(await kinds.posts(hand.system, kind)) == 1

@@ -60,8 +60,8 @@ class History:
     def _settled(self, item: Object) -> bool:
         assert self.system is not None
         self.system.simulator.world.settle()
-        made = [one for one in self.system.simulator.world.store if one.kind.name == self.kind and one.alive]
-        return any(split({"name": one.name})["name"] == item["metadata"]["name"] and one.settled for one in made)
+        made = [entry for entry in self.system.simulator.world.store if entry.kind.name == self.kind and entry.alive]
+        return any(split({"name": entry.name})["name"] == item["metadata"]["name"] and entry.settled for entry in made)
 
 
 async def with_history(kind: str) -> list[Sample]:
@@ -85,7 +85,7 @@ async def test_case_96_an_object_is_current_only_when_the_cloud_is_ready(kind: s
     assert kstatus(written[-1].item) == "Current"
     assert condition(written[0].item, "Ready")["status"] in ("False", "Unknown")
     for item, _ in written:
-        generations = {one["observedGeneration"] for one in item["status"]["conditions"]}
+        generations = {entry["observedGeneration"] for entry in item["status"]["conditions"]}
         assert generations == {item["metadata"]["generation"]}
 
 
@@ -113,7 +113,8 @@ async def test_case_96_an_edited_object_is_current_only_when_the_cloud_has_the_c
     done = verdicts.index("Current")  # a server then removes the label of what it no longer uses
     assert set(verdicts[:done]) == {"InProgress"}
     assert all(
-        one.settled and one.item["status"] == history.samples[-1].item["status"] for one in history.samples[done:]
+        sample.settled and sample.item["status"] == history.samples[-1].item["status"]
+        for sample in history.samples[done:]
     )
     assert condition(history.samples[-1].item, "Ready")["observedGeneration"] == 2
 

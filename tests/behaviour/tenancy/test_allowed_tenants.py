@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import Ages, Tenants
-from hooks.aruba.credentials.vault_reader import Lookup, Outcome
+from hooks.aruba.credentials.tenants import CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.tenant import fits
+from hooks.aruba.model.tenant import is_valid_tenant
 from hooks.http import Request, Response
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
@@ -140,7 +140,7 @@ async def test_case_3_a_forged_annotations_on_a_new_object(kind: str) -> None:
     async with two_tenants(**BY_NAMESPACE) as system:
         await say(system, "default", tenants=OWN)
         item = await kinds.prepared(system, kind)
-        system.operator.gate.cut_off()
+        system.operator.limiter.cancel_all()
         hooks = system.net.hosts[HOOKS]
         system.net.cut(HOOKS)
         await system.apply(item)
@@ -251,8 +251,8 @@ async def test_case_3_b_an_invalid_tenant_that_bypassed_the_schema_is_not_used(k
 
 def test_case_3_b_valid_and_invalid_tenant_names() -> None:
     """Everybody who builds a path from a tenant uses this rule."""
-    assert [name for name in (*PATHS, "a..b", "..", ".a", "-a", "a/b", "a\n", "ä") if fits(name)] == []
-    assert all(fits(name) for name in ("", "ARU-000001", "t-100", "a.b_c-D", "9", "x" * 127))
+    assert [name for name in (*PATHS, "a..b", "..", ".a", "-a", "a/b", "a\n", "ä") if is_valid_tenant(name)] == []
+    assert all(is_valid_tenant(name) for name in ("", "ARU-000001", "t-100", "a.b_c-D", "9", "x" * 127))
 
 
 @pytest.mark.parametrize("tenant", [*PATHS, "a..b", ""])
@@ -260,15 +260,15 @@ async def test_case_3_b_credentials_are_not_read_for_an_invalid_tenant(tenant: s
     """No path is built from the name."""
     asked: list[str] = []
 
-    def look(name: str) -> Lookup:
+    def look(name: str) -> VaultLookup:
         asked.append(name)
-        return Lookup(Outcome.OK, Credential("one", "s1"))
+        return VaultLookup(LookupOutcome.OK, Credential("one", "s1"))
 
-    async def at_once(call: Callable[[str], Lookup], name: str) -> Lookup:
+    async def at_once(call: Callable[[str], VaultLookup], name: str) -> VaultLookup:
         return call(name)
 
-    source = Tenants(look, Ages, LoopClock(), at_once)
-    found = await source.credential(tenant)
+    source = TenantCredentialCache(look, CacheAges, LoopClock(), at_once)
+    found = await source.get_credential(tenant)
     assert isinstance(found, Failure)
     assert (found.cause, found.sent, asked) == (Cause.CREDENTIALS, False, [])
 

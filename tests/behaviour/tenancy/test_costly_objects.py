@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 from itertools import product
 
-from hooks.aruba.engine.read.tenancy import MOST_NAMESPACES
-from hooks.aruba.model.long_form import LONGEST_LIST
+from hooks.aruba.engine.read.tenancy import MAX_NAMESPACES
+from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from tests.behaviour.load.test_cheap_passes import reads
 from tests.support import kinds
 from tests.support.crowding import Crowding
@@ -24,9 +24,9 @@ async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -
     async with running_system() as system:
         await system.apply(kinds.subject("CloudServer", subnetReferences=many))
         stored = await until_ready(system, "CloudServer", "IntentionValidationFailed")
-        assert f"spec.subnetReferences: must have at most {LONGEST_LIST} entries" in stored["status"]["message"]
+        assert f"spec.subnetReferences: must have at most {MAX_LIST_LENGTH} entries" in stored["status"]["message"]
         rules = (await Caller(system, "CloudServer", "shop").call("customize", stored, HOOKS)).body["relatedResources"]
-        assert max(len(rule["names"]) for rule in rules) == LONGEST_LIST + 1
+        assert max(len(rule["names"]) for rule in rules) == MAX_LIST_LENGTH + 1
 
 
 async def test_too_many_entries_detach_nothing_from_a_server() -> None:
@@ -37,22 +37,22 @@ async def test_too_many_entries_detach_nothing_from_a_server() -> None:
         await system.patch("CloudServer", "shop", {"spec": {"securityGroupReferences": groups}})
         await asyncio.sleep(20)
         edited = await kinds.shown(system, "CloudServer")
-        assert f"must have at most {LONGEST_LIST} entries" in edited["status"]["message"]
+        assert f"must have at most {MAX_LIST_LENGTH} entries" in edited["status"]["message"]
         assert edited["metadata"]["labels"] == shown["metadata"]["labels"]
         assert await system.writes(since) == []
 
 
 async def test_references_into_many_namespaces_cost_few_reads_and_little_time() -> None:
-    spread = [ref("net", f"missing-{number:02}") for number in range(LONGEST_LIST)]
+    spread = [ref("net", f"missing-{number:02}") for number in range(MAX_LIST_LENGTH)]
     async with running_system(environ=GRANTED) as system:
         await system.apply(kinds.subject("CloudServer", subnetReferences=spread))
         shown = await until_ready(system, "CloudServer", "ReferenceNotPermitted")
-        assert f"one object can use at most {MOST_NAMESPACES} Namespaces" in shown["status"]["message"]
+        assert f"one object can use at most {MAX_NAMESPACES} Namespaces" in shown["status"]["message"]
         await asyncio.sleep(5)
         before, began = reads(system), system.clock.monotonic()
         await Caller(system, "CloudServer", "shop").sync(HOOKS)
         missing_kinds = {field.to.kind for field in kinds.KINDS["CloudServer"].references if field.to}
-        assert reads(system) - before <= MOST_NAMESPACES + 1 + len(missing_kinds)  # one list each looks for renames
+        assert reads(system) - before <= MAX_NAMESPACES + 1 + len(missing_kinds)  # one list each looks for renames
         assert system.clock.monotonic() - began < 0.1
 
 

@@ -88,7 +88,7 @@ async def forging(kind: str, settled: bool = True, **options: Any) -> AsyncItera
 @asynccontextmanager
 async def untouched(system: System, kind: str) -> AsyncIterator[Forger]:
     """Disconnects Metacontroller, and checks at the end that nothing was sent or changed."""
-    system.operator.gate.cut_off()
+    system.operator.limiter.cancel_all()
     system.net.cut(HOOKS)
     system.start_hooks(FORGER)
     objects, resources = deepcopy(await system.objects()), await system.resources()
@@ -396,7 +396,7 @@ async def test_case_19_forged_children() -> None:
         await asyncio.sleep(70)
         system.net.cut(HOOKS)
         await system.delete("VPC", "shop")
-        system.operator.gate.cut_off()
+        system.operator.limiter.cancel_all()
         system.start_hooks(FORGER)
         forger = Forger(system, "VPC", "shop")
         theirs = await system.get("VPC", "theirs") or {}
@@ -420,7 +420,7 @@ async def test_case_3_and_19_a_forged_namespace(kind: str) -> None:
         await say(system, "default", tenants=OWN)
         await kinds.active(system, kind)
         await say(system, "default", tenants="t-900", allow_references_from=None)
-        system.operator.gate.cut_off()
+        system.operator.limiter.cancel_all()
         system.net.cut(HOOKS)
         system.start_hooks(FORGER)
         forger = Forger(system, kind, kinds.name(kind))

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from hooks.aruba.cloud.endpoint import Token
-from hooks.aruba.cloud.wire import Message
-from hooks.aruba.credentials.access import Access, Lease
+from hooks.aruba.cloud.wire import CloudRequest
+from hooks.aruba.credentials.access import VaultConfig, VaultLease
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.settings import Settings
 from hooks.http import AsyncClient
@@ -38,8 +38,8 @@ ENVIRON = {
 class VaultWithPlantedToken(FakeVault):
     """A Vault whose login returns the planted token."""
 
-    def login(self, access: Access) -> Lease:
-        lease = super().login(access)
+    def login(self, config: VaultConfig) -> VaultLease:
+        lease = super().login(config)
         return lease._replace(token=VAULT_TOKEN)
 
 
@@ -136,7 +136,7 @@ async def test_case_83_secrets_in_an_unexpected_exception_are_masked(monkeypatch
             headers = {"authorization": f"Bearer {token}", "client_secret": SECRET}
             raise RuntimeError(f"unexpected: {headers} client_secret={SECRET} {args!r}")
 
-        monkeypatch.setattr("hooks.aruba.cloud.session.Session._attempt", broken)
+        monkeypatch.setattr("hooks.aruba.cloud.session.CloudSession._attempt", broken)
         await system.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
         await system.until(lambda: _logged(system, "RuntimeError"), within=30)
         text = await emitted(system)
@@ -151,12 +151,12 @@ async def _logged(system: System, text: str) -> bool:
 def secretive() -> list[object]:
     """Returns one value of each type that contains a secret."""
     files = {"client-id": "id", "client-secret": SECRET, "hook-token": HOOK_TOKEN}
-    sent = Message("POST", "http://login", "token", {"authorization": f"Bearer {VAULT_TOKEN}"}, data={"x": SECRET})
+    sent = CloudRequest("POST", "http://login", "token", {"authorization": f"Bearer {VAULT_TOKEN}"}, data={"x": SECRET})
     return [
         Settings.load({}, files, ENVIRON).settings,
         Credential("id", SECRET),
-        Access("http://vault", role_id=ROLE, role_secret=ROLE_SECRET),
-        Lease(VAULT_TOKEN, 1.0, True),
+        VaultConfig("http://vault", role_id=ROLE, role_secret=ROLE_SECRET),
+        VaultLease(VAULT_TOKEN, 1.0, True),
         Token(VAULT_TOKEN, 0, 0),
         sent,
     ]

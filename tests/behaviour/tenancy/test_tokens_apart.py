@@ -11,8 +11,8 @@ from urllib.parse import parse_qs
 
 import pytest
 
-from hooks.aruba.cloud.session import Session
-from hooks.clock import seeded
+from hooks.aruba.cloud.session import CloudSession
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient, Request, Response
 from hooks.simulator import token_path
 from tests.support.manifests import make, project, ref
@@ -56,13 +56,13 @@ class Barrier:
 
 @pytest.fixture
 def barrier(monkeypatch: pytest.MonkeyPatch) -> Barrier:
-    made, original = Barrier(), Session._attempt
+    made, original = Barrier(), CloudSession._attempt
 
-    async def attempt(self: Session, errand: Any, token: str) -> Any:
+    async def attempt(self: CloudSession, errand: Any, token: str) -> Any:
         await made(token)
         return await original(self, errand, token)
 
-    monkeypatch.setattr(Session, "_attempt", attempt)
+    monkeypatch.setattr(CloudSession, "_attempt", attempt)
     return made
 
 
@@ -120,7 +120,7 @@ async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
         yield made
     finally:
         await system.kubernetes.aclose()
-        system.operator.gate.cut_off()
+        system.operator.limiter.cancel_all()
 
 
 def network(tenant: str, number: int) -> Object:
@@ -140,7 +140,7 @@ class Wire:
         """The client ID for each issued token."""
         self.sent: list[tuple[str, str, str]] = []
         """Token, method and path of each call to the API."""
-        self._pass_on, self._chance = system.net.handle_async_request, seeded(seed)
+        self._pass_on, self._chance = system.net.handle_async_request, seeded_random(seed)
         system.net.handle_async_request = self  # type: ignore[method-assign]
 
     async def __call__(self, request: Request) -> Response:
@@ -196,7 +196,7 @@ async def test_case_04_every_call_carries_the_token_of_its_own_tenant(
         judged(await everything_since(system, since), projects, barrier, trouble)
         made = await system.resources("VPC")
         assert len(made) == 2 * EACH
-        assert all(one["name"].startswith(stem(projects[one["projectId"]])) for one in made)
+        assert all(item["name"].startswith(stem(projects[item["projectId"]])) for item in made)
 
 
 def carried(wire: Wire, projects: dict[str, str]) -> None:

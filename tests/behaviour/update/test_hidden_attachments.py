@@ -76,8 +76,8 @@ async def start(system: System, quirks: Object, wait: bool = True) -> None:
 
 def attached(system: System) -> dict[str, set[str]]:
     """Returns the names of what the server really has, whatever the responses show."""
-    [server] = [one for one in system.simulator.world.store if one.kind.name == SERVER and one.alive]
-    return {kind: {one.name for one in server.bound(kind)} for kind in FIRST}
+    [server] = [item for item in system.simulator.world.store if item.kind.name == SERVER and item.alive]
+    return {kind: {item.name for item in server.linked(kind)} for kind in FIRST}
 
 
 async def edit(system: System, **spec: Any) -> None:
@@ -136,9 +136,9 @@ async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> Non
     async with running_system(seed=1) as system:
         system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
         made, items = await imported(system, (await system.resources("Project"))[0]["id"], take_over=True)
-        assert made.left == ()
+        assert made.skipped == ()
         [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
-        names = [one["name"] for field in EDIT for one in (spec[field] if field[-1] == "s" else [spec[field]])]
+        names = [item["name"] for field in EDIT for item in (spec[field] if field[-1] == "s" else [spec[field]])]
         assert names == ["shop", "shop", "shop", "shop-data"]
         await check_adoption(system, items)
 
@@ -151,7 +151,7 @@ async def test_a_server_that_nothing_shows_is_imported_if_its_vpc_leaves_no_choi
     async with running_system(seed=1) as system:
         system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
         made, items = await imported(system, (await system.resources("Project"))[0]["id"], take_over=True)
-        assert made.left == ()
+        assert made.skipped == ()
         await check_adoption(system, items)
 
 

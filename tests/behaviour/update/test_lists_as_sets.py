@@ -47,8 +47,10 @@ def shown_round(system: System, made: str) -> Object:
     """Returns the server's lists in reverse order and with every entry twice, as the cloud could show them."""
     server = system.simulator.world.store.find(made)
     assert server is not None
-    links = [{"uri": one.uri} for kind in ("SecurityGroup", "ElasticIP", "BlockStorage") for one in server.bound(kind)]
-    cards = [{"subnet": one.uri, "ips": []} for one in server.bound("Subnet")]
+    links = [
+        {"uri": item.uri} for kind in ("SecurityGroup", "ElasticIP", "BlockStorage") for item in server.linked(kind)
+    ]
+    cards = [{"subnet": item.uri, "ips": []} for item in server.linked("Subnet")]
     return {
         "linkedResources": [link for link in reversed(links) for _ in range(2)],
         "networkInterfaces": [card for card in reversed(cards) for _ in range(2)],

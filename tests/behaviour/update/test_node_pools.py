@@ -110,7 +110,7 @@ async def test_a_pool_is_ours_although_the_reply_was_lost(killed: bool) -> None:
         assert "jobs" in await pools(system, made)
         await edit(system, KAAS, "nodePools", [MAIN])
         if killed:
-            system.operator.gate.cut_off()
+            system.operator.limiter.cancel_all()
             system.start_hooks()
         await system.quirks(neverSettle=None)
         await system.until(lambda: up_to_date(system, KAAS), within=400)

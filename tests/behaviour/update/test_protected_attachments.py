@@ -89,7 +89,7 @@ async def test_a_protected_volume_does_not_hold_up_others() -> None:
         await system.until(lambda: says(system, "BlockStorage default/next is protected"), within=30)
         [call] = [row for row in await system.writes(since) if "cloudServers" in row["path"]]
         action = ACTIONS[DATA]
-        sides = {side: [one["uri"] for one in found] for side, found in call["requestBody"].items()}
+        sides = {side: [item["uri"] for item in found] for side, found in call["requestBody"].items()}
         new, old = [await uris(system, DATA, ref(name)) for name in ("fourth", "third")]
         assert sides == {action.add: new, action.remove: old}
 

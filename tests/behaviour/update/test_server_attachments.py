@@ -105,7 +105,7 @@ async def test_case_64_a_detached_resource_is_only_reported(field: str) -> None:
         assert f"{POLICY} is report" in item["status"]["message"]
         assert await system.writes(since) == []
         assert len(await events(system, "Drifted")) == 1
-        left = [one for one in as_list(item["spec"][field]) if one["name"] != victim(field)]
+        left = [entry for entry in as_list(item["spec"][field]) if entry["name"] != victim(field)]
         value = left if isinstance(item["spec"][field], list) else None
         await system.patch(SERVER, "shop", {"spec": {field: value}})
         await system.until(lambda: _settled(system), within=20)
@@ -174,7 +174,10 @@ async def test_case_64_an_additional_resource_is_reported_and_stays(field: str) 
         [call] = await system.writes(since)
         before = [] if edited == "dataVolumeReferences" else present(SERVER, edited)
         new = sorted(set(await uris(system, edited, value)) - set(await uris(system, edited, before)))
-        assert call["requestBody"] == {ACTIONS[edited].add: [{"uri": one} for one in new], ACTIONS[edited].remove: []}
+        assert call["requestBody"] == {
+            ACTIONS[edited].add: [{"uri": entry} for entry in new],
+            ACTIONS[edited].remove: [],
+        }
         assert uri in cloud_has(system, SERVER, server, field)
         await move(system, field, remove=(extra,))
         since = await last_call(system)

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.aruba.importing import Found, Place, Survey, select, survey
+from hooks.aruba.importing import FoundResource, ImportTarget, ProjectContents, build_import, read_project
 from hooks.aruba.kinds import discover
 from hooks.aruba.operator import start
 from hooks.aruba.settings import Settings
-from hooks.cli.import_.text import stream
+from hooks.cli.import_.text import format_stream
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import Cluster
-from hooks.clock import seeded
+from hooks.cli.shared.cluster import ApiClient
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
 from hooks.local.lean_client import LeanClient
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import logger
+from hooks.telemetry.log import create_logger
 from hooks.telemetry.metrics import Metrics
 from tests.support import kinds
 from tests.support.kubernetes_faults import FaultyKubernetes, refuse
@@ -28,14 +28,14 @@ GROUPED = [kind.names.plural for kind in discover() if kind.group]
 
 async def restart(system: System, groups: str = "") -> set[str]:
     """Starts the webhooks as `serve` does. Returns the kinds of groups that they serve."""
-    system.operator.gate.cut_off()
+    system.operator.limiter.cancel_all()
     system.operator = await start(
         Settings.load({"kind-groups": groups}, {}, system.environ).settings,
         kube=LeanClient(transport=system.net, base_url=f"http://{KUBE}"),
         http=AsyncClient(transport=system.net),
         clock=system.clock,
-        chance=seeded(0),
-        telemetry=Telemetry(logger(system.log, "info", system.clock.now), Metrics("aruba")),
+        chance=seeded_random(0),
+        telemetry=Telemetry(create_logger(system.log, "info", system.clock.now), Metrics("aruba")),
     )
     system.net.hosts[HOOKS] = system.operator.app
     answers = {plural: await system.cloud.post(f"http://{HOOKS}/v2/{plural}/sync", json={}) for plural in GROUPED}
@@ -50,7 +50,7 @@ async def test_without_groups_a_life_asks_for_none_of_their_kinds_and_for_no_sec
         await kinds.active(system, "CloudServer")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
-        paths = {one.path for one in kube.asked} | {call["path"] for call in await system.calls()}
+        paths = {item.path for item in kube.asked} | {call["path"] for call in await system.calls()}
         assert any("elasticips" in path for path in paths)
         words = (*GROUPED, "secrets", "Aruba.Database", "Aruba.Container")
         assert [path for path in paths if any(word in path for word in words)] == []
@@ -72,7 +72,7 @@ async def test_a_group_stays_on_while_it_has_objects() -> None:
 async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> None:
     async with running_system() as system:
         refuse(system, lambda scope: scope["path"].rpartition("/")[2] in GROUPED)
-        assert (await Cluster(system.kube, system.clock).served(discover())).groups == ()
+        assert (await ApiClient(system.kube, system.clock).served_kinds(discover())).groups == ()
         made = await plan(system, *kinds.needs("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"}))
         assert "no kind KaaS: it needs the group containers" in " ".join(" ".join(made.lines).split())
         assert (await system.kube.get("/api/v1/secrets")).json()["items"] == []
@@ -87,10 +87,14 @@ async def test_an_import_goes_on_if_the_service_of_a_group_refuses(status: int) 
         catalog, settings = discover(), Settings.load({}, {}, system.environ).settings
         kind, (project,) = catalog["Project"], await system.resources("Project")
         async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", print) as cloud:
-            root = Found(kind, kind.collection.path, (await cloud.item(kind.collection.path, project["id"])).live)
-            seen = await survey(catalog, root, cloud.listing, cloud.item)
-        assert isinstance(seen, Survey), seen
-        assert (len(seen.doubts), len(seen.refused)) == ((2, 0) if status == 500 else (0, 2))
-        text = stream(select(catalog, seen.found, Place("shop", take_over=True)), seen, project["id"])
+            root = FoundResource(
+                kind, kind.collection.path, (await cloud.get_resource(kind.collection.path, project["id"])).live
+            )
+            seen = await read_project(catalog, root, cloud.list_resources, cloud.get_resource)
+        assert isinstance(seen, ProjectContents), seen
+        assert (len(seen.warnings), len(seen.refused)) == ((2, 0) if status == 500 else (0, 2))
+        text = format_stream(
+            build_import(catalog, seen.found, ImportTarget("shop", take_over=True)), seen, project["id"]
+        )
         assert "dbaases at" in text
         assert "it needs the group containers" in text

@@ -23,9 +23,9 @@ Object = dict[str, Any]
 def declared(kind: str) -> Object:
     plural = kinds.KINDS[kind].names.plural
     return next(
-        one
-        for one in composite_controllers(operator_names(discover()))
-        if one["metadata"]["name"].startswith(f"{plural}.")
+        controller
+        for controller in composite_controllers(operator_names(discover()))
+        if controller["metadata"]["name"].startswith(f"{plural}.")
     )
 
 

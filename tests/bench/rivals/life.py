@@ -100,13 +100,13 @@ class Life:
         """Returns each manifest with its live object."""
         live = {}
         for kind in {item["kind"] for item in self._objects[version]}:
-            live |= {(kind, one["metadata"]["name"]): one for one in await self._stage.admin.every(kind)}
+            live |= {(kind, item["metadata"]["name"]): item for item in await self._stage.admin.every(kind)}
         return [(item, live.get((item["kind"], item["metadata"]["name"]))) for item in self._objects[version]]
 
 
 async def prepared(stage: Stage, load: Load) -> Life:
-    for one in (load, warm_up(load)):
-        await stage.release(one)
+    for entry in (load, warm_up(load)):
+        await stage.release(entry)
     if not isinstance(load, Chart):
         return Life(stage, load, {version: load.objects(version) for version in (FIRST, SECOND)})
     helm, objects = Helm(stage.folder, stage.cluster.admin), {}

@@ -87,7 +87,7 @@ def waves(count: int) -> Manifests:
     """ConfigMaps in ten waves. All of them change."""
 
     def wave(number: int) -> Folder:
-        names, order = [f"map-{one}" for one in range(number, count, WAVES)], marks({"apply_order": number})
+        names, order = [f"map-{item}" for item in range(number, count, WAVES)], marks({"apply_order": number})
         after = f"wave-{number - 1}" if number else ""
         return Folder(f"wave-{number}", lambda version: [_map(name, version, order) for name in names], after)
 

@@ -24,7 +24,7 @@ from tests.support.component.user import Object
 
 class Ours(Operator):
     def __init__(self, stage: Stage, watched: Watched, replicas: list[Process], metacontroller: Process) -> None:
-        pids = {"hooks": [one.child.pid for one in replicas], "metacontroller": [metacontroller.child.pid]}
+        pids = {"hooks": [item.child.pid for item in replicas], "metacontroller": [metacontroller.child.pid]}
         super().__init__(stage, watched, pids)
         self._replicas = replicas
 
@@ -37,13 +37,17 @@ class Ours(Operator):
         if load.as_waves:
             return [component(load.name, "apps")]
         return [
-            component(one.name, f"apps/{one.name}", **({"dependencies": [{"name": one.after}]} if one.after else {}))
-            for one in load.folders
+            component(
+                folder.name,
+                f"apps/{folder.name}",
+                **({"dependencies": [{"name": folder.after}]} if folder.after else {}),
+            )
+            for folder in load.folders
         ]
 
     async def calls(self) -> list[float]:
         """Returns the number of passes so far, for each replica."""
-        pages = [await one.metrics() for one in self._replicas]
+        pages = [await item.metrics() for item in self._replicas]
         return [page.total("component_hook_duration_seconds_count", hook="sync finalize") for page in pages]
 
 
@@ -62,8 +66,8 @@ async def ours(stage: Stage, replicas: int = 1) -> AsyncIterator[Ours]:
             )
         address = ports[0] if replicas == 1 else await opened.enter_async_context(_service(ports[:replicas]))
         await install_controllers(stage.admin.client, composite_controllers(operator_names(f"http://{HOST}:{address}")))
-        for one in hooks:
-            await one.ready("serving")
+        for hook in hooks:
+            await hook.ready("serving")
         command = [BINARY, f"--kubeconfig={await stage.cluster.account(MC_NAMESPACE, MC_ACCOUNT)}"]
         command += [
             *metacontroller_flags(CHART),

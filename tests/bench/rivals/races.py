@@ -26,7 +26,7 @@ class Run(dict[str, Figure]):
     """The figures of one run, by name."""
 
     def add(self, side: str, figures: list[Figure]) -> None:
-        self.update({f"{side}_{one.name}": one._replace(name=f"{side}_{one.name}") for one in figures})
+        self.update({f"{side}_{figure.name}": figure._replace(name=f"{side}_{figure.name}") for figure in figures})
 
     def total(self, *names: str) -> float:
         return sum(self[name].value for name in names)
@@ -146,8 +146,8 @@ async def _results(stage: Stage) -> list[Object]:
     """Returns what each Component says of itself and of its dependents, without times and digests."""
 
     def result(status: Object) -> Object:
-        records = [[one.get(key) for key in ("kind", "name", "phase", "status")] for one in status["inventory"]]
-        conditions = [[one[key] for key in ("type", "status", "reason")] for one in status["conditions"]]
+        records = [[item.get(key) for key in ("kind", "name", "phase", "status")] for item in status["inventory"]]
+        conditions = [[condition[key] for key in ("type", "status", "reason")] for condition in status["conditions"]]
         kept = {key: status[key] for key in ("state", "revision", "lastAppliedRevision")}
         return {"inventory": records, "conditions": conditions, **kept}
 

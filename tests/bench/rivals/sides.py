@@ -61,7 +61,7 @@ class Operator(ABC):
         def ready(item: Object | None) -> bool:
             if not item or not (status := item.get("status")):
                 return False
-            conditions = {one["type"]: one["status"] for one in status.get("conditions", ())}
+            conditions = {condition["type"]: condition["status"] for condition in status.get("conditions", ())}
             current = status.get("observedGeneration") == generations.get(item["metadata"]["name"], 1)
             return current and conditions.get("Ready") == "True" and self.shows(status, revision)
 
@@ -78,7 +78,9 @@ class Operator(ABC):
         return {name: sum(map(family_cpu_seconds, pids)) for name, pids in self._pids.items()}
 
     def memory(self) -> dict[str, float]:
-        return {name: sum(peak_memory(one) for pid in pids for one in family(pid)) for name, pids in self._pids.items()}
+        return {
+            name: sum(peak_memory(item) for pid in pids for item in family(pid)) for name, pids in self._pids.items()
+        }
 
 
 def order(api: str, kind: str, name: str, **spec: object) -> Object:

@@ -17,7 +17,7 @@ from hooks.clock import SystemClock
 from hooks.component.names import ACCOUNT
 from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
 from hooks.http import AsyncClient
-from hooks.meta.resources import Resource, Resources
+from hooks.meta.resources import ApiResource, ApiResources
 from tests.bench.process import cpu_seconds
 from tests.bench.rivals.loads import NAMESPACE, Load
 from tests.bench.rivals.watched import meanwhile, watching
@@ -50,14 +50,14 @@ QUIET = 0.4
 class Admin(AppUser):
     def __init__(self, client: AsyncClient) -> None:
         super().__init__(client, SystemClock(), str, None)
-        self._known: dict[str, Resource] = {}
+        self._known: dict[str, ApiResource] = {}
 
-    async def _find(self, kind: str) -> Resource | None:
+    async def _find(self, kind: str) -> ApiResource | None:
         """Remembers all kinds for good. A new discovery would add to the cost of a phase."""
         if kind not in self._known:
             found = await self._objects.resources(self._soon(), True)
-            assert isinstance(found, Resources), found
-            self._known = {one.kind: one for one in reversed(list(found))}
+            assert isinstance(found, ApiResources), found
+            self._known = {item.kind: item for item in reversed(list(found))}
         return self._known.get(kind)
 
     async def every(self, kind: str) -> list[Object]:

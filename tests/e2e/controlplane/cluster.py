@@ -269,9 +269,9 @@ def temporary(*flags: str) -> Iterator[Cluster]:
 def free_ports(count: int) -> list[int]:
     """Returns different ports that are free now."""
     sockets = [socket.create_server((HOST, 0)) for _ in range(count)]
-    ports = [one.getsockname()[1] for one in sockets]
-    for one in sockets:
-        one.close()
+    ports = [entry.getsockname()[1] for entry in sockets]
+    for item in sockets:
+        item.close()
     return ports
 
 

@@ -23,7 +23,7 @@ from typing import Any
 
 from hooks.http import AsyncClient
 from hooks.kube.wire import MERGE_PATCH
-from hooks.local.kubernetes.kinds.readiness import FAILED, READY_AFTER, delay_of
+from hooks.local.kubernetes.kinds.readiness import FAILED, READY_AFTER, parse_delay
 from tests.e2e.controlplane import pod_status
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.watching import changes
@@ -106,7 +106,7 @@ class Kubelet:
 
     async def _work(self, run: Run, notes: Object, since: str, deleted: asyncio.Event) -> None:
         setting = notes.get(READY_AFTER, "0s")
-        seconds, code = (0.0, 1) if setting == FAILED else (delay_of(setting), int(notes.get(EXIT_CODE, 0)))
+        seconds, code = (0.0, 1) if setting == FAILED else (parse_delay(setting), int(notes.get(EXIT_CODE, 0)))
         for restarts in count():
             await self._tell(run.pod, pod_status.running(run.pod, since, ready=True, restarts=restarts))
             await _pause(seconds, deleted)
@@ -122,7 +122,7 @@ class Kubelet:
         if setting == FAILED:
             await self._tell(run.pod, pod_status.crashed(run.pod, since, since, 1, 1))
             return
-        if seconds := delay_of(setting):
+        if seconds := parse_delay(setting):
             await self._tell(run.pod, pod_status.running(run.pod, since, ready=False))
             await _pause(seconds, deleted)
         await self._tell(run.pod, pod_status.running(run.pod, since, ready=True))
@@ -206,7 +206,9 @@ def _over(pod: Object) -> bool:
 
 
 def _controller(pod: Object) -> Object | None:
-    return next((one for one in pod["metadata"].get("ownerReferences", ()) if one.get("controller")), None)
+    return next(
+        (reference for reference in pod["metadata"].get("ownerReferences", ()) if reference.get("controller")), None
+    )
 
 
 def _path(pod: Object) -> str:

@@ -32,7 +32,7 @@ def _terminated(since: str, now: str, code: int) -> Object:
 def _status(pod: Object, since: str, phase: str, container: Object) -> Object:
     def states(key: str, common: Object) -> list[Object]:
         idle = {"imageID": "", "ready": False, "started": False, "restartCount": 0}
-        return [{"name": one["name"], "image": one["image"], **idle, **common} for one in pod["spec"].get(key, ())]
+        return [{"name": item["name"], "image": item["image"], **idle, **common} for item in pod["spec"].get(key, ())]
 
     ready = container.get("ready", False)
     reason = {"Running": "ContainersNotReady", "Succeeded": "PodCompleted", "Failed": "PodFailed"}[phase]

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
 from pathlib import Path
 
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import conditions_by_type
 from tests.e2e.controlplane.children import die_with_us
 from tests.e2e.controlplane.cluster import HOST, Cluster, free_ports
 from tests.e2e.flux.servers import Servers
@@ -69,7 +69,7 @@ class RealFlux(Flux):
         async def done() -> bool:
             live = await self.user.live(source.kind, source.name, source.namespace)
             status, generation = live.get("status", {}), live["metadata"]["generation"]
-            conditions = by_type(status.get("conditions"))
+            conditions = conditions_by_type(status.get("conditions"))
             ready = conditions.get("Ready", {})
             if (ready.get("status"), ready.get("observedGeneration")) != (str(bool(tag)), generation):
                 return False

@@ -125,4 +125,4 @@ def _name(source: Repository) -> str:
 
 def _files(archive: bytes) -> dict[str, bytes]:
     with tarfile.open(fileobj=io.BytesIO(archive)) as tar:
-        return {one.name: file.read() for one in tar if (file := tar.extractfile(one))}
+        return {item.name: file.read() for item in tar if (file := tar.extractfile(item))}

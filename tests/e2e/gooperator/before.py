@@ -35,11 +35,11 @@ class Before:
         now = {key(item): item for item in await objects(self.here)}
         left = [one for one in self.ones if not (gone and one.going)]
         assert {name: item["metadata"]["uid"] for name, item in now.items()} == {
-            key(one.item): self.uids[key(one.item)] for one in left
+            key(item.item): self.uids[key(item.item)] for item in left
         }
-        for one in left:
-            shown = now[key(one.item)]["status"].get("resourceID")
-            assert shown == self.ids.get(key(one.item)) or not one.left.known, now[key(one.item)]["status"]
+        for entry in left:
+            shown = now[key(entry.item)]["status"].get("resourceID")
+            assert shown == self.ids.get(key(entry.item)) or not entry.left.known, now[key(entry.item)]["status"]
 
 
 async def objects(here: Site) -> list[Object]:
@@ -64,7 +64,7 @@ async def left_by_go(here: Site) -> Before:
 
 
 def conditions(item: Object) -> dict[str, Object]:
-    return {one["type"]: one for one in item.get("status", {}).get("conditions", [])}
+    return {condition["type"]: condition for condition in item.get("status", {}).get("conditions", [])}
 
 
 async def told(here: Site) -> dict[Key, tuple[str, str, str]]:

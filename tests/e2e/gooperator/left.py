@@ -6,7 +6,7 @@ import json
 from copy import deepcopy
 from typing import Any, NamedTuple
 
-from hooks.simulator import ADMIN
+from hooks.simulator import ADMIN_PATH
 from tests.behaviour.go_operator.test_takeover import ACTIVE, MADE, Left, status_of, theirs
 from tests.e2e.site import Site
 from tests.support import kinds
@@ -69,7 +69,7 @@ async def make_resources(here: Site, ones: list[One]) -> dict[Key, str]:
             **({"projectId": ids["Project", one.item["spec"]["projectReference"]["name"]]} if owner else {}),
             **({"parentId": ids[owner]} if owner and owner[0] != "Project" else {}),
         }
-        row = (await here.books.post(f"{ADMIN}/resources", json=made)).json()
+        row = (await here.books.post(f"{ADMIN_PATH}/resources", json=made)).json()
         assert "id" in row, row
         ids[key(one.item)], uris[key(one.item)] = row["id"], row["uri"]
     return ids

@@ -27,7 +27,7 @@ def main() -> int:
     print(
         f"{len(results)} seeds in {time.monotonic() - began:.0f} s: {len(steps)} steps, of which",
         f"{sum(step.endswith(FAILED) for step in steps)} fail with Helm;",
-        f"{sum(one.hooks for one in results)} hook runs; {sum(one.kills for one in results)} kills.",
+        f"{sum(result.hooks for result in results)} hook runs; {sum(result.kills for result in results)} kills.",
         f"Different: {', '.join(map(str, different)) or 'none'}",
     )
     return int(bool(different))

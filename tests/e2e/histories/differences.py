@@ -26,7 +26,7 @@ Object = dict[str, Any]
 
 def for_helm(story: Story) -> Story:
     """Returns the story with the delete policies that make Helm do what a Component does."""
-    things = (_kept(_in_place(_replaced(one))) if one.events else one for one in story.things)
+    things = (_kept(_in_place(_replaced(thing))) if thing.events else thing for thing in story.things)
     return replace(story, things=tuple(things))
 
 

@@ -106,7 +106,10 @@ def progress(item: Object) -> str:
         return "ready" if current and counts == {1} else "starting"
     if item["kind"] not in ("Job", "Pod"):
         return ""
-    reached = {status.get("phase"), *(one["type"] for one in status.get("conditions", ()) if one["status"] == "True")}
+    reached = {
+        status.get("phase"),
+        *(condition["type"] for condition in status.get("conditions", ()) if condition["status"] == "True"),
+    }
     return "failed" if "Failed" in reached else "succeeded" if reached & {"Complete", "Succeeded"} else "running"
 
 

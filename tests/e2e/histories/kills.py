@@ -73,7 +73,7 @@ class Router:
     @asynccontextmanager
     async def killing(self, namespace: str, seed: int) -> AsyncIterator[Victim]:
         account = await self._cluster.account(NAMESPACE, ACCOUNT)
-        async with self._cluster.client(account, lean=True) as kube, stack.pool() as http:
+        async with self._cluster.client(account, lean=True) as kube, stack.outbound_client() as http:
             victim = self._victims[namespace] = Victim(kube, http, seed)
             try:
                 yield victim

@@ -154,7 +154,7 @@ class Match:
             lines.append(f"has {key}{creations}: {_shown(item)}" if lasting(item) else f"still has {key}")
         if self._story.defines and differences.compares_definitions(rendered=self._rendered, deleted=self._deleted):
             widgets = await self._stage.kube.get(f"/apis/{side.namespace}.example.org/v1/widgets")
-            found = [text_of(one) for one in widgets.json()["items"]] if widgets.is_success else "no definition"
+            found = [text_of(entry) for entry in widgets.json()["items"]] if widgets.is_success else "no definition"
             lines.append(f"has Widgets: {found}")
         return lines
 

@@ -134,7 +134,9 @@ class WithComponent(Side):
 
     @property
     def message(self) -> str:
-        return " ".join([self.status.get("state", ""), *(one["message"] for one in self.status.get("conditions", ()))])
+        return " ".join(
+            [self.status.get("state", ""), *(condition["message"] for condition in self.status.get("conditions", ()))]
+        )
 
     @property
     def outcome(self) -> str:

@@ -50,7 +50,7 @@ async def _has_definitions(cluster: Cluster) -> bool:
     """Says whether there are CRDs other than those of the operator and of Metacontroller."""
     async with cluster.client() as kube:
         found = (await kube.get(PATHS["CustomResourceDefinition"])).json()["items"]
-    return any(one["spec"]["group"] not in (GROUP, "metacontroller.k8s.io") for one in found)
+    return any(item["spec"]["group"] not in (GROUP, "metacontroller.k8s.io") for item in found)
 
 
 if __name__ == "__main__":

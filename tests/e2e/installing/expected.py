@@ -33,7 +33,7 @@ async def capabilities(kube: AsyncClient) -> list[str]:
         for group in (await kube.get(root, headers={"Accept": ACCEPT})).json()["items"]:
             for version in group["versions"]:
                 name = f"{group['metadata'].get('name', '')}/{version['version']}".lstrip("/")
-                kinds = (f"{name}/{one['responseKind']['kind']}" for one in version.get("resources", ()))
+                kinds = (f"{name}/{resource['responseKind']['kind']}" for resource in version.get("resources", ()))
                 flags.append(f"--api-versions={','.join((name, *kinds))}")
     return flags
 

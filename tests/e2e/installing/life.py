@@ -69,7 +69,7 @@ class Life:
         await self._until("delete", "")
         # By UID, because Kubernetes can create an aggregated ClusterRole again while its parts are deleted.
         remaining = [one for uid, one in (await self._existing()).items() if uid in self._made]
-        left = [expected.key(one) for one in remaining if not expected.kept(one)]
+        left = [expected.key(item) for item in remaining if not expected.kept(item)]
         assert not left, f"delete: leaves {', '.join(left)}"
         return self._runs("delete")
 
@@ -83,7 +83,7 @@ class Life:
         await self._user.apply(made | {"metadata": {"name": self._name, "namespace": self._name}})
         await self._until(operation, "Ready")
         self._made = await self._existing()
-        missing = [expected.key(one) for one in self._ordinary if one not in self._made.values()]
+        missing = [expected.key(item) for item in self._ordinary if item not in self._made.values()]
         assert not missing, f"{operation}: lacks {', '.join(missing)}"
 
     async def _until(self, operation: str, state: str) -> None:
@@ -94,7 +94,7 @@ class Life:
             if (status.get("state"), status.get("observedGeneration")) == (state, live["metadata"]["generation"]):
                 return
             healthy = healthy if status.get("state") == "Error" else now
-            told = " ".join(one["message"] for one in status.get("conditions", ()))
+            told = " ".join(condition["message"] for condition in status.get("conditions", ()))
             assert now < min(began + PATIENCE, healthy + LASTING_ERROR), f"{operation}: {status.get('state')}: {told}"
             await asyncio.sleep(0.5)
 
@@ -109,9 +109,9 @@ class Life:
         for version in {item["apiVersion"] for item in self._ordinary}:
             root = f"/apis/{version}" if "/" in version else f"/api/{version}"
             answer = await kube.get(root)
-            for one in answer.json()["resources"] if answer.status_code != 404 else ():
-                place = f"{root}/namespaces/{{}}/{one['name']}" if one["namespaced"] else f"{root}/{one['name']}"
-                places.setdefault((version, one["kind"]), place)
+            for entry in answer.json()["resources"] if answer.status_code != 404 else ():
+                place = f"{root}/namespaces/{{}}/{entry['name']}" if entry["namespaced"] else f"{root}/{entry['name']}"
+                places.setdefault((version, entry["kind"]), place)
         for item in self._ordinary:
             meta, place = item["metadata"], places.get((item["apiVersion"], item["kind"]))
             path = place and f"{place.format(meta.get('namespace') or self._name)}/{meta['name']}"

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from hooks.clock import SystemClock
-from hooks.edge import Health, Server, waiting_app
+from hooks.edge import HealthChecks, Server, build_not_ready_app
 from hooks.http import AsyncClient
 from hooks.kube import connect
 from hooks.local.metacontroller import Metacontroller
@@ -35,7 +35,7 @@ async def main(words: list[str]) -> None:
     args = parser.parse_args(words)
     host, _, port = args.health_probe_bind_address.rpartition(":")
     async with connect(args.kubeconfig, "metacontroller") as kube:
-        server = Server(waiting_app(Health(own=tuple)), host, int(port))
+        server = Server(build_not_ready_app(HealthChecks(unready=tuple)), host, int(port))
         await server.start()
         before: object = None
         engine: asyncio.Task[None] | None = None

@@ -106,11 +106,11 @@ class Network:
         slices, service = await self._look(namespace, name)
         called = next((p.get("name") for p in service.get("spec", {}).get("ports", ()) if p["port"] == port), None)
         found = [
-            (one["conditions"], Target(self._pods[one["addresses"][0]], at["port"]))
+            (endpoint["conditions"], Target(self._pods[endpoint["addresses"][0]], at["port"]))
             for item in slices
             for at in item.get("ports") or ()
-            for one in item.get("endpoints") or ()
-            if at.get("name") == called and one["addresses"][0] in self._pods
+            for endpoint in item.get("endpoints") or ()
+            if at.get("name") == called and endpoint["addresses"][0] in self._pods
         ]
         ready = [target for conditions, target in found if conditions.get("ready")]
         usable = ready or [target for conditions, target in found if conditions.get("serving")]

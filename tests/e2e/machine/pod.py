@@ -139,7 +139,7 @@ class Pod:
 
     async def _spawn(self, made: Process) -> asyncio.subprocess.Process:
         own = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}
-        said = {one["name"]: self._here(one["value"]) for one in self._container.get("env") or () if "value" in one}
+        said = {item["name"]: self._here(item["value"]) for item in self._container.get("env") or () if "value" in item}
         with self.log.open("ab") as log:
             return await asyncio.create_subprocess_exec(
                 *made.command,

@@ -34,7 +34,7 @@ def _shown(*pipelines: str, files: Files | None = None, **values: Any) -> Case:
 
 
 def _parent(*dependencies: dict[str, Any], name: str = "shop") -> dict[str, str]:
-    return chart(name, {"dependencies": [{"version": "1.0.0", **one} for one in dependencies]}, a=VALUES)
+    return chart(name, {"dependencies": [{"version": "1.0.0", **dependency} for dependency in dependencies]}, a=VALUES)
 
 
 def _sub(name: str, values: str = "port: 1") -> dict[str, str]:

@@ -11,13 +11,13 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from hooks.cli.render import Folder
+from hooks.cli.render import SourceFolder
 from hooks.component.model.names import PREFIX
 from hooks.component.planning.offline import Files
 from hooks.component.planning.offline_cluster import OfflineCluster
 from hooks.component.render.documents import read_objects
-from hooks.component.render.pool import Pool
-from hooks.component.render.process import Rendered, WorkerProcess
+from hooks.component.render.pool import WorkerPool
+from hooks.component.render.process import RenderResult, WorkerProcess
 from hooks.component.render.renderer import Renderer
 from hooks.meta.objects import Raw
 from tests.support.offline import KUBE_VERSION, offline
@@ -29,9 +29,9 @@ PATIENCE = 120.0
 
 class Operator(NamedTuple):
     runner: asyncio.Runner
-    pool: Pool
+    pool: WorkerPool
 
-    def render(self, files: Files, **options: Any) -> Rendered:
+    def render(self, files: Files, **options: Any) -> RenderResult:
         """Renders without a cache."""
         return self.runner.run(self.runner.run(offline(files, **options)).render(Renderer(self.pool)))
 
@@ -39,7 +39,7 @@ class Operator(NamedTuple):
 @contextmanager
 def started() -> Iterator[Operator]:
     with asyncio.Runner() as runner:
-        pool = Pool([WorkerProcess()], PATIENCE)
+        pool = WorkerPool([WorkerProcess()], PATIENCE)
         try:
             yield Operator(runner, pool)
         finally:
@@ -49,14 +49,14 @@ def started() -> Iterator[Operator]:
 def compare(operator: Operator, helm: Path, chart: Path, values: Raw, revision: int = 1) -> tuple[str, str]:
     """Returns the verdict and its reason. A field is random if it differs between two runs of Helm."""
     ours, theirs = (
-        operator.render(Folder(chart), values=values, revision=revision),
+        operator.render(SourceFolder(chart), values=values, revision=revision),
         _helm(helm, chart, values, revision),
     )
     if ours.fault:
         return INVALID if isinstance(theirs, str) else REFUSED, ours.fault
     if isinstance(theirs, str):
         return DIFFERENT, f"only Helm refuses it: {theirs}"
-    again = operator.render(Folder(chart), values=values, revision=revision)
+    again = operator.render(SourceFolder(chart), values=values, revision=revision)
     if again.objects != ours.objects:
         return UNSTABLE, again.fault or _some(_differences(ours.objects, again.objects))
     differences = _differences(ours.objects, theirs)
@@ -76,7 +76,7 @@ def _helm(helm: Path, chart: Path, values: Raw, revision: int) -> list[Raw] | st
         version = group["GroupVersion"]
         command += [
             "--api-versions",
-            ",".join([version, *(f"{version}/{one['Kind']}" for one in group["APIResources"])]),
+            ",".join([version, *(f"{version}/{apiresource['Kind']}" for apiresource in group["APIResources"])]),
         ]
     done = subprocess.run(
         command, input=json.dumps(values).encode(), capture_output=True, check=False, timeout=PATIENCE

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from hooks.component.render.kustomize_paths import NAMES
+from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
 
 Object = dict[str, Any]
 KUSTOMIZE, HELM_CLIENT, HELM_SERVER, HELM_CONTROLLER = TOOLS = (
@@ -58,7 +58,7 @@ def folder_case(folder: Path, scaled: bool) -> Case:
         for file in sorted(path.rglob("*")) if path.is_dir() else [path]:
             if file.is_file() and file not in files and ".git" not in file.parts:
                 files.append(file)
-                named = _OUTSIDE.findall(file.read_text()) if file.name in NAMES else ()
+                named = _OUTSIDE.findall(file.read_text()) if file.name in KUSTOMIZATION_FILES else ()
                 pending += [(file.parent / entry).resolve() for entry in named]
     top = Path(os.path.commonpath([folder.resolve(), *files]))
     contents = {str(file.relative_to(top)): file.read_bytes() for file in files}

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import yaml
 
-from hooks.component.render.kustomize_paths import NAMES
-from hooks.component.render.sandbox import kubectl
+from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
+from hooks.component.render.sandbox import kubectl_path
 from tests.bench.rivals.flux import HelmReleases, Kustomizations
 from tests.e2e.flux.controller import LABEL
 from tests.e2e.installing.expected import capabilities
@@ -38,7 +38,7 @@ def _resources(path: Path) -> list[Path]:
     """Returns the YAML files and the folders with a kustomization that Flux finds at a path."""
     if path.is_file():
         return [path] if path.suffix in (".yaml", ".yml") else []
-    if any((path / name).is_file() for name in NAMES):
+    if any((path / name).is_file() for name in KUSTOMIZATION_FILES):
         return [path]
     return [resource for inner in sorted(path.iterdir()) for resource in _resources(inner)]
 
@@ -121,7 +121,7 @@ class KustomizeController(Tool):
             (self.folder / "source" / path).write_bytes(content)
         self._manifests = []
         for path in _resources(self.folder / "source" / self.case.path):
-            command = kubectl(), "kustomize", "--load-restrictor=LoadRestrictionsNone", path
+            command = kubectl_path(), "kustomize", "--load-restrictor=LoadRestrictionsNone", path
             self._manifests += objects_in(path.read_bytes() if path.is_file() else await self._run(*command))
         self._object = FluxObject(self.stage, Kustomizations, self.name)
         return self._manifests

@@ -70,4 +70,4 @@ DEPARTURES = (
 
 
 def excuse(violation: Violation) -> Departure | None:
-    return next((one for one in DEPARTURES if one.covers(violation)), None)
+    return next((departure for departure in DEPARTURES if departure.covers(violation)), None)

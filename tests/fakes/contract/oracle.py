@@ -74,7 +74,7 @@ def load(name: str) -> dict[str, Any]:
 @cache
 def operations() -> tuple[Operation, ...]:
     """Returns all operations. Paths without placeholders come first."""
-    found = [one for name in FILES for one in _of(load(name))]
+    found = [item for name in FILES for item in _of(load(name))]
     return tuple(sorted(found, key=lambda one: one.name.count("{")))
 
 

@@ -41,7 +41,7 @@ def operations() -> list[Any]:
     for name in FILES:
         schema = schemathesis.openapi.from_dict(load(name))
         found += [result.ok() for result in schema.get_all_operations() if isinstance(result, Ok)]
-    return [one for one in found if IN_PROJECTS.match(one.path) and not OTHERS.search(one.path)]
+    return [item for item in found if IN_PROJECTS.match(item.path) and not OTHERS.search(item.path)]
 
 
 @pytest.mark.sweep

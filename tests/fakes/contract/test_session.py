@@ -11,7 +11,7 @@ from tests.fakes.simulator.caller import Session
 
 
 def violations(session: Session) -> list[Violation]:
-    answers = [(one.request.method, one.request.url.path, one.status_code, one.content) for one in session.seen]
+    answers = [(item.request.method, item.request.url.path, item.status_code, item.content) for item in session.seen]
     return [violation for answer in answers for violation in judge(*answer)]
 
 
@@ -29,7 +29,7 @@ async def test_the_session_is_broad() -> None:
     assert set(statuses) == {200, 201, 202, 204, 400, 401, 403, 404, 405, 409, 500}
     assert statuses[200] > 90
     assert statuses[201] == 35
-    asked = {(one.request.method, one.request.url.path.count("/")) for one in session.seen}
+    asked = {(item.request.method, item.request.url.path.count("/")) for item in session.seen}
     assert len(asked) > 20
 
 

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 import uvicorn
 import yaml
 
-from hooks.clock import SystemClock, seeded
+from hooks.clock import SystemClock, seeded_random
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from tests.fakes.kubernetes.widgets import crd
 
@@ -72,7 +72,7 @@ class Kubectl:
 @asynccontextmanager
 async def kubectl(home: Path) -> AsyncIterator[Kubectl]:
     """A kubectl connected to a new API with the kind Widget."""
-    api = KubernetesApi(SystemClock(), seeded(7))
+    api = KubernetesApi(SystemClock(), seeded_random(7))
     listener = socket.socket(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP)
     listener.bind(("127.0.0.1", 0))
     listener.listen()

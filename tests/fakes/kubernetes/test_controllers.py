@@ -19,7 +19,7 @@ class TestDefinitions:
     async def test_a_definition_is_established_at_once(self):
         async with serving() as client:
             status = (await client.get(CRD)).json()["status"]
-            assert [(one["type"], one["status"]) for one in status["conditions"]] == [
+            assert [(condition["type"], condition["status"]) for condition in status["conditions"]] == [
                 ("NamesAccepted", "True"),
                 ("Established", "True"),
             ]

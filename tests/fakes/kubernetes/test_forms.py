@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from hooks.local.kubernetes.kinds.ages import age, human
+from hooks.local.kubernetes.kinds.ages import format_age, human_duration
 from hooks.local.kubernetes.kinds.jsonpath import compile_path
 from tests.fakes.kubernetes.widgets import CRDS, GROUP, WIDGETS, make, merge, serving
 
@@ -168,11 +168,11 @@ class TestDiscovery:
     ],
 )
 def test_ages(seconds, text):
-    assert human(seconds) == text
+    assert human_duration(seconds) == text
 
 
 def test_an_age_of_nothing_is_unknown():
-    assert age(None, datetime(2026, 1, 1, tzinfo=UTC)) == "<unknown>"
+    assert format_age(None, datetime(2026, 1, 1, tzinfo=UTC)) == "<unknown>"
 
 
 @pytest.mark.parametrize(

@@ -5,12 +5,12 @@ from __future__ import annotations
 import asyncio
 import json
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi
-from hooks.local.kubernetes.kinds.builtin import builtin
+from hooks.local.kubernetes.kinds.builtin import builtin_kinds
 from hooks.local.kubernetes.registry.store import Store
-from hooks.local.kubernetes.registry.watch import Watch, request_of
+from hooks.local.kubernetes.registry.watch import Watch, parse_request
 from tests.fakes.kubernetes.widgets import WIDGETS, make, merge, serving, watching
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
@@ -177,15 +177,15 @@ async def test_lists_are_sorted_selected_and_paged():
 
 async def test_a_watch_that_is_over_takes_no_more_changes():
     store = Store()
-    served = {resource.plural: resource for resource in builtin()}
-    request = request_of(served["configmaps"], "", "", {"timeoutSeconds": "5"}, seeded(7))
+    served = {resource.plural: resource for resource in builtin_kinds()}
+    request = parse_request(served["configmaps"], "", "", {"timeoutSeconds": "5"}, seeded_random(7))
     assert [event async for event in Watch(store, request).events()] == []
     store.put("configmaps", {"metadata": {"name": "late", "namespace": "default"}})
-    assert store.feeds("configmaps") == 0
+    assert store.count_watches("configmaps") == 0
 
 
 async def test_closing_the_api_ends_its_watches():
-    api = KubernetesApi(LoopClock(), seeded(7))
+    api = KubernetesApi(LoopClock(), seeded_random(7))
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30) as client:
         running = asyncio.create_task(client.get("/api/v1/namespaces", params={"watch": "1"}))
         await asyncio.sleep(1)

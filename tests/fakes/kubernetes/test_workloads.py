@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi
 from tests.fakes.kubernetes.manifests import PODS, SELECTED, apply, manifest, path
@@ -22,7 +22,7 @@ async def status_of(client, kind):
 
 
 def conditions(status):
-    return {one["type"]: (one["status"], one["reason"]) for one in status["conditions"]}
+    return {condition["type"]: (condition["status"], condition["reason"]) for condition in status["conditions"]}
 
 
 async def test_a_deployment_is_ready_at_once():
@@ -171,7 +171,7 @@ async def test_watches_see_the_workload_before_it_is_ready():
 
 
 async def test_closing_the_api_ends_what_is_pending():
-    api = KubernetesApi(LoopClock(), seeded(1))
+    api = KubernetesApi(LoopClock(), seeded_random(1))
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s") as client:
         before = asyncio.all_tasks()
         await apply(client, manifest("Deployment", SELECTED, ready_after="1h"))

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient, Response
 from hooks.local.kubernetes import KubernetesApi
 from tests.support.loopback import Loopback
@@ -126,7 +126,7 @@ def widget(name: str = "one", metadata: dict[str, Any] | None = None, **spec: An
 @asynccontextmanager
 async def serving(history: int = 4096) -> AsyncIterator[AsyncClient]:
     """Returns a client of a new API that serves widgets."""
-    api = KubernetesApi(LoopClock(), seeded(7), history=history)
+    api = KubernetesApi(LoopClock(), seeded_random(7), history=history)
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30) as client:
         made = await client.post(CRDS, json=crd())
         assert made.status_code == 201, made.text

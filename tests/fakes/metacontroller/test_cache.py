@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.local.metacontroller import UnmodelledError
+from hooks.local.metacontroller import UnsupportedError
 from tests.fakes.metacontroller.kubernetes import FakeKubernetes
 from tests.fakes.metacontroller.world import World, composite, vpc
 
@@ -227,4 +227,6 @@ async def test_parents_without_a_status_subresource_are_refused_loudly():
     with pytest.raises(ExceptionGroup) as raised:
         async with asyncio.timeout(5), world.running():
             pass
-    assert raised.group_contains(UnmodelledError, match=r"vpcs.net.example.com has no status subresource in version v1")
+    assert raised.group_contains(
+        UnsupportedError, match=r"vpcs.net.example.com has no status subresource in version v1"
+    )

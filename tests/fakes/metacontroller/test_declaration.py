@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.local.metacontroller import UnmodelledError
+from hooks.local.metacontroller import UnsupportedError
 from hooks.local.metacontroller.declaration import Composite
 from tests.fakes.metacontroller.world import composite
 
@@ -16,7 +16,7 @@ from tests.fakes.metacontroller.world import composite
 def with_webhook(**webhook):
     raw = composite(hooks=("sync",))
     raw["spec"]["hooks"]["sync"]["webhook"] = webhook
-    return Composite.read(raw).webhooks["sync"]
+    return Composite.parse(raw).webhooks["sync"]
 
 
 @pytest.mark.parametrize(
@@ -39,22 +39,22 @@ def test_a_service_becomes_a_url():
 
 def test_names():
     """mc §3.7."""
-    read = Composite.read(composite())
+    read = Composite.parse(composite())
     assert read.finalizer == "metacontroller.io/compositecontroller-vpcs.net.example.com"
-    assert read.definition == "vpcs.net.example.com"
+    assert read.crd_name == "vpcs.net.example.com"
 
 
 def test_the_generated_controllers_are_all_taken():
     """Local mode runs the same CompositeControllers as a cluster."""
     text = Path("metacontroller/compositecontrollers.yaml").read_text(encoding="utf-8")
-    read = [Composite.read(raw) for raw in yaml.safe_load_all(text)]
+    read = [Composite.parse(raw) for raw in yaml.safe_load_all(text)]
     assert len(read) >= 9
-    assert all(sorted(one.webhooks) == ["customize", "finalize", "sync"] for one in read)
+    assert all(sorted(item.webhooks) == ["customize", "finalize", "sync"] for item in read)
 
 
 def test_a_resync_is_at_least_a_second():
     """mc §1.1."""
-    assert Composite.read(composite(resyncPeriodSeconds=0)).resync == 1
+    assert Composite.parse(composite(resyncPeriodSeconds=0)).resync == 1
 
 
 @pytest.mark.parametrize(
@@ -80,5 +80,5 @@ def test_a_resync_is_at_least_a_second():
 def test_what_is_refused(change, says):
     raw = copy.deepcopy(composite())
     change(raw["spec"])
-    with pytest.raises(UnmodelledError, match=r"vpcs.net.example.com: .*" + says):
-        Composite.read(raw)
+    with pytest.raises(UnsupportedError, match=r"vpcs.net.example.com: .*" + says):
+        Composite.parse(raw)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi
 from tests.fakes.metacontroller.world import DONE, World, composite
@@ -41,7 +41,7 @@ class Cluster:
     """A local API with two kinds and two Namespaces. Its client raises an error for failed requests."""
 
     def __init__(self):
-        self.app = KubernetesApi(LoopClock(), seeded(1)).app
+        self.app = KubernetesApi(LoopClock(), seeded_random(1)).app
         self.client = AsyncClient(transport=Loopback({"kube": self.app}), base_url="http://kube")
 
     async def __aenter__(self):

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 from starlette.responses import Response
 
-from hooks.local.metacontroller.reply import Rule, customize_reply
+from hooks.local.metacontroller.reply import RelatedRule, parse_customize_reply
 from tests.fakes.metacontroller.world import DONE, World, composite, dumps, vpc
 
 VPCS = {"apiVersion": "net.example.com/v1", "resource": "vpcs"}
@@ -312,6 +312,6 @@ async def test_listing_related_objects_again_wakes_nobody():
 
 def test_a_rule_without_selector_and_names_is_everything():
     """mc §4.2: it selects all objects of the kind."""
-    (rule,) = customize_reply(dumps({"relatedResources": [{"apiVersion": "v1", "resource": "namespaces"}]}))
-    assert rule == Rule("v1", "namespaces", "", frozenset(), None)
+    (rule,) = parse_customize_reply(dumps({"relatedResources": [{"apiVersion": "v1", "resource": "namespaces"}]}))
+    assert rule == RelatedRule("v1", "namespaces", "", frozenset(), None)
     assert rule.matches({"metadata": {"name": "any"}})

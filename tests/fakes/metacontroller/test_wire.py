@@ -7,8 +7,8 @@ import asyncio
 import pytest
 from starlette.responses import Response
 
-from hooks.local.metacontroller.errors import HookError, UnmodelledError
-from hooks.local.metacontroller.reply import composite_reply, customize_reply
+from hooks.local.metacontroller.errors import UnsupportedError, WebhookError
+from hooks.local.metacontroller.reply import parse_composite_reply, parse_customize_reply
 from tests.fakes.metacontroller.world import DONE, World, composite, now, vpc
 
 
@@ -228,7 +228,7 @@ DECODED = [
 @pytest.mark.parametrize(("raw", "expected"), DECODED)
 def test_replies_that_decode(raw, expected):
     """mc §2.4: null means missing. The contents of `status` are not checked."""
-    reply = composite_reply(raw)
+    reply = parse_composite_reply(raw)
     assert (reply.status, reply.resync_after, reply.finalized) == expected
 
 
@@ -262,21 +262,21 @@ def test_replies_that_decode(raw, expected):
 )
 def test_replies_that_do_not_decode(raw):
     """mc §2.5, column `strict`."""
-    with pytest.raises(HookError):
-        composite_reply(raw)
+    with pytest.raises(WebhookError):
+        parse_composite_reply(raw)
 
 
 def test_a_null_child_is_named_as_what_kills_metacontroller():
     """mc §2.5."""
-    with pytest.raises(HookError, match=r"children\[0\] is null, which crashes the real"):
-        composite_reply(b'{"children": [null]}')
-    with pytest.raises(HookError, match=r"relatedResources\[0\] is null, which crashes the real"):
-        customize_reply(b'{"relatedResources": [null]}')
+    with pytest.raises(WebhookError, match=r"children\[0\] is null, which crashes the real"):
+        parse_composite_reply(b'{"children": [null]}')
+    with pytest.raises(WebhookError, match=r"relatedResources\[0\] is null, which crashes the real"):
+        parse_customize_reply(b'{"relatedResources": [null]}')
 
 
 def test_children_are_refused_loudly():
-    with pytest.raises(UnmodelledError, match="does not support child resources"):
-        composite_reply(b'{"children": [{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "x"}}]}')
+    with pytest.raises(UnsupportedError, match="does not support child resources"):
+        parse_composite_reply(b'{"children": [{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "x"}}]}')
 
 
 @pytest.mark.parametrize(
@@ -298,17 +298,17 @@ def test_children_are_refused_loudly():
 )
 def test_rules_that_do_not_decode(rule):
     """mc §2.5: in loose mode, a misspelled field would select everything."""
-    with pytest.raises((HookError, UnmodelledError)):
-        customize_reply(b'{"relatedResources": [' + rule + b"]}")
+    with pytest.raises((WebhookError, UnsupportedError)):
+        parse_customize_reply(b'{"relatedResources": [' + rule + b"]}")
 
 
 @pytest.mark.parametrize("raw", [b"[]", b'[{"apiVersion": "v1"}]', b'{"related": []}', b'{"relatedResources": {}}'])
 def test_a_bare_list_is_no_customize_reply(raw):
     """mc §2.4."""
-    with pytest.raises(HookError):
-        customize_reply(raw)
+    with pytest.raises(WebhookError):
+        parse_customize_reply(raw)
 
 
 @pytest.mark.parametrize("raw", [b"{}", b"null", b'{"relatedResources": null}', b'{"relatedResources": []}'])
 def test_no_rules_is_a_fine_customize_reply(raw):
-    assert customize_reply(raw) == ()
+    assert parse_customize_reply(raw) == ()

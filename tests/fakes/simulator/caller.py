@@ -7,7 +7,7 @@ from base64 import b64encode
 from typing import Any
 
 from hooks.http import AsyncClient, Response
-from hooks.simulator import ADMIN, FAST, Simulator, Timings, token_path
+from hooks.simulator import ADMIN_PATH, FAST, Simulator, Timings, token_path
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
@@ -54,7 +54,7 @@ class Session:
         return str(answer.json()["metadata"].get("uri") or f"/projects/{answer.json()['metadata']['id']}")
 
     async def admin(self, method: str, path: str, body: Any = None) -> Any:
-        answer = await self.client.request(method, ADMIN + path, json=body)
+        answer = await self.client.request(method, ADMIN_PATH + path, json=body)
         assert answer.status_code == 200, answer.text
         return answer.json()
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.simulator import ADMIN, token_path
+from hooks.simulator import ADMIN_PATH, token_path
 from tests.fakes.simulator.caller import DISK, PLACE, Site, furnished, opened, with_server
 
 
@@ -174,7 +174,7 @@ async def test_somebody_else_makes_things() -> None:
 )
 async def test_a_wrong_order_is_named(method: str, path: str, body: Any, status: int, named: str) -> None:
     session = await opened()
-    answer = await session.client.request(method, ADMIN + path, json=body)
+    answer = await session.client.request(method, ADMIN_PATH + path, json=body)
     assert answer.status_code == status
     assert named in answer.json()["error"]
 

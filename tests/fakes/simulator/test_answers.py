@@ -18,7 +18,7 @@ async def disks(session: Session, count: int) -> Site:
 
 
 def names(body: Any) -> list[str]:
-    return [one["metadata"]["name"] for one in body["values"]]
+    return [value["metadata"]["name"] for value in body["values"]]
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ async def test_wrong_metadata_is_refused(metadata: Any, error: tuple[str, str]) 
     session = await opened()
     site = await disks(session, 0)
     answer = await session.call("POST", f"{site.storage}/blockStorages", {"metadata": metadata, "properties": DISK})
-    assert [(one["field"], one["message"]) for one in answer.json()["errors"]] == [error]
+    assert [(item["field"], item["message"]) for item in answer.json()["errors"]] == [error]
 
 
 async def test_pages_and_their_links() -> None:
@@ -213,7 +213,7 @@ async def test_uris_in_another_spelling() -> None:
     site = await with_server(session)
     await session.admin("POST", "/quirks", {"uriCasing": True})
     shown = await session.get(site["server"])
-    spelt = [one["uri"].split("/")[-2] for one in shown["properties"]["linkedResources"]]
+    spelt = [resource["uri"].split("/")[-2] for resource in shown["properties"]["linkedResources"]]
     assert spelt == ["securitygroups", "elasticIPs", "blockstorages"]
     assert (await session.get(shown["properties"]["linkedResources"][1]["uri"]))["metadata"]["name"] == "face"
 
@@ -263,7 +263,7 @@ async def test_the_first_vpc_may_become_the_default_one() -> None:
     await session.admin("POST", "/quirks", {"firstVpcDefault": True})
     site = await disks(session, 0)
     vpcs = [await session.make(f"{site.network}/vpcs", name, {"default": False}) for name in ("vpc-x", "vpc-y")]
-    assert [(await session.get(one))["properties"]["default"] for one in vpcs] == [True, False]
+    assert [(await session.get(vpc))["properties"]["default"] for vpc in vpcs] == [True, False]
 
 
 async def test_a_project_may_come_furnished() -> None:

@@ -9,14 +9,14 @@ from pathlib import Path
 import pytest
 
 from hooks.simulator import FAST, REALISTIC, load_timings
-from hooks.simulator.clock import SteeredClock
-from hooks.simulator.transitions import AfterReads, AfterSeconds, AtOnce
+from hooks.simulator.clock import AdjustableClock
+from hooks.simulator.transitions import AfterReads, AfterSeconds, Immediately
 from tests.fakes.simulator.caller import DISK, Site, opened
 from tests.support.time import EPOCH, LoopClock
 
 
 async def test_a_clock_held_by_hand_stands_still_and_never_jumps() -> None:
-    clock = SteeredClock(LoopClock())
+    clock = AdjustableClock(LoopClock())
     await asyncio.sleep(5)
     clock.switch("manual")
     await asyncio.sleep(100)
@@ -31,7 +31,7 @@ async def test_a_clock_held_by_hand_stands_still_and_never_jumps() -> None:
 
 
 async def test_sleepers_follow_the_simulated_time() -> None:
-    clock = SteeredClock(LoopClock())
+    clock = AdjustableClock(LoopClock())
     clock.switch("manual")
     sleeper = asyncio.create_task(clock.sleep(30))
     await asyncio.sleep(1000)
@@ -75,9 +75,9 @@ async def test_transitions_may_go_step_by_step(tmp_path: Path) -> None:
 def test_named_timings() -> None:
     assert load_timings("fast") is FAST
     assert load_timings("realistic") is REALISTIC
-    assert REALISTIC.pace("BlockStorage", "createBootable") == AfterSeconds(15)
-    assert REALISTIC.pace("CloudServer", "attach") == AfterSeconds(4)
-    assert FAST.pace("KeyPair", "create") == FAST.pace("Project", "delete") == AtOnce()
+    assert REALISTIC.duration("BlockStorage", "createBootable") == AfterSeconds(15)
+    assert REALISTIC.duration("CloudServer", "attach") == AfterSeconds(4)
+    assert FAST.duration("KeyPair", "create") == FAST.duration("Project", "delete") == Immediately()
     longest = max(
         pace.seconds for paces in FAST.paces.values() for pace in paces.values() if isinstance(pace, AfterSeconds)
     )
@@ -88,12 +88,12 @@ def test_a_file_of_timings(tmp_path: Path) -> None:
     file = tmp_path / "t.yaml"
     file.write_text("VPC: {create: 1m30s, delete: 500ms}\nBlockStorage: {create: 9s}\nSubnet: {update: 3 reads}\n")
     timings = load_timings(str(file))
-    assert timings.pace("VPC", "create") == AfterSeconds(90)
-    assert timings.pace("VPC", "delete") == AfterSeconds(0.5)
-    assert timings.pace("VPC", "update") == FAST.pace("VPC", "update")
-    assert timings.pace("BlockStorage", "createBootable") == AfterSeconds(9)
-    assert timings.pace("Subnet", "update") == AfterReads(3)
-    assert timings.pace("CloudServer", "create") == FAST.pace("CloudServer", "create")
+    assert timings.duration("VPC", "create") == AfterSeconds(90)
+    assert timings.duration("VPC", "delete") == AfterSeconds(0.5)
+    assert timings.duration("VPC", "update") == FAST.duration("VPC", "update")
+    assert timings.duration("BlockStorage", "createBootable") == AfterSeconds(9)
+    assert timings.duration("Subnet", "update") == AfterReads(3)
+    assert timings.duration("CloudServer", "create") == FAST.duration("CloudServer", "create")
 
 
 @pytest.mark.parametrize(

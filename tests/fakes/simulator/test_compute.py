@@ -15,7 +15,7 @@ def state(body: Any) -> str:
 
 
 def linked(body: Any) -> list[str]:
-    return [one["uri"] for one in body["properties"]["linkedResources"]]
+    return [resource["uri"] for resource in body["properties"]["linkedResources"]]
 
 
 async def create(session: Session, site: Site, **changes: Any) -> Any:
@@ -183,7 +183,7 @@ async def test_subnets_groups_and_addresses_change_by_actions() -> None:
     assert server["properties"]["networkInterfaces"][0]["subnet"] == back
     assert server["properties"]["networkInterfaces"][0]["ips"] == ["192.168.0.10", "203.0.113.2"]
     assert linked(server) == [site["group"], extra, ip, site["boot"]]
-    assert [state(await session.get(one)) for one in (ip, site["ip"])] == ["Used", "NotUsed"]
+    assert [state(await session.get(item)) for item in (ip, site["ip"])] == ["Used", "NotUsed"]
     last = await session.call(
         "POST", f"{site['server']}/associateDisassociateSubnets", {"subnetsToDisassociate": [{"uri": back}]}
     )

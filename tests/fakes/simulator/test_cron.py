@@ -25,7 +25,7 @@ WEDNESDAY = datetime.fromisoformat("2026-07-01T08:00:00Z")
     ],
 )
 def test_the_next_run(text: str, due: str | None) -> None:
-    found = parse(text).after(WEDNESDAY)
+    found = parse(text).next_after(WEDNESDAY)
     assert (found and found.isoformat()[:16]) == due
 
 

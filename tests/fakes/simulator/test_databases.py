@@ -32,7 +32,7 @@ async def fill(session: Session, dbaas: str) -> dict[str, str]:
 async def test_a_service_holds_its_network_and_takes_its_contents_with_it() -> None:
     session, site, dbaas = await running()
     await fill(session, dbaas)
-    listed = [one["metadata"]["uri"] for one in (await session.get(f"{site.project}/resources"))["values"]]
+    listed = [value["metadata"]["uri"] for value in (await session.get(f"{site.project}/resources"))["values"]]
     assert [uri for uri in listed if "Aruba.Database" in uri] == [dbaas]
     assert (await session.get(dbaas))["properties"]["privateIpAddress"].startswith("10.0.1.")
     for status in (400, 202):

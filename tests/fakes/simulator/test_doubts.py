@@ -26,7 +26,7 @@ async def shown(session: Session, uri: str) -> Any:
 def links(site: Site, properties: Any) -> list[str] | None:
     names = {uri: name for name, uri in site.made.items()}
     found = properties["linkedResources"]
-    return None if found is None else [names[one["uri"]] for one in found]
+    return None if found is None else [names[item["uri"]] for item in found]
 
 
 async def post(session: Session, path: str, properties: dict[str, Any], name: str = "second") -> Any:

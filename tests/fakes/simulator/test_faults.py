@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from hooks.http import ReadError
-from hooks.simulator import ADMIN, token_path
+from hooks.simulator import ADMIN_PATH, token_path
 from tests.fakes.simulator.caller import Session, opened
 
 PROJECT = {"metadata": {"name": "demo"}}
@@ -62,7 +62,7 @@ async def test_a_cut_connection(drop: str, left: int) -> None:
     with pytest.raises(ReadError):
         await session.call("POST", "/projects", PROJECT)
     assert await made(session) == left
-    [*_, call] = (await session.client.get(f"{ADMIN}/calls")).json()
+    [*_, call] = (await session.client.get(f"{ADMIN_PATH}/calls")).json()
     assert (call["method"], call["status"], call["ms"]) == ("POST", None, 0.0)
 
 
@@ -72,9 +72,9 @@ async def test_a_delay_alone_only_slows() -> None:
     task = asyncio.create_task(session.call("POST", "/projects", PROJECT))
     await asyncio.sleep(2.4)
     assert await made(session) == 0, "the work comes after the delay"
-    assert (await session.client.get(f"{ADMIN}/calls?since=1")).json()[0]["status"] is None
+    assert (await session.client.get(f"{ADMIN_PATH}/calls?since=1")).json()[0]["status"] is None
     assert (await task).status_code == 201
-    [call] = (await session.client.get(f"{ADMIN}/calls?since=1")).json()
+    [call] = (await session.client.get(f"{ADMIN_PATH}/calls?since=1")).json()
     assert (call["status"], call["ms"]) == (201, 2500.0)
 
 
@@ -117,6 +117,6 @@ async def test_the_token_endpoint_is_struck_too_and_the_admin_api_never() -> Non
 )
 async def test_a_wrong_fault_is_named(body: Any, named: str) -> None:
     session = await opened()
-    answer = await session.client.post(f"{ADMIN}/faults", json=body)
+    answer = await session.client.post(f"{ADMIN_PATH}/faults", json=body)
     assert answer.status_code == 400
     assert named in answer.json()["error"]

@@ -31,7 +31,7 @@ async def test_a_vpc_settles_and_shows_its_parts() -> None:
     assert (early.json()["title"], early.json()["detail"]) == ("Bad Request", "vpc not in valid status")
     await asyncio.sleep(0.4)
     subnet = await session.make(f"{uri}/subnets", "front", {"type": "Basic"}, placed=False)
-    assert [one["uri"] for one in (await session.get(uri))["properties"]["linkedResources"]] == [subnet]
+    assert [resource["uri"] for resource in (await session.get(uri))["properties"]["linkedResources"]] == [subnet]
 
 
 async def test_children_block_their_parent_until_they_are_gone() -> None:
@@ -58,8 +58,8 @@ async def test_a_preset_vpc_comes_furnished_and_its_default_cannot_go() -> None:
     assert (await session.call("DELETE", rules[0]["metadata"]["uri"])).json()[
         "detail"
     ] == "security rule is unremovable"
-    for one in (rules[1], group, subnet):
-        assert (await session.call("DELETE", one["metadata"]["uri"])).status_code == 202
+    for item in (rules[1], group, subnet):
+        assert (await session.call("DELETE", item["metadata"]["uri"])).status_code == 202
         await asyncio.sleep(1)
     assert (await session.call("DELETE", vpc)).json()["detail"] == "cannot delete default VPC"
     other = await session.make(f"{site.network}/vpcs", "other", {"default": False})
@@ -190,7 +190,7 @@ async def test_a_group_with_rules_or_servers_cannot_go() -> None:
     rule = await session.make(f"{site['group']}/securityRules", "ssh-in", RULE, placed=False)
     assert (await session.call("DELETE", site["group"])).json()["detail"] == "used by another resource"
     shown = (await session.get(site["group"]))["properties"]["linkedResources"]
-    assert [one["uri"] for one in shown] == [rule, site["server"]]
+    assert [item["uri"] for item in shown] == [rule, site["server"]]
 
 
 async def test_an_elastic_ip_gets_its_address_when_it_is_ready() -> None:

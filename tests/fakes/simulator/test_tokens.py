@@ -91,7 +91,7 @@ async def test_a_project_belongs_to_the_client_that_made_it() -> None:
     for path in (uri, f"{uri}/resources", f"{uri}/providers/Aruba.Network/vpcs"):
         answer = await session.call("GET", path)
         assert (answer.status_code, answer.json()["title"]) == (403, "Forbidden")
-    assert [one["metadata"]["name"] for one in (await session.get("/projects"))["values"]] == ["open"]
+    assert [value["metadata"]["name"] for value in (await session.get("/projects"))["values"]] == ["open"]
     assert (await session.get(everybodys["uri"]))["metadata"]["name"] == "open"
 
 

@@ -14,7 +14,7 @@ import helm_python
 import yaml
 
 from hooks.aruba.kinds import discover
-from tools.charts import CHART, NAMESPACE, Object, mixed, rendered
+from tools.charts import CHART, NAMESPACE, Object, merge_values, render_chart
 
 NAME = "aruba-cloud-operator-hooks"
 PEM = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
@@ -32,12 +32,12 @@ TOKEN = {"hookAuth": {"token": {"existingSecret": "hook-token"}}}
 KEYS = {"config": {"existingSecret": "aruba-keys"}}
 TLS = {"tls": {"existingSecret": "hooks-tls", "ca": PEM}}
 CLIENT = {"hookAuth": {"clientCertificate": {"existingSecret": "hook-client", "ca": {"configMap": "client-ca"}}}}
-BASE = mixed(mixed(IMAGE, TOKEN), KEYS)
+BASE = merge_values(merge_values(IMAGE, TOKEN), KEYS)
 
 
 def vault(**more: Any) -> Object:
     said = {"address": "https://vault.example:8200", **more}
-    return mixed(mixed(IMAGE, TOKEN), {"config": {"auth": {"mode": "multi", "multi": {"vault": said}}}})
+    return merge_values(merge_values(IMAGE, TOKEN), {"config": {"auth": {"mode": "multi", "multi": {"vault": said}}}})
 
 
 ROLE_FROM = {
@@ -123,28 +123,28 @@ UPSTREAM_MULTI = {
 
 
 def _modes() -> dict[str, Object]:
-    upstream = mixed(yaml.safe_load(UPSTREAM_SINGLE), TOKEN)
+    upstream = merge_values(yaml.safe_load(UPSTREAM_SINGLE), TOKEN)
     direct = {"config": {"auth": {"single": {"clientId": "cmp-key", "clientSecret": "not-a-secret"}}}}
     return {
         "token": BASE,
-        "keys in values": mixed(mixed(IMAGE, TOKEN), direct),
-        "open": mixed(mixed(IMAGE, KEYS), {"hookAuth": {"mode": "none"}}),
+        "keys in values": merge_values(merge_values(IMAGE, TOKEN), direct),
+        "open": merge_values(merge_values(IMAGE, KEYS), {"hookAuth": {"mode": "none"}}),
         "approle": vault(roleId="role", roleSecret="secret"),
         "approle from secrets": vault(**ROLE_FROM, kvPrefix="aruba", roleNamespace="platform"),
-        "approle existing": mixed(vault(), KEYS),
+        "approle existing": merge_values(vault(), KEYS),
         "kubernetes": vault(auth="kubernetes", role="aruba", ca={"configMap": "vault-ca"}),
         "token file": vault(auth="token", tokenFile="/vault/secrets/token", ca={"secret": "vault-ca", "key": "ca.pem"}),
-        "tls": mixed(BASE, TLS),
-        "client certificate": mixed(mixed(mixed(IMAGE, KEYS), TLS), CLIENT),
-        "all trust": mixed(mixed(mixed(BASE, TLS), CLIENT), {"hookAuth": {"edition": 2}}),
-        "existing config": mixed(BASE, {"config": {"existingConfigMap": "aruba-config"}}),
-        "off": mixed(BASE, OFF),
-        "on": mixed(mixed(mixed(BASE, TLS), CLIENT), ON),
+        "tls": merge_values(BASE, TLS),
+        "client certificate": merge_values(merge_values(merge_values(IMAGE, KEYS), TLS), CLIENT),
+        "all trust": merge_values(merge_values(merge_values(BASE, TLS), CLIENT), {"hookAuth": {"edition": 2}}),
+        "existing config": merge_values(BASE, {"config": {"existingConfigMap": "aruba-config"}}),
+        "off": merge_values(BASE, OFF),
+        "on": merge_values(merge_values(merge_values(BASE, TLS), CLIENT), ON),
         "upstream single": upstream,
-        "upstream multi": mixed(upstream, UPSTREAM_MULTI),
-        "groups": mixed(BASE, {"kindGroups": list(discover().groups)}),
-        "one replica": mixed(BASE, {"controller": {"replicas": 1}}),
-        "stopped": mixed(BASE, {"controller": {"replicas": 0}}),
+        "upstream multi": merge_values(upstream, UPSTREAM_MULTI),
+        "groups": merge_values(BASE, {"kindGroups": list(discover().groups)}),
+        "one replica": merge_values(BASE, {"controller": {"replicas": 1}}),
+        "stopped": merge_values(BASE, {"controller": {"replicas": 0}}),
     }
 
 
@@ -154,7 +154,7 @@ MODES: Mapping[str, Object] = MappingProxyType(_modes())
 
 @cache
 def _once(values: str, namespace: str, name: str, chart: Path) -> Mapping[str, str]:
-    return MappingProxyType(rendered(json.loads(values), namespace, name, chart))
+    return MappingProxyType(render_chart(json.loads(values), namespace, name, chart))
 
 
 def files(values: Mapping[str, Any]) -> Mapping[str, str]:

@@ -10,21 +10,23 @@ import yaml
 from tests.manifests.chart.charted import BASE, NAME, objects, only
 from tests.support.alerts import check_names, queries
 from tests.support.pages import steps
-from tools.charts import CHART, TOP, mixed
+from tools.charts import CHART, REPO_ROOT, merge_values
 
 PAGE = "docs/how-to/operate.md"
 
 
 def test_the_values_of_the_page_install_its_alerts_and_the_dashboard():
-    found = objects(mixed(BASE, yaml.safe_load(steps(PAGE)[0].text)))
+    found = objects(merge_values(BASE, yaml.safe_load(steps(PAGE)[0].text)))
     (group,) = only("PrometheusRule", found)["spec"]["groups"]
-    assert [rule["alert"] for rule in group["rules"]] == re.findall(r"\n\| `(Aruba\w+)`", (TOP / PAGE).read_text())
+    assert [rule["alert"] for rule in group["rules"]] == re.findall(
+        r"\n\| `(Aruba\w+)`", (REPO_ROOT / PAGE).read_text()
+    )
     assert json.loads(only("ConfigMap", found, f"{NAME}-dashboard")["data"]["aruba-cloud-operator.json"])["panels"]
 
 
 def test_queries_name_only_metrics_and_labels_that_exist():
     """Another test compares the reference page with the process."""
-    rows = re.findall(r"\n\| `(aruba_\w+)` \| (\w+) \|(.*?)\|", (TOP / "docs/reference/metrics.md").read_text())
+    rows = re.findall(r"\n\| `(aruba_\w+)` \| (\w+) \|(.*?)\|", (REPO_ROOT / "docs/reference/metrics.md").read_text())
     served = {}
     for name, kind, text in rows:
         labels = set(re.findall(r"\w+", text))

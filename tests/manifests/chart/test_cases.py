@@ -8,13 +8,13 @@ import pytest
 import yaml
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests.chart import FOLDER, chart
+from hooks.aruba.manifests.chart import FOLDER, chart_files
 from hooks.aruba.settings import Settings
-from hooks.cli.generate import drift
-from hooks.manifests import HOOK_TIMEOUT
+from hooks.cli.generate import find_outdated
+from hooks.manifests import WEBHOOK_TIMEOUT
 from tests.manifests.chart.charted import BASE, MODES, UPSTREAM_SINGLE, at, notes, objects, of, only, refusal, vault
 from tests.support import kinds
-from tools.charts import CHART, TOP, loaded, mixed
+from tools.charts import CHART, REPO_ROOT, load_chart, merge_values
 
 
 @pytest.mark.parametrize("mode", MODES)
@@ -90,13 +90,13 @@ def test_case_108_a_reference_replaces_the_value():
 
 
 def test_case_111_the_documentation_of_the_values_is_current():
-    files = chart(discover())
-    assert [path for path, text in files.items() if (TOP / path).read_text() != text] == []
-    assert [d for d in drift(TOP, files) if d.path.startswith(FOLDER)] == []
+    files = chart_files(discover())
+    assert [path for path, text in files.items() if (REPO_ROOT / path).read_text() != text] == []
+    assert [d for d in find_outdated(REPO_ROOT, files) if d.path.startswith(FOLDER)] == []
 
 
 def test_case_111_defaults_are_those_of_the_settings():
-    said, ours = loaded().values, Settings()
+    said, ours = load_chart().values, Settings()
     auth = said["config"]["auth"]
     assert (said["config"]["gateway"], auth["idp"], auth["realm"]) == (
         ours.api_gateway,
@@ -116,8 +116,8 @@ def test_case_111_defaults_are_those_of_the_settings():
 
 
 def test_case_111_the_pages_have_the_charts_defaults():
-    said = loaded().values["config"]
-    settings = (TOP / "docs" / "reference" / "settings.md").read_text()
+    said = load_chart().values["config"]
+    settings = (REPO_ROOT / "docs" / "reference" / "settings.md").read_text()
     for key, value in (
         ("api-gateway", said["gateway"]),
         ("keycloak-url", said["auth"]["idp"]),
@@ -125,7 +125,8 @@ def test_case_111_the_pages_have_the_charts_defaults():
     ):
         assert f"| `{key}` | `ARUBA_{key.upper().replace('-', '_')}` | `{value}` |" in settings
     assert (
-        f"kv-mount: {said['auth']['multi']['vault']['kvMount']}" in (TOP / "docs" / "how-to" / "vault.md").read_text()
+        f"kv-mount: {said['auth']['multi']['vault']['kvMount']}"
+        in (REPO_ROOT / "docs" / "how-to" / "vault.md").read_text()
     )
     assert said["auth"]["idp"] in (CHART / "README.md").read_text()
 
@@ -144,7 +145,7 @@ def test_case_112_all_controllers_use_hook_version_2_and_the_right_timeout(mode)
         hooks = item["spec"]["hooks"]
         assert hooks.keys() == {"sync", "finalize", "customize"}
         assert {hook["version"] for hook in hooks.values()} == {"v2"}
-        assert {hooks[name]["webhook"]["timeout"] for name in ("sync", "finalize")} == {f"{HOOK_TIMEOUT}s"}
+        assert {hooks[name]["webhook"]["timeout"] for name in ("sync", "finalize")} == {f"{WEBHOOK_TIMEOUT}s"}
         assert item["spec"]["resyncPeriodSeconds"] < 1800
 
 
@@ -158,13 +159,13 @@ def test_case_112_the_notes_name_metacontrollers_version_and_flags():
 
 def test_case_113_an_upgrade_includes_the_crds():
     """Helm installs the folder crds/ only once and never upgrades it. New fields would then be dropped silently."""
-    assert [one for one in loaded().crds if "arubacloud.com" in one["data"]] == []
+    assert [crd for crd in load_chart().crds if "arubacloud.com" in crd["data"]] == []
     assert len(of("CustomResourceDefinition", objects(BASE))) == len(kinds.ALWAYS)
-    assert of("CustomResourceDefinition", objects(mixed(BASE, at("crds.enabled", False)))) == []
+    assert of("CustomResourceDefinition", objects(merge_values(BASE, at("crds.enabled", False)))) == []
 
 
 def test_a_values_file_of_the_go_operators_chart_works():
-    values = mixed(yaml.safe_load(UPSTREAM_SINGLE), {"hookAuth": {"token": {"existingSecret": "hook-token"}}})
+    values = merge_values(yaml.safe_load(UPSTREAM_SINGLE), {"hookAuth": {"token": {"existingSecret": "hook-token"}}})
     deployment = only("Deployment", objects(values))["spec"]
     pod = deployment["template"]["spec"]
     assert deployment["replicas"] == 1
@@ -191,5 +192,5 @@ def test_the_notes_are_complete(mode):
     ],
 )
 def test_the_request_limit_counts_unless_the_user_has_arguments_of_their_own(given, flags):
-    workload = only("StatefulSet", objects(mixed(BASE, {"metacontroller": {"enabled": True, **given}})))
+    workload = only("StatefulSet", objects(merge_values(BASE, {"metacontroller": {"enabled": True, **given}})))
     assert workload["spec"]["template"]["spec"]["containers"][0]["args"] == flags.split()

@@ -14,13 +14,13 @@ from hooks.aruba.model.groups import GROUPS, parse_groups
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.aruba.names import operator_names
 from hooks.cli import manifests
-from hooks.cli.doctor.rights import needed
-from hooks.manifests import hooks_rbac, metacontroller_rbac
+from hooks.cli.doctor.rights import permissions_in
+from hooks.manifests import metacontroller_rbac, webhooks_rbac
 from tests.manifests.chart.charted import BASE, NAME, objects, of, only, refusal
 from tests.manifests.commands import run
 from tests.manifests.test_kustomize import KUBECTL
 from tests.support.releases import released
-from tools.charts import CHART, TOP
+from tools.charts import CHART, REPO_ROOT
 from tools.overlays import OVERLAYS
 
 SOME = discover().groups
@@ -36,12 +36,12 @@ def names(kind, found):
 
 
 def rights(found, name):
-    return set(needed(item for item in of("ClusterRole", found) if item["metadata"]["name"].startswith(name)))
+    return set(permissions_in(item for item in of("ClusterRole", found) if item["metadata"]["name"].startswith(name)))
 
 
 def setting(found):
     (container,) = only("Deployment", found)["spec"]["template"]["spec"]["containers"]
-    return parse_groups({one["name"]: one.get("value") for one in container["env"]}.get("ARUBA_KIND_GROUPS", ""))
+    return parse_groups({item["name"]: item.get("value") for item in container["env"]}.get("ARUBA_KIND_GROUPS", ""))
 
 
 @pytest.mark.sweep
@@ -50,7 +50,7 @@ def test_without_groups_the_chart_has_the_objects_and_rights_of_the_release(tmp_
     before, now = objects(BASE, chart=released("166ccbf", tmp_path, folder) / folder), objects(BASE)
     for kind in ("CustomResourceDefinition", "CompositeController", "ClusterRole", "ClusterRoleBinding"):
         assert names(kind, now) == names(kind, before)
-    assert needed(of("ClusterRole", now)) == needed(of("ClusterRole", before))
+    assert permissions_in(of("ClusterRole", now)) == permissions_in(of("ClusterRole", before))
     assert setting(now) == ()
     assert with_groups([""]) == now, "what --set kindGroups={} gives"
 
@@ -61,9 +61,9 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
     wanted = operator_names(catalog)
     for kind in ("CustomResourceDefinition", "CompositeController"):
         assert names(kind, found) == [f"{plural}.arubacloud.com" for plural in wanted.plurals]
-    assert rights(found, NAME) == set(needed(hooks_rbac(wanted)))
-    assert rights(found, wanted.metacontroller_role) >= set(needed(metacontroller_rbac(wanted)))
-    assert {one.resource for one in rights(found, "aruba-cloud-operator-edit") if one.verb == "create"} == {
+    assert rights(found, NAME) == set(permissions_in(webhooks_rbac(wanted)))
+    assert rights(found, wanted.metacontroller_role) >= set(permissions_in(metacontroller_rbac(wanted)))
+    assert {right.resource for right in rights(found, "aruba-cloud-operator-edit") if right.verb == "create"} == {
         *wanted.plurals
     }
     for policy in of("ValidatingAdmissionPolicy", found):
@@ -83,7 +83,7 @@ def test_the_switches_add_to_the_list():
 
 
 def test_each_guide_enables_its_group_without_replacing_the_list():
-    guides = [page for page in (TOP / "docs").rglob("*.md") if "--set 'kindGroups=" in page.read_text()]
+    guides = [page for page in (REPO_ROOT / "docs").rglob("*.md") if "--set 'kindGroups=" in page.read_text()]
     assert guides == []
 
 
@@ -97,7 +97,7 @@ def test_an_unknown_group_is_refused():
 @pytest.mark.sweep
 @pytest.mark.parametrize("groups", CHOICES)
 def test_the_components_of_an_overlay_do_the_same(groups, tmp_path):
-    shutil.copytree(TOP / "metacontroller", tmp_path / "metacontroller")
+    shutil.copytree(REPO_ROOT / "metacontroller", tmp_path / "metacontroller")
     own = {
         "resources": ["metacontroller/overlays/direct", "metacontroller/secrets"],
         "components": [f"metacontroller/overlays/{group}" for group in groups],
@@ -125,5 +125,5 @@ def test_the_command_manifests_prints_the_groups_on_request(capsysbinary):
     found, wanted = printed("controllers", "--kind-groups", ",".join(SOME)), operator_names(discover())
     assert len(of("CompositeController", found)) == len(wanted.plurals)
     bound = [rights(found, item["roleRef"]["name"]) for item in of("ClusterRoleBinding", found)]
-    assert set().union(*bound) == set(needed(hooks_rbac(wanted)))
+    assert set().union(*bound) == set(permissions_in(webhooks_rbac(wanted)))
     assert only("ClusterRole", found, SECRETS_ROLE)

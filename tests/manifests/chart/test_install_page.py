@@ -9,9 +9,9 @@ import yaml
 
 from hooks.__main__ import main
 from tests.manifests.chart.charted import MODES, NAME, at, notes, objects, only, refusal
-from tools.charts import CHART, TOP, mixed
+from tools.charts import CHART, REPO_ROOT, merge_values
 
-PAGE = (TOP / "docs" / "how-to" / "install.md").read_text()
+PAGE = (REPO_ROOT / "docs" / "how-to" / "install.md").read_text()
 VALUES = [yaml.safe_load(block) for block in re.findall(r"```yaml\n(# values.yaml\n.*?)```", PAGE, re.DOTALL)]
 
 
@@ -34,7 +34,7 @@ def test_commands_set_only_existing_values(page):
     import json
 
     schema = json.loads((CHART / "values.schema.json").read_text())
-    words = [word for word in values_in((TOP / page).read_text()) if word != "commandArgs"]
+    words = [word for word in values_in((REPO_ROOT / page).read_text()) if word != "commandArgs"]
     assert words
     for word in words:
         place = schema
@@ -46,12 +46,12 @@ def test_the_command_of_the_readme_renders():
     text = (CHART / "README.md").read_text()
     values: dict = {}
     for path, value in re.findall(r"--set ([\w.]+)=(\S+)", text.partition("## Values")[0]):
-        values = mixed(values, at(path, value))
+        values = merge_values(values, at(path, value))
     assert refusal(values) == ""
 
 
 def test_the_pages_use_the_charts_names():
-    operate = (TOP / "docs" / "how-to" / "operate.md").read_text()
+    operate = (REPO_ROOT / "docs" / "how-to" / "operate.md").read_text()
     found = objects(MODES["token"])
     for name in (f"{NAME}-kube-state-metrics", "aruba-cloud-operator-view", NAME):
         assert name in operate + PAGE
@@ -70,7 +70,7 @@ def test_the_commands_of_page_and_notes_exist(command, capsys):
 
 def test_case_107_the_migration_protects_the_crds_first():
     """Helm keeps an annotated CRD when an upgrade drops it. The release may be uninstalled only after that."""
-    page = (TOP / "docs" / "how-to" / "migrate.md").read_text()
+    page = (REPO_ROOT / "docs" / "how-to" / "migrate.md").read_text()
     order = ["helm.sh/resource-policy=keep\n", "--set crds.enabled=false\n", "$ helm uninstall arubacloud-operator"]
     places = [page.index(command) for command in order]
     assert places == sorted(places)
@@ -79,4 +79,4 @@ def test_case_107_the_migration_protects_the_crds_first():
 def test_links_are_valid():
     for target in re.findall(r"\]\(([^)#]+?)(?:#[^)]*)?\)", PAGE):
         if "://" not in target:
-            assert (TOP / "docs" / "how-to" / target).exists(), target
+            assert (REPO_ROOT / "docs" / "how-to" / target).exists(), target

@@ -6,14 +6,14 @@ import yaml
 
 from tests.manifests.chart.charted import MODES, objects
 from tests.support.pages import steps
-from tools.charts import mixed
+from tools.charts import merge_values
 
 VOLUMES = {"configMap", "downwardAPI", "emptyDir", "projected", "secret"}
 
 
 def test_openshift_can_choose_the_user():
     (values,) = [yaml.safe_load(step.text) for step in steps("docs/how-to/install.md") if step.file == "openshift.yaml"]
-    made = objects(mixed(MODES["token"], values | {"metacontroller": {"enabled": True}}))
+    made = objects(merge_values(MODES["token"], values | {"metacontroller": {"enabled": True}}))
     pods = [item["spec"]["template"]["spec"] for item in made if item["kind"] in ("Deployment", "StatefulSet")]
     assert len(pods) == 2
     for pod in pods:

@@ -11,7 +11,7 @@ import yaml
 
 from tests.manifests.chart.charted import BASE, MODES, OFF, PEM, at, objects, of, only
 from tests.support import kinds
-from tools.charts import CHART, NAMESPACE, loaded, mixed, rendered
+from tools.charts import CHART, NAMESPACE, load_chart, merge_values, render_chart
 
 VERSIONS = ("1.30", "1.33", "1.37")
 FOREIGN = {"CompositeController", "ServiceMonitor"}
@@ -62,7 +62,7 @@ def test_kubernetes_accepts_the_crds(version):
 
 @pytest.mark.parametrize("mode", MODES)
 def test_rendering_is_reproducible(mode):
-    assert rendered(MODES[mode]) == rendered(MODES[mode])
+    assert render_chart(MODES[mode]) == render_chart(MODES[mode])
 
 
 @pytest.mark.parametrize("mode", MODES)
@@ -78,14 +78,14 @@ def test_every_object_is_unique_and_in_the_right_namespace(mode):
 def test_templates_use_no_random_values_and_no_lookups():
     """They would differ between `helm template`, a GitOps tool and the cluster. One lookup can only refuse."""
     words = ("rand", "genCA", "genSelfSigned", "genPrivateKey", "uuidv4", "now", "lookup", "htpasswd", "bcrypt")
-    for template in loaded().templates:
+    for template in load_chart().templates:
         calls = [part.partition("}}")[0].split() for part in template["data"].split("{{")[1:]]
         found = [word for call in calls for word in call if word.strip("(").startswith(words)]
         assert found == (["(lookup"] if template["name"].endswith("_groups.tpl") else []), template["name"]
 
 
 def test_without_options_only_the_webhooks_remain():
-    kinds = sorted(item["kind"] for item in objects(mixed(BASE, OFF)))
+    kinds = sorted(item["kind"] for item in objects(merge_values(BASE, OFF)))
     assert kinds == ["ConfigMap", "Deployment", "Service", "Service"]
 
 
@@ -125,7 +125,7 @@ def test_all_selectors_match():
 
 
 def test_additional_pod_labels_cannot_break_the_selector():
-    said = mixed(BASE, {"controller": {"podLabels": {"app.kubernetes.io/name": "other", "team": "a"}}})
+    said = merge_values(BASE, {"controller": {"podLabels": {"app.kubernetes.io/name": "other", "team": "a"}}})
     spec = only("Deployment", objects(said))["spec"]
     assert spec["selector"]["matchLabels"].items() <= spec["template"]["metadata"]["labels"].items()
     assert spec["template"]["metadata"]["labels"]["team"] == "a"
@@ -136,13 +136,15 @@ def test_the_network_policy_allows_metacontroller_and_only_named_readers_of_metr
     assert first["from"] == [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "metacontroller"}}}]
     assert first["ports"] == [{"port": "hooks", "protocol": "TCP"}]
     peers = [{"podSelector": {}}]
-    _, second = only("NetworkPolicy", objects(mixed(BASE, at("networkPolicy.metricsFrom", peers))))["spec"]["ingress"]
+    _, second = only("NetworkPolicy", objects(merge_values(BASE, at("networkPolicy.metricsFrom", peers))))["spec"][
+        "ingress"
+    ]
     assert second == {"from": peers, "ports": [{"port": "metrics", "protocol": "TCP"}]}
 
 
 @pytest.mark.parametrize("replicas", [1, 2])
 def test_the_disruption_budget_never_blocks_a_drain(replicas):
-    budget = only("PodDisruptionBudget", objects(mixed(BASE, at("controller.replicas", replicas))))
+    budget = only("PodDisruptionBudget", objects(merge_values(BASE, at("controller.replicas", replicas))))
     assert budget["spec"]["maxUnavailable"] == 1
     assert "minAvailable" not in budget["spec"]
 
@@ -153,16 +155,16 @@ def test_the_image_follows_the_charts_version_by_default():
 
     about = yaml.safe_load((CHART / "Chart.yaml").read_text())
     assert image(BASE) == f"registry.example/team/aruba:{about['appVersion']}"
-    assert image(mixed(BASE, at("image.tag", "9"))) == "registry.example/team/aruba:9"
+    assert image(merge_values(BASE, at("image.tag", "9"))) == "registry.example/team/aruba:9"
     digest = f"sha256:{'b' * 64}"
-    assert image(mixed(BASE, at("image.digest", digest))) == f"registry.example/team/aruba@{digest}"
+    assert image(merge_values(BASE, at("image.digest", digest))) == f"registry.example/team/aruba@{digest}"
     theirs = {"controller": {"manager": {"image": {"repository": "theirs", "tag": "7"}}}}
-    assert image(mixed(BASE, theirs)) == f"registry.example/team/aruba:{about['appVersion']}"
+    assert image(merge_values(BASE, theirs)) == f"registry.example/team/aruba:{about['appVersion']}"
 
 
 def test_helm_lint_reports_nothing():
     import helm_python
 
-    report = helm_python.lint(str(CHART), mixed(BASE, {"tls": {"existingSecret": "t", "ca": PEM}}), strict=True)
+    report = helm_python.lint(str(CHART), merge_values(BASE, {"tls": {"existingSecret": "t", "ca": PEM}}), strict=True)
     assert report["errors"] == []
     assert [m for m in report["messages"] if m["severity"] > 1] == []

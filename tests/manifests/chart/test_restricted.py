@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.manifests.chart.charted import BASE, MODES, objects, only
-from tools.charts import mixed
+from tools.charts import merge_values
 
 VOLUMES = {"configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"}
 CAPABILITIES = {"NET_BIND_SERVICE"}
@@ -63,12 +63,12 @@ def test_the_pods_use_the_images_user_and_a_read_only_file_system(mode):
     ],
 )
 def test_the_check_finds_violations(said, rule):
-    assert faults(pod(mixed(BASE, {"controller": said}))) == [rule]
+    assert faults(pod(merge_values(BASE, {"controller": said}))) == [rule]
 
 
 def test_user_and_group_can_be_removed():
     values = {"controller": {"podSecurityContext": {"runAsUser": None, "runAsGroup": None, "fsGroup": None}}}
-    said = pod(mixed(BASE, values))
+    said = pod(merge_values(BASE, values))
     assert said["securityContext"].keys() == {"runAsNonRoot", "seccompProfile"}
     assert faults(said) == []
 
@@ -88,9 +88,9 @@ def test_probes_and_metrics_need_no_token():
 
 
 def test_the_grace_period_is_long_enough():
-    from hooks.edge.server import STOP_WITHIN
+    from hooks.edge.server import SHUTDOWN_TIMEOUT
 
     said = pod(BASE)
     pause = said["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]
     assert pause > 0
-    assert said["terminationGracePeriodSeconds"] >= pause + STOP_WITHIN * 2
+    assert said["terminationGracePeriodSeconds"] >= pause + SHUTDOWN_TIMEOUT * 2

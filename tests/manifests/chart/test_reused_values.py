@@ -9,7 +9,7 @@ import yaml
 
 from tests.manifests.chart.charted import BASE, IMAGE, TOKEN, at, objects, only
 from tests.support.releases import released
-from tools.charts import CHART, COMPONENT, mixed
+from tools.charts import CHART, COMPONENT, merge_values
 
 UNSET = at("options.httpSources", None)
 """A new list stays unset, and the process then has the same default."""
@@ -36,9 +36,9 @@ def test_each_template_fills_in_the_defaults(chart):
 
 @pytest.mark.parametrize("path", ["controller", "config.auth.multi", "hookAuth.clientCertificate.ca", "config.gateway"])
 def test_an_empty_section_has_its_defaults(path):
-    assert objects(mixed(BASE, at(path, None))) == objects(BASE)
+    assert objects(merge_values(BASE, at(path, None))) == objects(BASE)
 
 
 def test_a_mapping_that_the_user_removed_stays_away():
-    made = only("Deployment", objects(mixed(BASE, at("controller.podSecurityContext", None))))
+    made = only("Deployment", objects(merge_values(BASE, at("controller.podSecurityContext", None))))
     assert not made["spec"]["template"]["spec"].get("securityContext")

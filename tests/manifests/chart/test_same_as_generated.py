@@ -7,47 +7,47 @@ import yaml
 
 from hooks.aruba.manifests.chart.parts import kube_state_metrics
 from hooks.aruba.names import operator_names
-from hooks.manifests import composite_controllers, hooks_rbac, metacontroller_rbac, metacontroller_secrets
-from hooks.manifests.chart_parts import KEEP
-from hooks.manifests.controllers import SecretKey, Trust
+from hooks.manifests import composite_controllers, metacontroller_rbac, metacontroller_secrets, webhooks_rbac
+from hooks.manifests.chart_parts import KEEP_ANNOTATION
+from hooks.manifests.controllers import SecretLocation, WebhookAuth
 from tests.manifests.chart.charted import BASE, MODES, NAME, PEM, at, objects, of, only
-from tools.charts import NAMESPACE, TOP, mixed
+from tools.charts import NAMESPACE, REPO_ROOT, merge_values
 
-BEARER = SecretKey(NAMESPACE, "hook-token", "token")
-CLIENT = SecretKey(NAMESPACE, "hook-client")
+BEARER = SecretLocation(NAMESPACE, "hook-token", "token")
+CLIENT = SecretLocation(NAMESPACE, "hook-client")
 HTTP, HTTPS = (f"{scheme}://{NAME}.{NAMESPACE}.svc:{port}" for scheme, port in (("http", 8080), ("https", 8443)))
 
 
 @pytest.mark.parametrize(
     ("mode", "base", "trust"),
     [
-        ("token", HTTP, Trust(bearer=BEARER)),
-        ("open", HTTP, Trust()),
-        ("tls", HTTPS, Trust(ca=PEM, bearer=BEARER)),
-        ("client certificate", HTTPS, Trust(ca=PEM, client=CLIENT)),
-        ("all trust", HTTPS, Trust(ca=PEM, bearer=BEARER, client=CLIENT, edition="2")),
-        ("upstream single", f"http://{NAME}.{NAMESPACE}.svc.cluster.local:8080", Trust(bearer=BEARER)),
+        ("token", HTTP, WebhookAuth(bearer=BEARER)),
+        ("open", HTTP, WebhookAuth()),
+        ("tls", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER)),
+        ("client certificate", HTTPS, WebhookAuth(ca=PEM, client=CLIENT)),
+        ("all trust", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER, client=CLIENT, edition="2")),
+        ("upstream single", f"http://{NAME}.{NAMESPACE}.svc.cluster.local:8080", WebhookAuth(bearer=BEARER)),
     ],
 )
 def test_the_controllers(catalog, mode, base, trust):
     found = of("CompositeController", objects(MODES[mode]))
-    wanted = composite_controllers(operator_names(catalog, base), trust=trust)
+    wanted = composite_controllers(operator_names(catalog, base), auth=trust)
     for item in found:
         assert item["metadata"].pop("labels")["app.kubernetes.io/managed-by"] == "Helm"
     assert found == wanted
 
 
 def test_the_resync_period_can_be_set(catalog):
-    found = of("CompositeController", objects(mixed(BASE, at("compositeControllers.resyncPeriodSeconds", 600))))
+    found = of("CompositeController", objects(merge_values(BASE, at("compositeControllers.resyncPeriodSeconds", 600))))
     assert [item["spec"]["resyncPeriodSeconds"] for item in found] == [600] * len(list(catalog))
 
 
 def test_the_crds(catalog):
     found = of("CustomResourceDefinition", objects(BASE))
     for kind in catalog:
-        committed = yaml.safe_load((TOP / "crds" / f"{kind.names.plural}.yaml").read_text())
+        committed = yaml.safe_load((REPO_ROOT / "crds" / f"{kind.names.plural}.yaml").read_text())
         item = only("CustomResourceDefinition", found, committed["metadata"]["name"])
-        assert item == {**committed, "metadata": {**committed["metadata"], "annotations": KEEP}}
+        assert item == {**committed, "metadata": {**committed["metadata"], "annotations": KEEP_ANNOTATION}}
     assert len(found) == len(list(catalog))
 
 
@@ -57,7 +57,7 @@ def roles(found):
 
 def test_the_rights(catalog):
     found = roles(objects(BASE))
-    account, hooks, binding = hooks_rbac(operator_names(catalog))
+    account, hooks, binding = webhooks_rbac(operator_names(catalog))
     (metacontroller,) = metacontroller_rbac(operator_names(catalog))
     for wanted in (hooks, metacontroller, metacontroller_secrets(operator_names(catalog))):
         assert found[wanted["metadata"]["name"]] == wanted["rules"]
@@ -114,7 +114,7 @@ def test_the_configuration_of_kube_state_metrics(catalog):
 def test_the_versions_match_the_project():
     import tomllib
 
-    about = yaml.safe_load((TOP / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
-    version = tomllib.loads((TOP / "pyproject.toml").read_text())["project"]["version"]
+    about = yaml.safe_load((REPO_ROOT / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
+    version = tomllib.loads((REPO_ROOT / "pyproject.toml").read_text())["project"]["version"]
     assert about["version"] == about["appVersion"] == version
     assert about["kubeVersion"] == ">=1.30.0-0"

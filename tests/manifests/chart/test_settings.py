@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.aruba.manifests.chart.settings import AT_START, SETTINGS
+from hooks.aruba.manifests.chart.settings import SETTINGS, STARTUP_SETTINGS
 from hooks.aruba.manifests.chart.values import VALUES
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.settings import Settings
@@ -29,13 +29,15 @@ from tests.manifests.chart.charted import (
     vault,
 )
 from tests.manifests.chart.test_usual_values import ALL
-from tools.charts import TOP, mixed
+from tools.charts import REPO_ROOT, merge_values
 
 VAULT = "config.auth.multi.vault"
 APPROLE = vault(roleId="r", roleSecret="s")
-TRUST = mixed(mixed(BASE, TLS), CLIENT)
-SINGLE = mixed(mixed(IMAGE, TOKEN), {"config": {"auth": {"single": {"clientId": "i", "clientSecret": "s"}}}})
-MONITORED = mixed(BASE, at("serviceMonitor.enabled", True))
+TRUST = merge_values(merge_values(BASE, TLS), CLIENT)
+SINGLE = merge_values(
+    merge_values(IMAGE, TOKEN), {"config": {"auth": {"single": {"clientId": "i", "clientSecret": "s"}}}}
+)
+MONITORED = merge_values(BASE, at("serviceMonitor.enabled", True))
 FROM = vault(**ROLE_FROM)
 VAULT_CA = vault(roleId="r", roleSecret="s", ca={"configMap": "c"})
 HELD = {"name": "held", "emptyDir": {}}
@@ -49,7 +51,7 @@ CHANGED = {
     "crds.enabled": (BASE, False),
     "kindGroups": (BASE, ["databases"]),
     **{f"enableGroups.{group}": (BASE, True) for group in GROUPS},
-    "admission.connectionSecrets.enabled": (mixed(BASE, {"kindGroups": ["databases"]}), False),
+    "admission.connectionSecrets.enabled": (merge_values(BASE, {"kindGroups": ["databases"]}), False),
     "nameOverride": (BASE, "other"),
     "kubernetesClusterDomain": (BASE, "cluster.local"),
     "config.existingConfigMap": (BASE, "other"),
@@ -57,11 +59,14 @@ CHANGED = {
     "config.gateway": (BASE, "https://api.example"),
     "config.auth.idp": (BASE, "https://login.example"),
     "config.auth.realm": (BASE, "other"),
-    "config.auth.mode": (mixed(BASE, {"config": {"auth": {"multi": {"vault": {"address": "https://v"}}}}}), "multi"),
+    "config.auth.mode": (
+        merge_values(BASE, {"config": {"auth": {"multi": {"vault": {"address": "https://v"}}}}}),
+        "multi",
+    ),
     "config.auth.single.clientId": (SINGLE, "other"),
     "config.auth.single.clientSecret": (SINGLE, "other"),
     f"{VAULT}.address": (APPROLE, "https://other"),
-    f"{VAULT}.auth": (mixed(APPROLE, at(f"{VAULT}.role", "x")), "kubernetes"),
+    f"{VAULT}.auth": (merge_values(APPROLE, at(f"{VAULT}.role", "x")), "kubernetes"),
     f"{VAULT}.role": (vault(auth="kubernetes", role="x"), "other"),
     f"{VAULT}.tokenFile": (vault(auth="token", tokenFile="/x"), "/other"),
     f"{VAULT}.kvMount": (APPROLE, "other"),
@@ -78,13 +83,16 @@ CHANGED = {
     f"{VAULT}.ca.secret": (APPROLE, "other"),
     f"{VAULT}.ca.key": (VAULT_CA, "other"),
     "settings": (BASE, {"mode": "observe"}),
-    "hookAuth.mode": (mixed(IMAGE, at("config.existingSecret", "k")), "none"),
+    "hookAuth.mode": (merge_values(IMAGE, at("config.existingSecret", "k")), "none"),
     "hookAuth.token.existingSecret": (BASE, "other"),
     "hookAuth.token.key": (BASE, "other"),
     "hookAuth.token.acceptedKey": (BASE, "all"),
     "hookAuth.clientCertificate.existingSecret": (TRUST, "other"),
     "hookAuth.clientCertificate.ca.configMap": (TRUST, "other"),
-    "hookAuth.clientCertificate.ca.secret": (mixed(TRUST, at("hookAuth.clientCertificate.ca.configMap", "")), "other"),
+    "hookAuth.clientCertificate.ca.secret": (
+        merge_values(TRUST, at("hookAuth.clientCertificate.ca.configMap", "")),
+        "other",
+    ),
     "hookAuth.clientCertificate.ca.key": (TRUST, "other"),
     "hookAuth.edition": (BASE, "2"),
     "tls.existingSecret": (BASE, "other"),
@@ -130,7 +138,7 @@ CHANGED = {
     "rbac.userDataSecrets": (BASE, {"shop": ["web-init"]}),
     "admission.cascadeOrphan.enabled": (BASE, False),
     "admission.tenants.enabled": (BASE, True),
-    "controller.manager.image": (mixed(BASE, at("image.repository", "")), {"repository": "theirs"}),
+    "controller.manager.image": (merge_values(BASE, at("image.repository", "")), {"repository": "theirs"}),
     "image.registry": (BASE, "other"),
     "fullnameOverride": (BASE, "other"),
     "commonLabels": (BASE, {"a": "b"}),
@@ -152,10 +160,10 @@ CHANGED = {
     "tls.certManager.issuerRef.name": (ALL, "other"),
     "tls.certManager.issuerRef.kind": (ALL, "other"),
     "tls.certManager.issuerRef.group": (ALL, "other"),
-    "metacontroller.image.registry": (mixed(BASE, at("metacontroller.enabled", True)), "other"),
-    "tls.certManager.enabled": (mixed(ALL, at("tls.certManager.enabled", False)), True),
-    "dashboard.labels": (mixed(BASE, at("dashboard.enabled", True)), {"a": "b"}),
-    "prometheusRule.labels": (mixed(BASE, at("prometheusRule.enabled", True)), {"a": "b"}),
+    "metacontroller.image.registry": (merge_values(BASE, at("metacontroller.enabled", True)), "other"),
+    "tls.certManager.enabled": (merge_values(ALL, at("tls.certManager.enabled", False)), True),
+    "dashboard.labels": (merge_values(BASE, at("dashboard.enabled", True)), {"a": "b"}),
+    "prometheusRule.labels": (merge_values(BASE, at("prometheusRule.enabled", True)), {"a": "b"}),
 }
 """For each value: an installation that uses it, and another valid value."""
 FOR_HELM = {"enabled", "metacontroller.global"}
@@ -178,7 +186,7 @@ def applied(values) -> dict[str, str] | None:
 @pytest.mark.parametrize("path", CHANGED)
 def test_case_109_every_value_has_an_effect(path):
     values, other = CHANGED[path]
-    changed = applied(mixed(values, at(path, other)))
+    changed = applied(merge_values(values, at(path, other)))
     assert changed is not None
     assert changed != applied(values)
 
@@ -252,7 +260,7 @@ def test_numbers_and_durations_keep_their_values():
     assert (said.rate_limit, said.body_limit, said.replicas) == (20.0, 67108864, 3)
     assert said.listing_age == timedelta(minutes=10)
     assert said.tenant_policy == "namespace"
-    off = mixed(BASE, {"settings": {"suspend": False, "rate-limit": 0.5}})
+    off = merge_values(BASE, {"settings": {"suspend": False, "rate-limit": 0.5}})
     assert (settings_of(off).suspend, settings_of(off).rate_limit) == ("false", 0.5)
 
 
@@ -264,7 +272,7 @@ def test_the_setting_replicas_is_at_least_one():
 def test_every_other_setting_can_be_set(key):
     words = SETTINGS[key].get("enum") or [WORDS.get(key, "5m")]
     for word in words:
-        said = settings_of(mixed(BASE, {"settings": {key: word}}))
+        said = settings_of(merge_values(BASE, {"settings": {key: word}}))
         assert getattr(said, key.replace("-", "_")) is not None
     if "enum" in SETTINGS[key]:
         assert Settings.load({key: "nonsense", **EXISTING}, {}, {}).faults
@@ -288,12 +296,17 @@ def test_only_settings_that_need_a_restart_cause_one():
 
     for key, schema in SETTINGS.items():
         word = (schema.get("enum") or [WORDS.get(key, "5m")])[0]
-        changed = pod(mixed(BASE, {"settings": {key: word}})) != pod(BASE)
-        assert changed == (key in AT_START), key
-    page = (TOP / "docs" / "reference" / "settings.md").read_text().partition("Only changes of")[2].partition("\n\n")[0]
+        changed = pod(merge_values(BASE, {"settings": {key: word}})) != pod(BASE)
+        assert changed == (key in STARTUP_SETTINGS), key
+    page = (
+        (REPO_ROOT / "docs" / "reference" / "settings.md")
+        .read_text()
+        .partition("Only changes of")[2]
+        .partition("\n\n")[0]
+    )
     named = set(page.split("`")[1::2])
-    assert named == {*AT_START, "replicas", "hook-auth", "kind-groups"}
-    assert pod(mixed(BASE, at("config.gateway", "https://api.example"))) == pod(BASE)
+    assert named == {*STARTUP_SETTINGS, "replicas", "hook-auth", "kind-groups"}
+    assert pod(merge_values(BASE, at("config.gateway", "https://api.example"))) == pod(BASE)
     assert "annotations" not in pod(BASE)["metadata"]
 
 
@@ -301,7 +314,7 @@ def test_the_templates_have_the_same_list_of_these_settings():
     from tools.charts import CHART
 
     text = (CHART / "templates" / "_helpers.tpl").read_text().partition('define "aruba.atStart"')[2]
-    assert tuple(text.partition("{{ list ")[2].partition("|")[0].replace('"', "").split()) == AT_START
+    assert tuple(text.partition("{{ list ")[2].partition("|")[0].replace('"', "").split()) == STARTUP_SETTINGS
 
 
 def test_the_configured_hook_token_has_priority():
@@ -314,7 +327,7 @@ def test_the_configured_hook_token_has_priority():
 
 
 def test_a_second_key_can_hold_both_tokens_during_a_rotation():
-    found = objects(mixed(BASE, at("hookAuth.token.acceptedKey", "accepted")))
+    found = objects(merge_values(BASE, at("hookAuth.token.acceptedKey", "accepted")))
     (source,) = [
         s
         for v in only("Deployment", found)["spec"]["template"]["spec"]["volumes"]

@@ -8,7 +8,7 @@ import pytest
 
 from tests.manifests.chart.charted import BASE, PEM, at, objects, of, only, refusal
 from tests.manifests.chart.test_render import complaints
-from tools.charts import NAMESPACE, mixed
+from tools.charts import NAMESPACE, merge_values
 
 POD = {
     "runtimeClassName": "gvisor",
@@ -16,7 +16,7 @@ POD = {
     "dnsConfig": {"nameservers": ["192.0.2.1"]},
     "hostAliases": [{"ip": "192.0.2.2", "hostnames": ["vault.example"]}],
 }
-ALL = mixed(
+ALL = merge_values(
     BASE,
     {
         "enabled": True,
@@ -63,7 +63,7 @@ def test_the_certificate_is_mounted_and_valid_for_the_url():
     url = of("CompositeController", found)[0]["spec"]["hooks"]["sync"]["webhook"]["url"]
     assert url.startswith(f"https://{spec['dnsNames'][0]}:8443/")
     volumes = only("Deployment", found)["spec"]["template"]["spec"]["volumes"]
-    assert [one["secret"]["secretName"] for one in volumes if one["name"] == "tls"] == [spec["secretName"]]
+    assert [volume["secret"]["secretName"] for volume in volumes if volume["name"] == "tls"] == [spec["secretName"]]
 
 
 def test_only_the_charts_metacontroller_may_call():
@@ -83,4 +83,4 @@ def test_only_the_charts_metacontroller_may_call():
     ],
 )
 def test_contradictions_are_refused(path, value, message):
-    assert message in refusal(mixed(ALL, at(path, value)))
+    assert message in refusal(merge_values(ALL, at(path, value)))

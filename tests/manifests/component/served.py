@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.component.manifests import crds
 from hooks.http import AsyncClient, Response
 from hooks.local.kubernetes import KubernetesApi
@@ -21,7 +21,7 @@ FROM_BLUEPRINT = {"sourceRef": {"blueprint": {"name": "shop"}}}
 @asynccontextmanager
 async def serving() -> AsyncIterator[AsyncClient]:
     """Returns a client of a new API with the CRDs."""
-    api = KubernetesApi(LoopClock(), seeded(7))
+    api = KubernetesApi(LoopClock(), seeded_random(7))
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30) as client:
         for crd in crds():
             made = await client.post(CRDS, json=crd)

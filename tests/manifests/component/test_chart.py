@@ -10,7 +10,7 @@ import pytest
 import yaml
 from pydantic.alias_generators import to_camel
 
-from hooks.component.manifests.rights import hooks_rights
+from hooks.component.manifests.rights import operator_rbac
 from hooks.component.manifests.values import VALUES
 from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names
 from hooks.component.settings import Settings
@@ -19,7 +19,7 @@ from tests.manifests.chart.charted import CLIENT, IMAGE, TLS, TOKEN, at, objects
 from tests.manifests.chart.test_render import FOREIGN, complaints
 from tests.manifests.chart.test_restricted import faults
 from tests.support.pages import steps
-from tools.charts import COMPONENT, TOP, mixed, rendered
+from tools.charts import COMPONENT, REPO_ROOT, merge_values, render_chart
 
 CHART = COMPONENT[2]
 BASE = IMAGE | TOKEN
@@ -28,7 +28,7 @@ PAGE = {
     for step in steps("docs/how-to/component-install.md")
     if step.file in ("values.yaml", "monitoring.yaml")
 }
-EVERYTHING = mixed(PAGE["values.yaml"] | PAGE["monitoring.yaml"] | TLS, CLIENT | at("rbac.aggregate", True))
+EVERYTHING = merge_values(PAGE["values.yaml"] | PAGE["monitoring.yaml"] | TLS, CLIENT | at("rbac.aggregate", True))
 CHANGED = {
     "mode": "observe",
     "default_service_account": "deployer",
@@ -48,7 +48,7 @@ CHANGED = {
 
 
 def installed(values):
-    return objects(mixed(BASE, values), *COMPONENT)
+    return objects(merge_values(BASE, values), *COMPONENT)
 
 
 def pod(found):
@@ -56,7 +56,7 @@ def pod(found):
 
 
 def settings(found):
-    loaded = Settings.load({}, {}, {one["name"]: one["value"] for one in pod(found)["containers"][0]["env"]})
+    loaded = Settings.load({}, {}, {item["name"]: item["value"] for item in pod(found)["containers"][0]["env"]})
     assert loaded.faults == loaded.warnings == ()
     return loaded.settings
 
@@ -81,30 +81,32 @@ def test_values_reach_every_setting():
 
 
 def test_the_page_names_the_value_of_every_setting():
-    lines = (TOP / "docs/reference/component-operator/settings.md").read_text().splitlines()
+    lines = (REPO_ROOT / "docs/reference/component-operator/settings.md").read_text().splitlines()
     values = [line.split("|")[-2].strip(" `") for line in lines if line.startswith("| `")]
     for spec, value in zip(Settings.all_fields(), values, strict=True):
-        assert value in {one.path for one in VALUES}
+        assert value in {item.path for item in VALUES}
         assert value.startswith("hookAuth." if spec.name.startswith("hook_") else f"options.{to_camel(spec.name)}")
 
 
 def test_the_controllers_are_the_generated_ones():
     found = of("CompositeController", objects(IMAGE | at("hookAuth.mode", "none"), *COMPONENT))
-    assert [one["spec"] for one in found] == [one["spec"] for one in composite_controllers(operator_names())]
+    assert [item["spec"] for item in found] == [
+        controller["spec"] for controller in composite_controllers(operator_names())
+    ]
 
 
 def test_only_tmp_is_writable():
     spec = pod(installed({}))
     (container,) = spec["containers"]
     assert container["securityContext"]["readOnlyRootFilesystem"]
-    assert [one for one in container["volumeMounts"] if not one.get("readOnly")] == [
+    assert [mount for mount in container["volumeMounts"] if not mount.get("readOnly")] == [
         {"name": "scratch", "mountPath": "/tmp"}  # noqa: S108 - inside a Pod
     ]
     assert {"name": "scratch", "emptyDir": {"sizeLimit": "1Gi"}} in spec["volumes"]
 
 
 def test_no_release_can_replace_the_key_or_delete_the_crds():
-    assert rendered(EVERYTHING, *COMPONENT) == rendered(EVERYTHING, *COMPONENT)
+    assert render_chart(EVERYTHING, *COMPONENT) == render_chart(EVERYTHING, *COMPONENT)
     assert of("Secret", installed(EVERYTHING)) == []
     crds = of("CustomResourceDefinition", installed({}))
     assert [crd["metadata"]["annotations"]["helm.sh/resource-policy"] for crd in crds] == ["keep"] * 3
@@ -121,7 +123,7 @@ def test_the_rights_are_those_that_other_tests_give_the_hooks(namespaces):
         }
 
     found = rights(installed(PAGE["values.yaml"] | at("rbac.namespaces", namespaces)))
-    assert found == rights(hooks_rights(operator_names(), namespaces))
+    assert found == rights(operator_rbac(operator_names(), namespaces))
     assert ("*" in str(found)) == (not namespaces)
 
 

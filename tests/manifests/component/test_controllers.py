@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.component.manifests.rights import hooks_rights, metacontroller_rights
+from hooks.component.manifests.rights import operator_rbac, watch_rbac
 from hooks.component.names import operator_names
 from hooks.manifests import composite_controllers
 
@@ -29,7 +29,7 @@ def test_components_and_blueprints_have_a_controller():
 
 
 def test_the_hooks_have_all_rights_and_the_role_says_why():
-    account, role, binding = hooks_rights(operator_names())
+    account, role, binding = operator_rbac(operator_names())
     assert account["metadata"] == {"name": "component-operator-hooks", "namespace": "component-system"}
     assert role["rules"] == [{"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]}]
     assert "objects of any kind" in role["metadata"]["annotations"]["kubernetes.io/description"]
@@ -38,7 +38,7 @@ def test_the_hooks_have_all_rights_and_the_role_says_why():
 
 
 def test_metacontroller_writes_only_our_kinds_and_watches_workloads():
-    (role,) = metacontroller_rights(operator_names())
+    (role,) = watch_rbac(operator_names())
     allowed = {(r["apiGroups"][0], name): set(r["verbs"]) for r in role["rules"] for name in r["resources"]}
     writable = {name for (_, name), verbs in allowed.items() if "update" in verbs}
     assert writable == {"components", "components/status", "blueprints", "blueprints/status"}

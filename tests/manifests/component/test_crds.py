@@ -6,7 +6,7 @@ import kubernetes_validate
 import pytest
 
 from hooks.component.manifests import crds
-from hooks.manifests.pages import fields
+from hooks.manifests.pages import iter_fields
 from tests.manifests.component.served import HERE, component, create, made, serving
 from tests.manifests.objects import schema_of
 from tests.manifests.structural import complaints
@@ -39,7 +39,7 @@ def test_the_names_are_the_published_ones():
 @pytest.mark.parametrize("kind", CRDS)
 def test_every_field_is_described(kind):
     assert [
-        path for path, node, _ in fields(schema_of(CRDS[kind])["properties"]["spec"]) if "description" not in node
+        path for path, node, _ in iter_fields(schema_of(CRDS[kind])["properties"]["spec"]) if "description" not in node
     ] == []
 
 

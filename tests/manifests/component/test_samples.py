@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from hooks.component.manifests import served
+from hooks.component.manifests import served_kinds
 from tests.manifests.component.served import create, serving
 
-KINDS = {kind.names["kind"]: kind for kind in served()}
+KINDS = {kind.names["kind"]: kind for kind in served_kinds()}
 
 
 @pytest.mark.parametrize("size", ["minimal", "full"])

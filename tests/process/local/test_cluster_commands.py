@@ -42,7 +42,7 @@ def test_doctor_names_what_it_cannot_check_in_a_local_cluster(capsys: pytest.Cap
     assert lines[2].startswith("skip  CompositeControllers not checked: local mode")
     assert main(["doctor", "-o", "json"]) == 0
     data = json.loads(capsys.readouterr().out)
-    assert [one["level"] for one in data["checks"]] == [line.split()[0] for line in lines[:-1]]
+    assert [check["level"] for check in data["checks"]] == [line.split()[0] for line in lines[:-1]]
     assert lines[-1] == "Summary: {skip} skip, {ok} ok".format(**data["summary"]), lines
 
 

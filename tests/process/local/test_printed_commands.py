@@ -7,12 +7,12 @@ import re
 
 import pytest
 
-from hooks.aruba.local import exports
-from hooks.simulator import ADMIN
+from hooks.aruba.local import shell_exports
+from hooks.simulator import ADMIN_PATH
 from tests.process.local.conftest import Newcomer
 
 OFFICE = {"http_proxy": "http://127.0.0.1:1", "all_proxy": "socks5://127.0.0.1:1", "no_proxy": "", "NO_PROXY": ""}
-EARLIER = exports(f"http://127.0.0.1:1{ADMIN}", {})
+EARLIER = shell_exports(f"http://127.0.0.1:1{ADMIN_PATH}", {})
 """What a terminal still has from the file `env` of an earlier start."""
 
 
@@ -56,4 +56,6 @@ def test_an_error_at_the_start_is_on_the_terminal(laptop):
 
 def test_own_credentials_are_neither_written_nor_replaced():
     assert "ARUBA_CLIENT_SECRET" in EARLIER
-    assert "ARUBA_CLIENT_SECRET" not in exports(f"http://127.0.0.1:2{ADMIN}", {"ARUBA_CLIENT_SECRET": "example"})
+    assert "ARUBA_CLIENT_SECRET" not in shell_exports(
+        f"http://127.0.0.1:2{ADMIN_PATH}", {"ARUBA_CLIENT_SECRET": "example"}
+    )

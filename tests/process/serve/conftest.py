@@ -13,5 +13,5 @@ from tests.process.serve.process import Serve
 def started() -> Iterator[list[Serve]]:
     running: list[Serve] = []
     yield running
-    for one in running:
-        assert one.stop() == 0, one.lines
+    for item in running:
+        assert item.stop() == 0, item.lines

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from hooks.aruba.credentials.access import Access
+from hooks.aruba.credentials.access import VaultConfig
 from tests.process.vault.bao import Bao
 
 
@@ -73,9 +73,9 @@ class Place:
     def at(self, tenant: str) -> str:
         return f"{self.prefix}/{tenant}" if self.prefix else tenant
 
-    def access(self, address: str = "", secret_id: str | None = None, **other: Any) -> Access:
+    def access(self, address: str = "", secret_id: str | None = None, **other: Any) -> VaultConfig:
         """Returns the operator's access, with a new secret_id unless one is given."""
-        return Access(
+        return VaultConfig(
             address or self.bao.url,
             kv_mount=self.mount,
             kv_prefix=self.prefix,

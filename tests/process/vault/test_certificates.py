@@ -11,7 +11,7 @@ import trustme
 
 from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.vault_reader import Lookup, Outcome, VaultReader
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup, VaultReader
 from tests.process.vault import bao as server
 from tests.process.vault.bao import Bao
 from tests.process.vault.clock import AdjustableClock
@@ -44,7 +44,7 @@ def safe(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Safe]:
         yield Safe(bao, place, folder)
 
 
-def look(safe: Safe, ca: str, address: str = "") -> Lookup:
+def look(safe: Safe, ca: str, address: str = "") -> VaultLookup:
     way = safe.place.access(address, ca_file=str(safe.folder / ca) if ca else "")
     return VaultReader(vault, lambda: way, AdjustableClock()).look_up("t-100")
 
@@ -56,7 +56,7 @@ def test_the_configured_ca_is_accepted(safe: Safe) -> None:
 @pytest.mark.parametrize("ca", ["foreign.crt", ""])
 def test_another_ca_is_rejected(safe: Safe, ca: str) -> None:
     found = look(safe, ca)
-    assert found.outcome is Outcome.DOWN
+    assert found.outcome is LookupOutcome.DOWN
     assert "its certificate is not accepted (vault-ca-file): " in found.text
     assert "CERTIFICATE_VERIFY_FAILED" in found.text
 
@@ -64,26 +64,26 @@ def test_another_ca_is_rejected(safe: Safe, ca: str) -> None:
 def test_environment_variables_do_not_set_the_ca(safe: Safe, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE", "VAULT_CACERT", "SSL_CERT_FILE"):
         monkeypatch.setenv(name, str(safe.folder / "ca.crt"))
-    assert look(safe, "").outcome is Outcome.DOWN
+    assert look(safe, "").outcome is LookupOutcome.DOWN
 
 
 @pytest.mark.parametrize("ca", ["absent.crt", "none.crt"])
 def test_an_unusable_ca_file_is_reported(safe: Safe, ca: str) -> None:
     found = look(safe, ca)
-    assert found.outcome is Outcome.DOWN
+    assert found.outcome is LookupOutcome.DOWN
     assert "vault-ca-file" in found.text
 
 
 def test_a_certificate_for_another_host_is_rejected(safe: Safe) -> None:
     found = look(safe, "ca.crt", safe.bao.url.replace("127.0.0.1", "localhost"))
-    assert found.outcome is Outcome.DOWN
+    assert found.outcome is LookupOutcome.DOWN
     assert "vault-ca-file" in found.text
     assert "localhost" in found.text
 
 
 def test_http_instead_of_https_is_reported(safe: Safe) -> None:
     found = look(safe, "ca.crt", safe.bao.url.replace("https", "http"))
-    assert found.outcome is Outcome.DOWN
+    assert found.outcome is LookupOutcome.DOWN
     assert "HTTP request to an HTTPS server" in found.text
 
 
@@ -93,7 +93,7 @@ def test_a_changed_ca_file_applies_to_the_next_call(safe: Safe, tmp_path: Path) 
     way = safe.place.access(ca_file=str(file))
     clock = AdjustableClock()
     held = VaultReader(vault, lambda: way, clock)
-    assert held.look_up("t-100").outcome is Outcome.DOWN
+    assert held.look_up("t-100").outcome is LookupOutcome.DOWN
     file.write_bytes(file.read_bytes() + (safe.folder / "ca.crt").read_bytes())
     clock.off += 3
     assert held.look_up("t-100").credential == PAIR

@@ -13,11 +13,11 @@ import pytest
 import trustme
 
 from hooks.aruba.credentials import vault
-from hooks.aruba.credentials.access import Access
+from hooks.aruba.credentials.access import VaultConfig
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.vault_reader import Outcome, VaultReader
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultReader
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import access
+from hooks.aruba.sources import vault_config
 from tests.process.vault.bao import Bao
 from tests.process.vault.clock import AdjustableClock
 from tests.process.vault.place import Place
@@ -27,7 +27,7 @@ from tests.process.vault.token_review import reviewer
 PAIR = Credential("id-100", "secret-100")
 
 
-def vaulted(access: Access, clock: AdjustableClock | None = None) -> VaultReader:
+def vaulted(access: VaultConfig, clock: AdjustableClock | None = None) -> VaultReader:
     return VaultReader(vault, lambda: access, clock or AdjustableClock())
 
 
@@ -43,7 +43,7 @@ def test_case_71_every_mount_path_and_namespace(
     place.put("t-100", "id-100", "secret-100")
     with running_proxy(bao.url) as proxy:
         look = vaulted(place.access(proxy.url)).look_up("t-100")
-        assert look == (Outcome.OK, PAIR, "")
+        assert look == (LookupOutcome.OK, PAIR, "")
         inside = f"{prefix}/" if prefix else ""
         assert proxy.paths() == [
             f"/v1/auth/{path}{number}/login",
@@ -51,7 +51,7 @@ def test_case_71_every_mount_path_and_namespace(
         ]
         assert {seen.namespace for seen in proxy.seen} == {place.namespace}
         missing = vaulted(place.access(proxy.url)).look_up("t-300")
-        assert missing.outcome is Outcome.MISSING
+        assert missing.outcome is LookupOutcome.MISSING
         assert f"there is no secret {mount}{number}/{inside}t-300" in missing.text
         assert f"in namespace {place.namespace}" in missing.text or not namespace
         assert "secret-100" not in missing.text
@@ -59,7 +59,7 @@ def test_case_71_every_mount_path_and_namespace(
 
 def test_case_71_a_wrong_role_path_is_reported(place: Place) -> None:
     look = vaulted(replace(place.access(), auth_path="elsewhere")).look_up("t-100")
-    assert look.outcome is Outcome.REFUSED
+    assert look.outcome is LookupOutcome.REFUSED
     assert "the login at auth/elsewhere is refused" in look.text
 
 
@@ -69,7 +69,7 @@ def test_the_secret_id_can_have_two_names(place: Place, key: str) -> None:
     secret = {"role-id": place.role_id, key: environ.pop("ARUBA_ROLE_SECRET")}
     loaded = Settings.load({}, secret, environ)
     assert loaded.settings is not None, loaded.faults
-    assert vaulted(access(loaded.settings)).look_up("t-100").credential == PAIR
+    assert vaulted(vault_config(loaded.settings)).look_up("t-100").credential == PAIR
 
 
 def test_environment_variables_do_not_set_the_token(
@@ -104,11 +104,11 @@ def test_login_with_a_service_account(bao: Bao, place: Place, tmp_path: Path) ->
         )
         file.write_text(jwt + "\n")
         by_account = {"auth": "kubernetes", "auth_path": path, "role": "operator", "jwt_file": str(file)}
-        way = Access(bao.url, kv_mount=place.mount, **by_account)
+        way = VaultConfig(bao.url, kv_mount=place.mount, **by_account)
         assert vaulted(way).look_up("t-100").credential == PAIR
         file.write_text(other)
         refused = vaulted(way).look_up("t-100")
-        assert refused.outcome is Outcome.REFUSED
+        assert refused.outcome is LookupOutcome.REFUSED
         assert f"the login at auth/{path} is refused" in refused.text
         file.unlink()
         assert "vault-jwt-file" in vaulted(way).look_up("t-100").text
@@ -136,17 +136,17 @@ def test_a_replaced_token_file_is_read_again(bao: Bao, place: Place, tmp_path: P
     file = tmp_path / "token"
     one, other = (_token(place) for _ in range(2))
     file.write_text(one + "\n")
-    held = vaulted(Access(bao.url, kv_mount=place.mount, auth="token", token_file=str(file)))
+    held = vaulted(VaultConfig(bao.url, kv_mount=place.mount, auth="token", token_file=str(file)))
     assert held.look_up("t-100").credential == PAIR
     bao.call("POST", "auth/token/revoke", {"token": one})
     ended = held.look_up("t-100")
-    assert ended.outcome is Outcome.REFUSED
+    assert ended.outcome is LookupOutcome.REFUSED
     assert "the token in vault-token-file is not valid any more" in ended.text
     file.write_text(other)
     assert held.look_up("t-100").credential == PAIR
     place.allow("t-200")
     denied = held.look_up("t-100")
-    assert denied.outcome is Outcome.DENIED
+    assert denied.outcome is LookupOutcome.DENIED
     assert "no permission to read" in denied.text
 
 
@@ -160,6 +160,6 @@ def test_an_unusable_token_file_is_reported(place: Place, tmp_path: Path, conten
     file = tmp_path / "token"
     if content is not None:
         file.write_text(content)
-    look = vaulted(Access(place.bao.url, auth="token", token_file=str(file))).look_up("t-100")
-    assert look.outcome is Outcome.REFUSED
+    look = vaulted(VaultConfig(place.bao.url, auth="token", token_file=str(file))).look_up("t-100")
+    assert look.outcome is LookupOutcome.REFUSED
     assert f"vault-token-file: {words.format(file)}" in look.text

@@ -12,9 +12,9 @@ import pytest
 
 from hooks.aruba.credentials import vault, vault_reader
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import Ages, Tenants
-from hooks.aruba.credentials.threads import Threads
-from hooks.aruba.credentials.vault_reader import Outcome, VaultReader
+from hooks.aruba.credentials.tenants import CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.threads import ThreadedRunner
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultReader
 from hooks.aruba.model.failure import Failure
 from tests.process.vault.bao import Bao
 from tests.process.vault.clock import AdjustableClock
@@ -52,13 +52,13 @@ def test_case_75_sealed_and_unsealed_again(own: Bao) -> None:
     own.seal()
     held = VaultReader(vault, lambda: way, clock)
     look = held.look_up("t-100")
-    assert look.outcome is Outcome.DOWN
+    assert look.outcome is LookupOutcome.DOWN
     assert look.text == f"Vault at {own.url} cannot be used: Vault is sealed"
     own.unseal()
     clock.off += 3
     assert held.look_up("t-100").credential == PAIR
     own.seal()
-    assert held.look_up("t-100").outcome is Outcome.DOWN
+    assert held.look_up("t-100").outcome is LookupOutcome.DOWN
     own.unseal()
     assert held.look_up("t-100").credential == PAIR
 
@@ -72,7 +72,7 @@ def test_case_75_vault_returns_with_an_empty_storage(own: Bao, tmp_path: Path) -
     own.process.kill()
     own.process.wait()
     look = held.look_up("t-100")
-    assert (look.outcome, look.text) == (Outcome.DOWN, f"Vault at {own.url} cannot be used: no connection")
+    assert (look.outcome, look.text) == (LookupOutcome.DOWN, f"Vault at {own.url} cannot be used: no connection")
     own.process = own.restart(tmp_path).process
     place = furnished(own)
     way = replace(place.access())
@@ -86,13 +86,13 @@ def test_a_response_that_is_not_from_vault_counts_as_an_outage(place: Place, pro
     proxy.spoil = ("/login$", PAGES[what])
     clock = AdjustableClock()
     held = VaultReader(vault, lambda: way, clock)
-    assert held.look_up("t-100").outcome is Outcome.DOWN
+    assert held.look_up("t-100").outcome is LookupOutcome.DOWN
     proxy.spoil = None
     clock.off += 3
     assert held.look_up("t-100").credential == PAIR
     proxy.spoil = ("/data/", PAGES[what])
     look = held.look_up("t-100")
-    assert look.outcome is Outcome.DOWN
+    assert look.outcome is LookupOutcome.DOWN
     assert look.text.startswith(f"Vault at {proxy.url} cannot be used: ")
     assert "\n" not in look.text
     proxy.spoil = None
@@ -118,7 +118,7 @@ def test_case_93_many_calls_share_one_timeout_of_vault(
     held = VaultReader(vault, lambda: way, AdjustableClock())
     with ThreadPoolExecutor(16) as pool:
         found = list(pool.map(held.look_up, [f"t-{number}" for number in range(48)]))
-    assert {look.outcome for look in found} == {Outcome.DOWN}
+    assert {look.outcome for look in found} == {LookupOutcome.DOWN}
     assert "no answer in time" in found[0].text
     assert proxy.logins == 1
 
@@ -135,7 +135,7 @@ def test_case_93_a_token_renewal_without_an_answer_blocks_only_one_call(
     proxy.hold = "renew-self"
     with ThreadPoolExecutor(8) as pool:
         found = list(pool.map(held.look_up, ["t-100", "t-200"] * 8))
-    assert {look.outcome for look in found} == {Outcome.OK}
+    assert {look.outcome for look in found} == {LookupOutcome.OK}
     assert len([path for path in proxy.arrived if "renew-self" in path]) == 1
 
 
@@ -144,21 +144,23 @@ async def test_case_75_cached_credentials_are_used_for_a_limited_time(own: Bao) 
     way = furnished(own).access()
     clock, told = AdjustableClock(), []
     looks = VaultReader(vault, lambda: way, clock).look_up
-    tenants = Tenants(looks, lambda: Ages(10, 100), clock, Threads(), lambda *how: told.append(how[0]))
-    assert await tenants.credential("t-100") == PAIR
+    tenants = TenantCredentialCache(
+        looks, lambda: CacheAges(10, 100), clock, ThreadedRunner(), lambda *how: told.append(how[0])
+    )
+    assert await tenants.get_credential("t-100") == PAIR
     own.seal()
     for off in (11, 60, 99):
         clock.off = off
-        assert await tenants.credential("t-100") == PAIR
-        assert isinstance(await tenants.credential("t-200"), Failure)
+        assert await tenants.get_credential("t-100") == PAIR
+        assert isinstance(await tenants.get_credential("t-200"), Failure)
     clock.off = 101
-    failure = await tenants.credential("t-100")
+    failure = await tenants.get_credential("t-100")
     assert isinstance(failure, Failure)
     assert failure.text == f"no credentials for tenant t-100: Vault at {own.url} cannot be used: Vault is sealed"
     own.unseal()
     clock.off = 200
-    assert await tenants.credential("t-100") == PAIR
-    assert set(told) == {Outcome.OK, Outcome.DOWN}
+    assert await tenants.get_credential("t-100") == PAIR
+    assert set(told) == {LookupOutcome.OK, LookupOutcome.DOWN}
 
 
 @pytest.mark.real_time
@@ -166,11 +168,11 @@ async def test_case_75_a_slow_secret_blocks_only_its_tenant(place: Place, proxy:
     monkeypatch.setattr(vault, "CALL_TIME", 3.0)
     way = place.access(proxy.url)
     clock = AdjustableClock()
-    tenants = Tenants(VaultReader(vault, lambda: way, clock).look_up, Ages, clock, Threads())
+    tenants = TenantCredentialCache(VaultReader(vault, lambda: way, clock).look_up, CacheAges, clock, ThreadedRunner())
     proxy.hold = "/data/t-100$"
-    slow = asyncio.gather(*(tenants.credential("t-100") for _ in range(50)))
+    slow = asyncio.gather(*(tenants.get_credential("t-100") for _ in range(50)))
     await asyncio.sleep(0)
-    assert await tenants.credential("t-200") == Credential("id-200", "secret-200")
+    assert await tenants.get_credential("t-200") == Credential("id-200", "secret-200")
     assert not slow.done()
     assert {type(found) for found in await slow} == {Failure}
     assert len([path for path in proxy.arrived if path.endswith("/t-100")]) == 1

@@ -15,7 +15,7 @@ import yaml
 from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import sources
+from hooks.aruba.sources import credential_source
 from tests.process.vault.bao import BAO, Bao
 from tests.process.vault.clock import AdjustableClock
 
@@ -67,25 +67,25 @@ async def test_the_pages_for_setup_and_rotation_work(own: Bao, tmp_path: Path) -
     desk.type(SETUP)
     role, first = desk.read("role-id"), desk.read("role-secret")
     now = settings(own, role_id=role, role_secret=first)
-    source = sources(lambda: now, clock := AdjustableClock())
-    assert await source.credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
+    source = credential_source(lambda: now, clock := AdjustableClock())
+    assert await source.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
     other = settings(own, vault_auth="token", vault_token_file=str(tmp_path / "token"))
-    by_file = sources(lambda: other, AdjustableClock())
-    assert await by_file.credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
+    by_file = credential_source(lambda: other, AdjustableClock())
+    assert await by_file.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
     desk.type(ROTATION)
     own.call("GET", "kv/data/aruba/ARU-000001?version=2")
     now = settings(own, role_id=role, role_secret=desk.read("role-secret.new"))
     clock.off = 301
-    found = await source.credential("ARU-000001")
+    found = await source.get_credential("ARU-000001")
     assert isinstance(found, Credential)
-    fresh = sources(lambda: now, AdjustableClock())
-    assert await fresh.credential("ARU-000001") == Credential(
+    fresh = credential_source(lambda: now, AdjustableClock())
+    assert await fresh.get_credential("ARU-000001") == Credential(
         "cmp-5a1b7c", "secret-one"
     )  # the page ends with a rollback
     told: list[str] = []
     old = settings(own, role_id=role, role_secret=first)
-    ended = sources(lambda: old, AdjustableClock(), on_lookup=lambda outcome, text: told.append(text))
-    await ended.credential("ARU-000001")
+    ended = credential_source(lambda: old, AdjustableClock(), on_lookup=lambda outcome, text: told.append(text))
+    await ended.get_credential("ARU-000001")
     assert "the login at auth/approle is refused: invalid role or secret ID" in told[0]
 
 

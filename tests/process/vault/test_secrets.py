@@ -9,9 +9,9 @@ import pytest
 
 from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import Ages, Tenants
-from hooks.aruba.credentials.threads import Threads
-from hooks.aruba.credentials.vault_reader import Lookup, Outcome, VaultReader
+from hooks.aruba.credentials.tenants import CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.threads import ThreadedRunner
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup, VaultReader
 from hooks.aruba.model.failure import Cause, Failure
 from tests.process.vault.clock import AdjustableClock
 from tests.process.vault.place import Place
@@ -32,7 +32,7 @@ def test_case_75_no_permission_for_one_tenant(place: Place) -> None:
     place.allow("t-200")
     held = vaulted(place)
     look = held.look_up("t-100")
-    assert look.outcome is Outcome.DENIED
+    assert look.outcome is LookupOutcome.DENIED
     assert f"no permission to read {place.mount}/t-100" in look.text
     assert "check the policy of the role, kv-mount and kv-prefix" in look.text
     assert other_tenant_works(held)
@@ -42,11 +42,11 @@ def test_a_deleted_secret_is_reported_and_works_again_after_undelete(place: Plac
     held = vaulted(place)
     place.delete("t-100")
     look = held.look_up("t-100")
-    assert look.outcome is Outcome.MISSING
+    assert look.outcome is LookupOutcome.MISSING
     assert f"the latest version of {place.mount}/t-100 is deleted" in look.text
     assert other_tenant_works(held)
     place.undelete("t-100", 1)
-    assert held.look_up("t-100").outcome is Outcome.OK
+    assert held.look_up("t-100").outcome is LookupOutcome.OK
 
 
 def test_a_destroyed_version_does_not_restore_an_older_one(place: Place) -> None:
@@ -54,7 +54,7 @@ def test_a_destroyed_version_does_not_restore_an_older_one(place: Place) -> None
     place.destroy("t-100", 2)
     held = vaulted(place)
     look = held.look_up("t-100")
-    assert (look.outcome, look.credential) == (Outcome.MISSING, None)
+    assert (look.outcome, look.credential) == (LookupOutcome.MISSING, None)
     assert f"{place.mount}/t-100" in look.text
     assert "destroyed" in look.text
     assert other_tenant_works(held)
@@ -63,7 +63,7 @@ def test_a_destroyed_version_does_not_restore_an_older_one(place: Place) -> None
 def test_a_missing_secret(place: Place) -> None:
     held = vaulted(place)
     look = held.look_up("t-300")
-    assert look.outcome is Outcome.MISSING
+    assert look.outcome is LookupOutcome.MISSING
     assert f"there is no secret {place.mount}/t-300" in look.text
     assert other_tenant_works(held)
 
@@ -85,7 +85,7 @@ def test_case_80_missing_and_empty_keys_are_named(place: Place, values: dict[str
     place.write("t-100", values)
     held = vaulted(place)
     look = held.look_up("t-100")
-    assert look.outcome is Outcome.MISSING
+    assert look.outcome is LookupOutcome.MISSING
     assert look.text == f"Vault at {place.bao.url}: the secret {place.mount}/t-100 lacks {lacking}"
     assert "canary" not in repr(look)
     assert other_tenant_works(held)
@@ -100,11 +100,11 @@ def test_a_missing_mount(place: Place) -> None:
     """Vault says that nothing is mounted only if the role has rights there. Otherwise it reports missing rights."""
     elsewhere = f"{place.mount}-elsewhere"
     denied = vaulted(place, kv_mount=elsewhere).look_up("t-100")
-    assert denied.outcome is Outcome.DENIED
+    assert denied.outcome is LookupOutcome.DENIED
     assert f"no permission to read {elsewhere}/t-100: check the policy of the role, kv-mount" in denied.text
     place.call("PUT", f"sys/policies/acl/{place.policy}", {"policy": 'path "*" {capabilities = ["read"]}'})
     missing = vaulted(place, kv_mount=elsewhere).look_up("t-100")
-    assert missing.outcome is Outcome.MISSING
+    assert missing.outcome is LookupOutcome.MISSING
     assert f"kv-mount: no secrets engine is mounted at {elsewhere}" in missing.text
 
 
@@ -115,11 +115,11 @@ def test_a_kv_engine_of_version_1(place: Place) -> None:
     place.call("PUT", f"sys/policies/acl/{place.policy}", {"policy": f'path "{old}/*" {{capabilities = ["read"]}}'})
     place.call("POST", f"{old}/t-100", {"client-id": "id-100", "client-secret": "canary"})
     look = vaulted(place, kv_mount=old).look_up("t-100")
-    assert look.outcome is Outcome.MISSING
+    assert look.outcome is LookupOutcome.MISSING
     assert "version 2" in look.text
     place.call("POST", f"{old}/data/t-100", {"client-id": "id-100", "client-secret": "canary"})
     look = vaulted(place, kv_mount=old).look_up("t-100")
-    assert look.outcome is Outcome.MISSING
+    assert look.outcome is LookupOutcome.MISSING
     assert "kv-mount is not a KV secrets engine of version 2" in look.text
     assert "canary" not in repr(look)
 
@@ -149,12 +149,12 @@ async def test_case_3_an_invalid_tenant_is_not_sent_to_vault(place: Place, proxy
     asked: list[str] = []
     held = vaulted(place, address=proxy.url)
 
-    def look(name: str) -> Lookup:
+    def look(name: str) -> VaultLookup:
         asked.append(name)
         return held.look_up(name)
 
-    tenants = Tenants(look, Ages, AdjustableClock(), Threads())
-    failure = await tenants.credential(tenant)
+    tenants = TenantCredentialCache(look, CacheAges, AdjustableClock(), ThreadedRunner())
+    failure = await tenants.get_credential(tenant)
     assert isinstance(failure, Failure)
     assert (failure.cause, failure.sent) == (Cause.CREDENTIALS, False)
     assert "is not a valid tenant name" in failure.text or "no tenant is set" in failure.text
@@ -167,20 +167,22 @@ async def test_case_75_cached_credentials_of_a_deleted_secret_are_dropped(place:
     """This differs from an outage: Vault itself says that the secret is gone."""
     clock = AdjustableClock()
     way = place.access()
-    tenants = Tenants(VaultReader(vault, lambda: way, clock).look_up, lambda: Ages(10, 1000), clock, Threads())
-    assert isinstance(await tenants.credential("t-100"), Credential)
+    tenants = TenantCredentialCache(
+        VaultReader(vault, lambda: way, clock).look_up, lambda: CacheAges(10, 1000), clock, ThreadedRunner()
+    )
+    assert isinstance(await tenants.get_credential("t-100"), Credential)
     place.delete("t-100")
     clock.off += 11
-    await tenants.credential("t-100")
+    await tenants.get_credential("t-100")
     failure = await until_failure(tenants, clock)
     assert "is deleted" in failure.text
-    assert isinstance(await tenants.credential("t-200"), Credential)
+    assert isinstance(await tenants.get_credential("t-200"), Credential)
 
 
-async def until_failure(tenants: Tenants, clock: AdjustableClock) -> Failure:
+async def until_failure(tenants: TenantCredentialCache, clock: AdjustableClock) -> Failure:
     """Waits until a background read has replaced the cached credentials."""
     for _ in range(1000):
-        found = await tenants.credential("t-100")
+        found = await tenants.get_credential("t-100")
         if isinstance(found, Failure):
             return found
         await clock.sleep(0.02)

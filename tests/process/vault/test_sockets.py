@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.credentials import vault
-from hooks.aruba.local import local
+from hooks.aruba.local import run_local
 from hooks.clock import SystemClock
 from hooks.http import AsyncClient
 from hooks.stack.local import LocalOptions
@@ -32,7 +32,7 @@ async def ready(kube: AsyncClient, kind: str, name: str) -> tuple[str, str]:
     """Returns the reason of Ready and the message."""
     item = (await kube.get(f"{API}/namespaces/default/{PLURALS[kind]}/{name}")).json()
     status = item.get("status", {})
-    reasons = [one["reason"] for one in status.get("conditions", []) if one["type"] == "Ready"]
+    reasons = [condition["reason"] for condition in status.get("conditions", []) if condition["type"] == "Ready"]
     return "".join(reasons), status.get("message", "")
 
 
@@ -59,7 +59,7 @@ async def healthy(http: AsyncClient, hooks: str) -> float:
 
 
 async def test_local_mode_with_two_tenants_in_vault(place: Place, tmp_path: Path) -> None:
-    async with local(LocalOptions(tmp_path), place.environ()) as ends, AsyncClient(timeout=30) as http:
+    async with run_local(LocalOptions(tmp_path), place.environ()) as ends, AsyncClient(timeout=30) as http:
         clients = {"clients": {"id-100": "secret-100", "id-200": "secret-200"}}
         await http.post(f"{ends['admin']}/tokens", json=clients)
         async with AsyncClient(base_url=ends["kubernetes"], timeout=30) as kube:
@@ -88,7 +88,7 @@ async def test_case_93_a_missing_answer_of_vault_blocks_only_one_tenant(
     """Fifty objects wait for a secret that Vault never returns. `/healthz` and other tenants still work."""
     monkeypatch.setattr(vault, "CALL_TIME", 8.0)
     proxy.hold = "/data/t-100$"
-    async with local(LocalOptions(tmp_path), place.environ(proxy.url)) as ends, AsyncClient(timeout=30) as http:
+    async with run_local(LocalOptions(tmp_path), place.environ(proxy.url)) as ends, AsyncClient(timeout=30) as http:
         await http.post(f"{ends['admin']}/tokens", json={"clients": {"id-200": "secret-200"}})
         async with AsyncClient(base_url=ends["kubernetes"], timeout=30) as kube:
             asking = asyncio.ensure_future(healthy(http, ends["hooks"]))

@@ -35,7 +35,7 @@ def net(name: str, of: str, tenant: str, **annotations: str) -> Object:
 async def ready(system: System, kind: str, name: str) -> tuple[str, str, str]:
     """Returns the phase, the reason of Ready and the message."""
     status = await system.status(kind, name)
-    conditions = {one["type"]: one for one in status.get("conditions", [])}
+    conditions = {condition["type"]: condition for condition in status.get("conditions", [])}
     return status.get("phase", ""), conditions.get("Ready", {}).get("reason", ""), status.get("message", "")
 
 
@@ -211,7 +211,7 @@ async def test_case_10_orphan_releases_an_object_without_any_call(place: Place) 
         await system.patch("VPC", "net-a", {"metadata": {"annotations": annotations}})
         await system.until(lambda: gone(system, "VPC", "net-a"), within=30)
         assert await system.calls(since) == []
-        assert [one["name"] for one in await system.resources("VPC")] == ["net-a"]
+        assert [resource["name"] for resource in await system.resources("VPC")] == ["net-a"]
         project_left = await system.get("Project", "prj-a")
         assert project_left is not None
         assert project_left["metadata"].get("finalizers")

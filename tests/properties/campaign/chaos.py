@@ -258,7 +258,7 @@ class Chaos:
             self._note(f"{row['kind']} {row['id']} moved to another project in the console")
             await self._show_in_project(row["id"], "a" * 24)
             await asyncio.sleep(self._chance.uniform(1.0, 40.0))
-            if row["id"] in {one["id"] for one in await self._system.resources()}:
+            if row["id"] in {resource["id"] for resource in await self._system.resources()}:
                 await self._show_in_project(row["id"], row["projectId"])
 
     async def _show_in_project(self, resource: str, project: str) -> None:

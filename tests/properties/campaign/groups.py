@@ -14,8 +14,8 @@ from typing import Any
 
 from hooks.aruba.model.annotations import ALLOW_RESTORE, DELETE_POLICY, ON_EXTERNAL_DELETE
 from hooks.aruba.model.catalog import refers
-from hooks.clock import seeded
-from hooks.simulator import ADMIN, token_path
+from hooks.clock import seeded_random
+from hooks.simulator import ADMIN_PATH, token_path
 from tests.properties.campaign.chaos import Chaos, Lagging
 from tests.properties.campaign.managed import WEIGHTS, Person, Scene, shown
 from tests.properties.campaign.plan import Plan, shape_of
@@ -67,7 +67,7 @@ REFUSED = (401, 403, 429)
 
 
 def plan_of(seed: int) -> Plan:
-    chance = seeded(seed + 2**35)
+    chance = seeded_random(seed + 2**35)
     faults = chance.choices(list(FAULTS), list(FAULTS.values()), k=chance.choice((1, 2, 2, 3, 3, 4, 6, 100)))
     extras = tuple(name for name, share in EXTRAS.items() if chance.random() < share)
     subjects = chance.choices(list(SUBJECTS), list(SUBJECTS.values()), k=chance.choice((1, 1, 1, 2)))
@@ -109,12 +109,12 @@ class Keeper(User):
                 consent = {"annotations": {ALLOW_RESTORE: status["message"].rpartition("=")[2]}}
                 await self._system.patch("BlockStorage", item["spec"]["volumeReference"]["name"], {"metadata": consent})
             elif reason in ("ConsentMissing", "MayHaveRun") and "deletionTimestamp" not in item["metadata"]:
-                self.wanted[:] = [one for one in self.wanted if key(one) != key(item)]
+                self.wanted[:] = [entry for entry in self.wanted if key(entry) != key(item)]
                 await self._delete(item)
 
     async def _create(self, item: Object) -> None:
         await super()._create(item)
-        self.allowed |= {(one["kind"], one["metadata"]["uid"]) for one in await self._system.objects()}
+        self.allowed |= {(obj["kind"], obj["metadata"]["uid"]) for obj in await self._system.objects()}
 
     async def _decide(self, item: Object) -> None:
         if re.search(r"\b[0-9a-f]{24}\b", item["status"]["message"]):
@@ -125,7 +125,7 @@ class Keeper(User):
 
     async def edit(self, seconds: float, traffic: Traffic) -> None:
         """Gives jobs another time, which replaces them, and other objects new tags."""
-        for item in [one for one in self.wanted if one["kind"] in kinds.TAGGED and one["kind"] in SUBJECTS]:
+        for item in [entry for entry in self.wanted if entry["kind"] in kinds.TAGGED and entry["kind"] in SUBJECTS]:
             await traffic.next(self._chance.choice(MOMENTS), self._chance.uniform(0.0, seconds / 2))
             field, value = ("cron", "1 20 29 2 *") if item["kind"] == JOB else ("tags", ["edited"])
             item["spec"][field] = value
@@ -146,21 +146,23 @@ async def _live(
     def note(text: str) -> None:
         result.story.append(f"{system.clock.monotonic():8.2f} {text}")
 
-    chance, subjects = seeded(result.seed), plan.objects.split("+")
+    chance, subjects = seeded_random(result.seed), plan.objects.split("+")
     quirks = shape_of(result.seed) | {name: chance.choice(SHAPES[name]) for name in SHAPES if chance.random() < 0.3}
     note(f"lasting quirks {quirks}")
     await system.quirks(**quirks)
     await allow_adoption(system)
     await set_password(system, word())
-    items = list({key(one): one for kind in subjects for one in (*kinds.needs(kind), _subject(kind))}.values())
+    items = list({key(item): item for kind in subjects for item in (*kinds.needs(kind), _subject(kind))}.values())
     cold = "cold" in plan.extras and "DBaaSBackup" not in subjects  # `managed` disturbs the creation of databases
-    ready = [] if cold else [one for one in items if one["kind"] not in SUBJECTS]
+    ready = [] if cold else [item for item in items if item["kind"] not in SUBJECTS]
     if ready:
         await system.apply(*ready)
         await system.until(system.all_active, within=600, every=2.0)
-    leaves = frozenset(kind for kind in subjects if not any(refers(kinds.KINDS[one["kind"]], kind) for one in items))
+    leaves = frozenset(kind for kind in subjects if not any(refers(kinds.KINDS[item["kind"]], kind) for item in items))
     chaos = Console(system, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
-    disturbed = [one for one in items if one not in ready or ALLOW_RESTORE in one["metadata"].get("annotations", ())]
+    disturbed = [
+        item for item in items if item not in ready or ALLOW_RESTORE in item["metadata"].get("annotations", ())
+    ]
     keeper, person = Keeper(system, disturbed, leaves, chaos.copies, chance, note), Person(system, chance, note)
     scene = Scene(system, chaos, keeper, traffic, chance, plan.extras, note)
     await _up(scene, person, [kind for kind in subjects if kind in THEIRS and "theirs" in plan.extras and not cold])
@@ -175,7 +177,7 @@ async def _live(
             note("a KMS needs two DELETEs")
             await system.quirks(kmsIgnoresDeletes=1)
         await scene.down()
-        result.problems += [f"a resource of the person was deleted: {one}" for one in await chaos.missing_copies()]
+        result.problems += [f"a resource of the person was deleted: {copy}" for copy in await chaos.missing_copies()]
         await within(system, keeper.all_gone, result, "not all gone")
         result.problems += [f"left over {row['kind']} {row['id']}" for row in await system.resources()]
     mirrors = {row["id"] for row in await system.resources(everything=True) if row["kind"].endswith("Mirror")}
@@ -197,7 +199,7 @@ async def _up(scene: Scene, person: Person, theirs: list[str]) -> None:
             await traffic.next(scene.chance.choice(MOMENTS), seconds / 2)
             [project] = await system.resources("Project")
             new = {"kind": kind, "name": "theirs", "projectId": project["id"], "properties": properties}
-            if (made := await system.cloud.post(f"{ADMIN}/resources", json=new)).is_success:
+            if (made := await system.cloud.post(f"{ADMIN_PATH}/resources", json=new)).is_success:
                 scene.note(f"the person makes {kind} {made.json()['id']}")
                 scene.chaos.copies.add(made.json()["id"])
 
@@ -213,22 +215,22 @@ async def _whole(system: System, keeper: Keeper, theirs: set[str]) -> bool:
     if not await keeper.complete():
         return False
     rows = {row["id"] for row in await system.resources() if row["kind"] in SUBJECTS and row["kind"] != RESTORE}
-    items = [one for one in await system.objects() if one["kind"] in SUBJECTS and one["kind"] != RESTORE]
-    crons = {system.simulator.world.store.find(one).properties.get("cron") for one in rows - theirs}
-    same = crons - {None} == {one["spec"]["cron"] for one in keeper.wanted if one["kind"] == JOB}
-    return same and rows - theirs == {one["status"].get("resourceID") for one in items}
+    items = [obj for obj in await system.objects() if obj["kind"] in SUBJECTS and obj["kind"] != RESTORE]
+    crons = {system.simulator.world.store.find(item).properties.get("cron") for item in rows - theirs}
+    same = crons - {None} == {item["spec"]["cron"] for item in keeper.wanted if item["kind"] == JOB}
+    return same and rows - theirs == {item["status"].get("resourceID") for item in items}
 
 
 async def _mirrors_taken(system: System) -> list[str]:
     mirrors = {row["id"] for row in await system.resources() if row["kind"].endswith("Mirror")}
     ids = {item.get("status", {}).get("resourceID") for item in await system.objects()}
-    return [f"an object has the mirror {one}" for one in sorted(mirrors & ids)]
+    return [f"an object has the mirror {item}" for item in sorted(mirrors & ids)]
 
 
 async def _from_elsewhere(scene: Scene, manifests: list[Object], result: Result) -> None:
     """Brings the objects back in other ways. None may create anything."""
     system, saved = scene.system, deepcopy(await scene.system.objects())
-    restore = next((one for one in saved if one["kind"] == RESTORE and "resourceID" in one.get("status", ())), None)
+    restore = next((item for item in saved if item["kind"] == RESTORE and "resourceID" in item.get("status", ())), None)
     if "second_cluster" in scene.extras:
         await restored_elsewhere(system, result, scene.note)
     if "restored" in scene.extras or (restore and scene.chance.random() < 0.3):
@@ -258,7 +260,7 @@ async def _in_second_cluster(system: System, items: list[Object], result: Result
     async with second_cluster(system, ARUBA_ADOPTION_POLICY="always") as second:
         second.net.hosts[CLOUD] = cloud
         await allow_adoption(second)
-        await apply_backup([one for one in items if "deletionTimestamp" not in one["metadata"]], second)
+        await apply_backup([item for item in items if "deletionTimestamp" not in item["metadata"]], second)
         await asyncio.sleep(80)
 
 

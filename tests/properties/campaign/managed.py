@@ -17,7 +17,7 @@ from itertools import count
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_ID
-from hooks.clock import Random, seeded
+from hooks.clock import Random, seeded_random
 from hooks.http import HTTPError
 from tests.kinds.data.kaas import JOBS, MAIN
 from tests.properties.campaign.chaos import Chaos, Lagging
@@ -52,7 +52,7 @@ SHAPES: dict[str, tuple[object, ...]] = {
 
 
 def plan_of(seed: int) -> Plan:
-    chance = seeded(seed + 2**34)
+    chance = seeded_random(seed + 2**34)
     faults = chance.choices(list(WEIGHTS), list(WEIGHTS.values()), k=chance.choice((1, 2, 2, 3, 3, 4, 6, 100)))
     extras = tuple(name for name, share in EXTRAS.items() if chance.random() < share)
     return Plan("cluster" if chance.random() < CLUSTERS else "databases", tuple(faults), extras)
@@ -71,7 +71,7 @@ class Person:
         self._note = note
 
     async def act(self, seconds: float, traffic: Traffic, may: tuple[str, ...]) -> None:
-        acts = [one for one in ("theirs", "namesake", "rotate", "rotate") if one in may]
+        acts = [item for item in ("theirs", "namesake", "rotate", "rotate") if item in may]
         self._chance.shuffle(acts)
         for act in acts:
             await traffic.next(self._chance.choice(MOMENTS), self._chance.uniform(0.0, 2 * seconds / len(acts)))
@@ -94,7 +94,7 @@ class Person:
 
     async def losses(self) -> list[str]:
         left = {row["id"] for row in await self._system.resources("DBaaSDatabase")}
-        return [f"a database of the person was deleted: {one}" for one in sorted(self.made - left)]
+        return [f"a database of the person was deleted: {item}" for item in sorted(self.made - left)]
 
 
 class Owner(User):
@@ -104,7 +104,7 @@ class Owner(User):
         if item["kind"] not in FLAT:
             await super()._decide(item)
         elif name_of(item) == CONTESTED:
-            self.wanted[:] = [one for one in self.wanted if name_of(one) != CONTESTED]
+            self.wanted[:] = [entry for entry in self.wanted if name_of(entry) != CONTESTED]
             await self._annotate(item, {DELETE_POLICY: "orphan"})
             await self._delete(item)
         else:
@@ -163,7 +163,7 @@ async def _live(
     def note(text: str) -> None:
         result.story.append(f"{system.clock.monotonic():8.2f} {text}")
 
-    chance = seeded(result.seed)
+    chance = seeded_random(result.seed)
     quirks = shape_of(result.seed) | {name: chance.choice(SHAPES[name]) for name in SHAPES if chance.random() < 0.25}
     note(f"lasting quirks {quirks}")
     await system.quirks(**quirks)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 
 SETS = {
     "groups": 90,  # a seed of the trial with this name
@@ -73,7 +73,7 @@ SHAPES: dict[str, tuple[object, ...]] = {
 
 def shape_of(seed: int) -> dict[str, object]:
     """Returns the lasting quirks. Each of the first three is on in two of three seeds, each other in one of four."""
-    chance = seeded(seed + 2**33)
+    chance = seeded_random(seed + 2**33)
     shares = {name: 2 / 3 if number < 3 else 1 / 4 for number, name in enumerate(SHAPES)}
     return {name: chance.choice(values) for name, values in SHAPES.items() if chance.random() < shares[name]}
 
@@ -85,7 +85,7 @@ class Plan(NamedTuple):
 
 
 def plan_of(seed: int) -> Plan:
-    chance = seeded(seed + 2**32)
+    chance = seeded_random(seed + 2**32)
     [objects] = chance.choices(list(SETS), list(SETS.values()))
     faults = chance.choices(list(FAULTS), list(FAULTS.values()), k=chance.choice((1, 2, 2, 3, 3, 4, 6, 100)))
     return Plan(objects, tuple(faults), tuple(name for name, share in EXTRAS.items() if chance.random() < share))

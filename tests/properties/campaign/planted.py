@@ -13,7 +13,7 @@ from unittest.mock import patch
 
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.resource_owner import Whose
+from hooks.aruba.engine.observe.resource_owner import Ownership
 from hooks.aruba.model.annotations import CreateMark
 from tests.properties.campaign.plan import SETS, plan_of
 from tests.support.time import EPOCH
@@ -76,13 +76,13 @@ PLANTED = {
     ),
     "the owner tag alone proves ownership": Planted(
         "engine.observe.resource_owner:whose",
-        lambda whose, ctx, live: Whose.OURS if ctx.owner_tag in live.tags else whose,
+        lambda whose, ctx, live: Ownership.OURS if ctx.owner_tag in live.tags else whose,
         "a copy|not all Active",
         "copied_in_console address",
     ),
     "a resource without tags is given up": Planted(
         "engine.observe.resource_owner:_recorded",
-        lambda whose, _, live: whose if live.tags else Whose.OTHERS,
+        lambda whose, _, live: whose if live.tags else Ownership.OTHERS,
         "not all|left over",
         "tags_removed",
     ),

@@ -11,7 +11,7 @@ from collections.abc import Awaitable, Callable, MutableMapping
 from typing import Any, Protocol
 
 from hooks.clock import Random
-from hooks.stack import Operator
+from hooks.stack import OperatorApp
 from tests.support.loopback import Loopback
 from tests.support.system import HOOKS
 from tests.support.time import LoopClock
@@ -26,9 +26,9 @@ class Site(Protocol):
 
     clock: LoopClock
     net: Loopback
-    operator: Operator
+    operator: OperatorApp
 
-    def start_hooks(self, host: str = ...) -> Operator:
+    def start_hooks(self, host: str = ...) -> OperatorApp:
         """Starts a replica under a host name."""
 
 
@@ -44,7 +44,7 @@ class Replicas:
         self._second = (0, 0)
         self._site = site
         self._chance = chance
-        self._ended: list[Operator] = []
+        self._ended: list[OperatorApp] = []
         self._running = [site.operator]
         site.net.hosts[HOOKS] = self._serve
 
@@ -75,7 +75,7 @@ class Replicas:
         self._site.net.cut(HOOKS)
         for operator in self._running:
             if at_once:
-                operator.gate.cut_off()
+                operator.limiter.cancel_all()
         self._ended += self._running
         self._running = []
 
@@ -87,4 +87,4 @@ class Replicas:
 
     def end(self) -> None:
         for operator in [*self._ended, *self._running]:
-            operator.gate.cut_off()
+            operator.limiter.cancel_all()

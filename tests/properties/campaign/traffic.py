@@ -59,8 +59,8 @@ class Traffic:
         return response
 
     async def _announce(self, moment: str, request: Request) -> None:
-        waiting = [one for one in self._waiting.pop(moment, ()) if not one.done()]
-        for one in waiting:
-            one.set_result(Write(request.method, request.url.path))
+        waiting = [entry for entry in self._waiting.pop(moment, ()) if not entry.done()]
+        for item in waiting:
+            item.set_result(Write(request.method, request.url.path))
         if waiting:
             await asyncio.sleep(HELD)

@@ -11,7 +11,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from hooks.aruba.model.annotations import owner_tag
-from hooks.clock import Random, seeded
+from hooks.clock import Random, seeded_random
 from hooks.simulator import FAST, token_path
 from tests.properties.campaign.chaos import Chaos, Lagging
 from tests.properties.campaign.plan import Plan, plan_of, shape_of
@@ -45,9 +45,9 @@ async def trial(seed: int, plan: Plan | None = None) -> Result:
 async def played(seed: int, plan: Plan, live: Callable[..., Awaitable[None]], **options: Any) -> Result:
     """Starts a system with these options, and lets `live` disturb and judge it."""
     result = Result(seed, plan.objects, story=[f"with {', '.join([*sorted(set(plan.faults)), *plan.extras])}"])
-    delivery = Lagging(seeded(seed + 1))
+    delivery = Lagging(seeded_random(seed + 1))
     async with running_system(timings=FAST, seed=seed, delivery=delivery, **options) as system:
-        replicas, traffic = Replicas(system, seeded(seed + 2)), Traffic(system.net)
+        replicas, traffic = Replicas(system, seeded_random(seed + 2)), Traffic(system.net)
         try:
             await live(system, replicas, delivery, traffic, plan, result)
             hooks_were_well(system, replicas, result)
@@ -65,7 +65,7 @@ async def _live(
     def note(text: str) -> None:
         result.story.append(f"{system.clock.monotonic():8.2f} {text}")
 
-    chance = seeded(result.seed)
+    chance = seeded_random(result.seed)
     wanted = [_renewable(item) for item in stack_of(plan.objects)]
     if "edit_server" in plan.extras and wanted[-1]["kind"] == "CloudServer":
         wanted[-1:-1] = map(_renewable, spares("CloudServer", *SWAPPED))
@@ -99,7 +99,7 @@ async def _live(
     )
     await chaos.calm()
     copies |= chaos.copies
-    result.problems += [f"a copy was deleted: {one}" for one in await chaos.missing_copies()]
+    result.problems += [f"a copy was deleted: {copy}" for copy in await chaos.missing_copies()]
     await within(system, user.all_gone, result, "not all gone")
     await _judge(result, system, chaos, copies)
     result.problems += [f"left over {row['kind']} {row['id']}" for row in await system.resources()]
@@ -128,8 +128,8 @@ async def _busy(user: User, seconds: float, chance: Random, traffic: Traffic, pl
 
 async def together(*work: Any) -> None:
     async with asyncio.TaskGroup() as group:
-        for one in work:
-            group.create_task(one)
+        for item in work:
+            group.create_task(item)
 
 
 async def within(system: System, condition: Callable[[], Any], result: Result, otherwise: str) -> None:
@@ -173,7 +173,7 @@ async def restored_elsewhere(system: System, result: Result, note: Callable[[str
 
 async def _deleted_while_in_use(system: System, chaos: Chaos, user: User, result: Result) -> None:
     """Deletes the objects that the server uses during a period with faults. Their resources must stay."""
-    spare = {"shop", "next"} - {one["name"] for one in user.wanted[-1]["spec"]["subnetReferences"]}
+    spare = {"shop", "next"} - {reference["name"] for reference in user.wanted[-1]["spec"]["subnetReferences"]}
     rows = [row for row in await system.resources() if row["kind"] != "Subnet" or row["name"] not in spare]
     used = {row["id"] for row in rows if row["kind"] in USED}
     servers = {row["id"] for row in await system.resources("CloudServer")} - chaos.copies
@@ -182,7 +182,7 @@ async def _deleted_while_in_use(system: System, chaos: Chaos, user: User, result
     if servers - asked - {row["id"] for row in await system.resources()}:
         return  # somebody removed the server in the console
     taken = (used & asked) | (used - {row["id"] for row in await system.resources()})
-    result.problems += [f"taken from its server: {one}" for one in sorted(taken)]
+    result.problems += [f"taken from its server: {item}" for item in sorted(taken)]
 
 
 async def _protected_just_in_time(system: System, chaos: Chaos, user: User, result: Result) -> None:
@@ -216,9 +216,13 @@ async def _wrong_ports(system: System, user: User, copies: set[str]) -> list[str
 
 
 def _wrong_networks(system: System, user: User, copies: set[str]) -> list[str]:
-    servers = [one for one in system.simulator.world.store if one.kind.name == "CloudServer" and one.alive]
+    servers = [item for item in system.simulator.world.store if item.kind.name == "CloudServer" and item.alive]
     found = [
-        (field, [other.name for other in server.bound(kind)], [one["name"] for one in user.wanted[-1]["spec"][field]])
+        (
+            field,
+            [other.name for other in server.linked(kind)],
+            [item["name"] for item in user.wanted[-1]["spec"][field]],
+        )
         for server in servers
         for field, kind in SWAPPED.items()
         if server.id not in copies

@@ -60,7 +60,7 @@ class User:
             await (traffic.next(moment, pause) if self._chance.random() < 0.5 else asyncio.sleep(pause))
             item = self._chance.choice(self.wanted)
             spare = item["kind"] in self._leaves or len(self.wanted) == 1
-            rules = [one for one in self.wanted if one["kind"] == "SecurityRule" and "edit_rule" in may]
+            rules = [entry for entry in self.wanted if entry["kind"] == "SecurityRule" and "edit_rule" in may]
             if "edit_server" in may and self.wanted[-1]["kind"] == "CloudServer" and self._chance.random() < 0.5:
                 await self._swap(self.wanted[-1], self._chance.choice(list(SWAPPED)))
             elif rules and self._chance.random() < 0.6:

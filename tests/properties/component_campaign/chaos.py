@@ -23,7 +23,7 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET
 from hooks.local.loopback import App
-from hooks.telemetry.log import ABOUT
+from hooks.telemetry.log import CONTEXT_FIELDS
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.component_campaign.observer import Observer
 from tests.properties.component_campaign.order import Order, OrderedReplicas
@@ -163,7 +163,7 @@ class Chaos:
     def _check(self, observer: Observer, scope: Any) -> None:
         if _NO_DEPENDENT.search(scope["path"]):
             return
-        name, request = ABOUT.get()["name"], f"{scope['method']} {scope['path']}"
+        name, request = CONTEXT_FIELDS.get()["name"], f"{scope['method']} {scope['path']}"
         if self._setup.upgrader and request == "POST /api/v1/namespaces/default/secrets":
             return  # it may store a revision
         self._setup.check_request(
@@ -257,8 +257,10 @@ async def _stale_discovery(app: App, scope: Any, receive: Any, send: Any) -> Non
     async def keep(message: Any) -> None:
         parts.append(message.get("body", b""))
 
-    await app(scope | {"headers": [one for one in scope["headers"] if one[0] != b"if-none-match"]}, receive, keep)
+    await app(
+        scope | {"headers": [header for header in scope["headers"] if header[0] != b"if-none-match"]}, receive, keep
+    )
     document, (name, version) = json.loads(b"".join(parts)), OPTIONAL_API.split("/")
-    (group,) = (one for one in document["items"] if one["metadata"]["name"] == name)
+    (group,) = (item for item in document["items"] if item["metadata"]["name"] == name)
     group["versions"] = [{"version": version, "freshness": "Stale"}]
     await JSONResponse(document)(scope, receive, send)

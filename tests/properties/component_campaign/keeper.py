@@ -111,14 +111,14 @@ class Keeper(User):
         """Draws new manifests. Half of them leave the update policy to the spec."""
         manifests: list[Object] = []
         while len(manifests) < 2:
-            manifests = [one for one in draw(name, self._chance, 0.6) if one["metadata"]["name"] != SHARED]
-        for one in manifests:
-            self._sources[name].adapt(one)
-            one["metadata"]["annotations"]["example.com/edit"] = str(self._chance.randint(1, 3))
+            manifests = [item for item in draw(name, self._chance, 0.6) if item["metadata"]["name"] != SHARED]
+        for manifest in manifests:
+            self._sources[name].adapt(manifest)
+            manifest["metadata"]["annotations"]["example.com/edit"] = str(self._chance.randint(1, 3))
             if self._chance.random() < 0.5:
-                one["metadata"]["annotations"].pop(UPDATE_POLICY, None)
+                manifest["metadata"]["annotations"].pop(UPDATE_POLICY, None)
         self._drawn[name] = manifests
-        self._note(f"{name} asks for {', '.join(sorted(str(key_of(one)) for one in manifests))}")
+        self._note(f"{name} asks for {', '.join(sorted(str(key_of(item)) for item in manifests))}")
         await self._store(name)
 
     async def _store(self, name: str, damage: str = "") -> None:
@@ -126,7 +126,7 @@ class Keeper(User):
         source = self._sources[name]
         manifests = [*self._drawn[name], *([self._claims[name]] if name in self._claims else [])]
         self._setup.meant[name] = [*manifests, *source.fixed]
-        self._wanted[name] = [one for one in self._setup.meant[name] if MOVED not in one["metadata"]["annotations"]]
+        self._wanted[name] = [item for item in self._setup.meant[name] if MOVED not in item["metadata"]["annotations"]]
         spec = {"files": source.files(manifests, damage)}
         if await self._cluster.get(BLUEPRINT, name) is None:
             await self._kubectl.apply(blueprint(name) | {"spec": spec})
@@ -198,7 +198,7 @@ class Keeper(User):
 
     async def _lose_key(self, name: str) -> None:
         """Deletes, replaces or restores the key. A Component that starts with another key would need that one."""
-        if all(one.get("status", {}).get("keyFingerprint") for one in self._observer.components.values()):
+        if all(item.get("status", {}).get("keyFingerprint") for item in self._observer.components.values()):
             await self._set_key(
                 self._chance.choice([key for key in (KEY, "x" * 32, "y" * 32, None) if key != self._key])
             )

@@ -10,11 +10,11 @@ from collections import defaultdict
 from contextvars import ContextVar
 from typing import NamedTuple
 
-from hooks.component.controllers.history_store import TYPE
+from hooks.component.controllers.history_store import SECRET_TYPE
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.model.status import Key
-from hooks.local.kubernetes.registry.store import Change, Store
-from hooks.telemetry.log import ABOUT
+from hooks.local.kubernetes.registry.store import Store, StoreEvent
+from hooks.telemetry.log import CONTEXT_FIELDS
 from tests.properties.component_campaign.manifests import PASSWORD, is_purged, key_of
 from tests.properties.component_campaign.observer import INTERNAL, Object, Observer, containers_of, is_kept, owner_of
 
@@ -63,7 +63,7 @@ class Losses:
         places = {name: len(wishes) - 1 for name, wishes in self._wishes.items()}
         self._start.set(Start(places, dict(self._observer.objects)))
 
-    def _wish_changed(self, _table: str, change: Change) -> None:
+    def _wish_changed(self, _table: str, change: StoreEvent) -> None:
         kind, meta = change.new.get("kind"), change.new["metadata"]
         if kind not in ("Blueprint", "Component"):
             return
@@ -74,14 +74,14 @@ class Losses:
             wish = wish._replace(spec=change.new["spec"], deleted="deletionTimestamp" in meta, orphans=orphans)
             wish = wish._replace(earlier=self._generations.get((meta["name"], generation_in_use(change.new))))
         elif change.old is None or change.old["spec"] != change.new["spec"]:
-            wish = wish._replace(manifests={key_of(one): one for one in self._meant[meta["name"]]})
+            wish = wish._replace(manifests={key_of(item): item for item in self._meant[meta["name"]]})
             self._generations[meta["name"], meta["generation"]] = wish.manifests
         if wish != wishes[-1]:
             wishes.append(wish)
 
-    def _object_changed(self, _table: str, change: Change) -> None:
-        live, actor = change.new, ABOUT.get()
-        if live.get("kind") in INTERNAL or live.get("type") == TYPE:
+    def _object_changed(self, _table: str, change: StoreEvent) -> None:
+        live, actor = change.new, CONTEXT_FIELDS.get()
+        if live.get("kind") in INTERNAL or live.get("type") == SECRET_TYPE:
             return
         key, uid = Key.of(live), live["metadata"]["uid"]
         if key.name.endswith(PASSWORD) and self._passwords.setdefault(key, live["data"]) != live["data"]:
@@ -121,7 +121,7 @@ class Losses:
         wishes = self._since_start(name)
         if all(wish.orphans for wish in wishes):
             return "--cascade=orphan keeps"
-        versions = [some for one in wishes for some in (one.manifests, one.earlier) if some is not None]
+        versions = [some for wish in wishes for some in (wish.manifests, wish.earlier) if some is not None]
         reasons = [_objection(key, some.get(key), wish) for some in versions for wish in wishes]
         return reasons[-1] if all(reasons) else ""
 
@@ -141,7 +141,7 @@ def generation_in_use(component: Object) -> int | None:
     """Returns the generation of the Blueprint that a rollback goes back to."""
     status = component.get("status", {})
     to = status.get("operation", {}).get("rollback", {}).get("to")
-    found = (one["sourceRevision"] for one in status.get("history", ()) if one["revision"] == to)
+    found = (item["sourceRevision"] for item in status.get("history", ()) if item["revision"] == to)
     return next((int(text.removeprefix("generation:")) for text in found), None)
 
 

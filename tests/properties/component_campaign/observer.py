@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import Any
 
-from hooks.component.controllers.history_store import TYPE
+from hooks.component.controllers.history_store import SECRET_TYPE
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID, RESOURCE_POLICY
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
-from hooks.local.kubernetes.registry.store import Change, Store
+from hooks.local.kubernetes.registry.store import Store, StoreEvent
 
 Object = dict[str, Any]
 MOST_REVISIONS = 4
@@ -55,7 +55,7 @@ class Observer:
         """Returns the objects that have an owner, except those that were left behind on purpose."""
         return {key for keys in self._labelled.values() for key in keys} - self._released
 
-    def _component_changed(self, _table: str, change: Change) -> None:
+    def _component_changed(self, _table: str, change: StoreEvent) -> None:
         if change.new.get("kind") != COMPONENT.kind:
             return
         meta = change.new["metadata"]
@@ -86,7 +86,7 @@ class Observer:
         live = self.objects.get(key)
         return bool(live and (is_kept(live) or live["metadata"]["uid"] in self._shelters or label in self._orphaning))
 
-    def _object_changed(self, _table: str, change: Change) -> None:
+    def _object_changed(self, _table: str, change: StoreEvent) -> None:
         if change.new.get("kind") in INTERNAL:
             return
         key, before, after = Key.of(change.new), owner_of(change.old), owner_of(change.new)
@@ -96,7 +96,7 @@ class Observer:
             self._released.discard(key)
             return
         self.objects[key] = change.new
-        if change.new.get("type") == TYPE and int(key.name.rpartition("-")[2]) > MOST_REVISIONS:
+        if change.new.get("type") == SECRET_TYPE and int(key.name.rpartition("-")[2]) > MOST_REVISIONS:
             self.problems.append(f"{key} is one stored revision too many")
         for base in filter(None, map(self.objects.get, containers_of(key))):
             if is_kept(change.new) or after not in ("", owner_of(base)):

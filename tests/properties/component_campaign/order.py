@@ -7,7 +7,7 @@ from typing import Any
 
 from hooks.clock import Random
 from hooks.component.model.resources import COMPONENT
-from hooks.local.kubernetes.registry.store import Change
+from hooks.local.kubernetes.registry.store import StoreEvent
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.component_campaign.losses import Losses
 from tests.properties.component_campaign.observer import Object
@@ -41,7 +41,7 @@ class Order:
         members = (live for name, live in now.items() if name in _dependers(name, now))
         return all("form a cycle" in str(live.get("status", {}).get("conditions")) for live in members)
 
-    def _observe(self, _table: str, change: Change) -> None:
+    def _observe(self, _table: str, change: StoreEvent) -> None:
         if change.new.get("kind") != COMPONENT.kind:
             return
         name = change.new["metadata"]["name"]
@@ -69,8 +69,8 @@ class OrderedReplicas(Replicas):
 
     async def _serve(self, scope: Any, receive: Any, send: Any) -> None:
         _BEGAN.set(len(self._order.history) - 1)
-        for one in self._losses:
-            one.pass_begins()
+        for loss in self._losses:
+            loss.pass_begins()
         await super()._serve(scope, receive, send)
 
 

@@ -7,7 +7,7 @@ import sys
 from typing import Any
 
 from hooks.component.controllers.cascade import Propagation
-from hooks.component.engine.decide.protection import Verdict
+from hooks.component.engine.decide.protection import DeleteVerdict
 from hooks.component.model.faults import Fault
 from tests.properties.campaign.planted import Planted, planted
 from tests.properties.campaign.run import prepare, run
@@ -17,12 +17,15 @@ WANTED = "deleted .*, which is still wanted"
 
 
 def _without_moved(found: Any, *_: Any) -> Any:
-    return found if isinstance(found, Fault) else tuple(one for one in found if not one.moved)
+    return found if isinstance(found, Fault) else tuple(item for item in found if not item.moved)
 
 
 PLANTED = {
     "every object may be deleted": Planted(
-        "engine.decide.protection:may_delete", lambda *_: Verdict.YES, "deleted .*, which .*(is kept|keeps)", "keep"
+        "engine.decide.protection:may_delete",
+        lambda *_: DeleteVerdict.YES,
+        "deleted .*, which .*(is kept|keeps)",
+        "keep",
     ),
     "only the stored policy counts, not the live spec": Planted(
         "engine.decide.protection:wishes_of",
@@ -84,7 +87,7 @@ TRANSITION_FAULTS = {
     ),
     "data is pruned before the upgrade has succeeded": Planted(
         "engine.decide.protection:may_delete",
-        lambda verdict, *_: Verdict.YES if verdict is Verdict.AFTER_UPGRADE else verdict,
+        lambda verdict, *_: DeleteVerdict.YES if verdict is DeleteVerdict.AFTER_UPGRADE else verdict,
         "the upgrade has not succeeded",
         "21",
     ),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.clock import Random, seeded
+from hooks.clock import Random, seeded_random
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from tests.properties.component_campaign.losses import Losses
 from tests.properties.component_campaign.observer import Object, Observer
@@ -25,7 +25,7 @@ class Setup:
         self.access = {name: {} if self.plain else chance.choice(_ACCESS) for name in names}
         if keeper or upgrader:
             self.access = {name: chance.choice(_ACCESS[:2]) for name in names}
-        self.far = KubernetesApi(cluster.clock, seeded(2))
+        self.far = KubernetesApi(cluster.clock, seeded_random(2))
         self.here = Observer(cluster.api._store, cluster.api._store)
         self.there = Observer(cluster.api._store, self.far._store)
         self.meant: dict[str, list[Object]] = {}

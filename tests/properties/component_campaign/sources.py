@@ -34,7 +34,7 @@ class Source:
 
     def files(self, manifests: list[Object], damage: str = "") -> dict[str, str]:
         """Returns the files for at least two manifests, and for the fixed objects."""
-        documents = [json.dumps(one) + "\n" if self._json else yaml.safe_dump(one) for one in manifests]
+        documents = [json.dumps(manifest) + "\n" if self._json else yaml.safe_dump(manifest) for manifest in manifests]
         place = self._chance.randint(1, len(documents) - 1)
         head, tail = "---\n".join(documents[:place]), "---\n".join(documents[place:])
         # After an opening quote, the rest is invalid. What is still valid cannot be told from an edit.

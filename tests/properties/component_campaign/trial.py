@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 import json
 
-from hooks.clock import Random, seeded
-from hooks.component.controllers.history_store import TYPE
+from hooks.clock import Random, seeded_random
+from hooks.component.controllers.history_store import SECRET_TYPE
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
@@ -40,7 +40,7 @@ async def trial(seed: int) -> Result:
     """Runs a trial that depends only on the seed."""
     if has_transitions(seed):
         return await transitions.trial(seed)
-    result, chance, delivery = Result(seed), seeded(seed), Lagging(seeded(seed + 1))
+    result, chance, delivery = Result(seed), seeded_random(seed), Lagging(seeded_random(seed + 1))
     cluster = RunningCluster(delivery)
     await cluster.prepare()
 
@@ -55,7 +55,7 @@ async def trial(seed: int) -> Result:
     await setup.renew_kubeconfig()
     chaos = Chaos(cluster, setup, order, delivery, chance, note)
     if setup.keeper:  # with its own dice, so that a change of the operator changes few of its actions
-        user: User = Keeper(cluster, setup, seeded(seed + 10**9), note, chaos, favourite_of(seed))
+        user: User = Keeper(cluster, setup, seeded_random(seed + 10**9), note, chaos, favourite_of(seed))
     else:
         user = (Upgrader if upgrades else User)(cluster, setup, chance, note, chaos.pause)
     try:
@@ -67,7 +67,9 @@ async def trial(seed: int) -> Result:
     for observer in (setup.here, setup.there):
         result.problems += observer.problems
         result.problems += [f"left behind: {key}" for key in sorted(observer.labelled())]
-        result.problems += [f"left behind: {key}" for key, one in observer.objects.items() if one.get("type") == TYPE]
+        result.problems += [
+            f"left behind: {key}" for key, one in observer.objects.items() if one.get("type") == SECRET_TYPE
+        ]
     errors = [line for line in cluster.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
     result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]
     result.figures = f"{cluster.clock.monotonic():.0f} s, {cluster.api._store.version} writes"

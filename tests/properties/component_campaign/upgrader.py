@@ -47,12 +47,12 @@ class Upgrader(User):
                 await confirm(self._kubectl, message, name)  # a rollback prunes Namespaces and CRDs only with consent
             manifests = self._versions[name][(generation_in_use(live) or 0) - 1]
             recorded = {(item["kind"], item["name"]) for item in status["inventory"]}
-            if self._differences(name, manifests) or recorded != {key_of(one)[1::2] for one in manifests}:
+            if self._differences(name, manifests) or recorded != {key_of(manifest)[1::2] for manifest in manifests}:
                 return False
         return True
 
     def _draw(self, name: str, final: bool) -> list[Object]:
-        manifests = [one for one in draw(name, self._chance) if one["metadata"]["name"] != SHARED]
+        manifests = [item for item in draw(name, self._chance) if item["metadata"]["name"] != SHARED]
         manifests[0]["metadata"]["annotations"]["example.com/edit"] = str(len(self._versions[name]))
         if not final and self._chance.random() < 0.7:
             labels, annotations = {"app": "broken"}, {READY_AFTER: "never"}

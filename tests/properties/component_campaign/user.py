@@ -74,11 +74,13 @@ class User:
     def missing(self) -> list[str]:
         """Returns what differs from the manifests: Components that are not ready, and objects."""
         found = [
-            f"Component {one['metadata']['name']} is {one.get('status', {}).get('state')}"
-            for one in self._observer.components.values()
-            if one.get("status", {}).get("state") != "Ready"
+            f"Component {item['metadata']['name']} is {item.get('status', {}).get('state')}"
+            for item in self._observer.components.values()
+            if item.get("status", {}).get("state") != "Ready"
         ]
-        return found + [one for name, manifests in self._wanted.items() for one in self._differences(name, manifests)]
+        return found + [
+            difference for name, manifests in self._wanted.items() for difference in self._differences(name, manifests)
+        ]
 
     def _differences(self, name: str, manifests: list[Object]) -> list[str]:
         found, label = [], self._observer.label("default", name)
@@ -104,7 +106,7 @@ class User:
         if needs:
             self._note(f"{name} depends on {', '.join(needs)}")
         await self._kubectl.apply(
-            component(name, **self._setup.access[name], dependencies=[{"name": one} for one in needs])
+            component(name, **self._setup.access[name], dependencies=[{"name": need} for need in needs])
         )
 
     def _dependencies(self, name: str, final: bool) -> list[str]:

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from typing import Any
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.local.lean_client import LeanClient
 from hooks.simulator import Simulator
 from tests.properties.campaign.chaos import Chaos, Lagging
@@ -31,8 +31,8 @@ class Cluster:
     def __init__(self, system: System, delivery: Lagging, plan: Plan, note: Callable[[str], None]) -> None:
         self.system = system
         self.note = note
-        self.chance = seeded(system.seed + 3)
-        self.replicas = Replicas(system, seeded(system.seed + 2))
+        self.chance = seeded_random(system.seed + 3)
+        self.replicas = Replicas(system, seeded_random(system.seed + 2))
         self.traffic = Traffic(system.net)
         self.chaos = Chaos(
             system, self.replicas, delivery, self.chance, plan=plan, traffic=self.traffic, prey=frozenset(), note=note
@@ -120,7 +120,7 @@ async def running_cluster(
     seed: int, cloud: Simulator, plan: Plan, result: Result, note: Callable[[str], None], **options: Any
 ) -> AsyncIterator[Cluster]:
     """Starts an empty cluster that uses this cloud. At its end, it adds its problems and its trace to the result."""
-    delivery = Lagging(seeded(seed + 1))
+    delivery = Lagging(seeded_random(seed + 1))
     async with running_system(seed=seed, delivery=delivery, **options) as system:
         system.simulator = cloud
         system.net.hosts |= {CLOUD: cloud.app, BEHIND: cloud.app}

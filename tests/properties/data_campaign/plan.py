@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.stacks import STACKS
 
@@ -25,7 +25,7 @@ IN_CI = range(1, 61)
 
 def plan_of(seed: int) -> Plan:
     """Returns a plan whose `extras` are the episodes, in their order."""
-    chance = seeded(seed + 2**35)
+    chance = seeded_random(seed + 2**35)
     [stack] = chance.choices(list(STACKS), list(STACKS.values()))
     faults = chance.choices(list(FAULTS), list(FAULTS.values()), k=chance.choice((1, 2, 3)))
     [count] = chance.choices((0, 1, 2, 3), (35, 45, 16, 4))

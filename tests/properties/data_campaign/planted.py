@@ -48,8 +48,8 @@ WITNESSES = {
 
 
 def without(name: str) -> AbstractContextManager[object]:
-    remaining = tuple(rule for rule in destruction.RULES if rule.__name__ != name)
-    assert len(remaining) == len(destruction.RULES) - 1, f"there is no rule {name}"
+    remaining = tuple(rule for rule in destruction.GUARDS if rule.__name__ != name)
+    assert len(remaining) == len(destruction.GUARDS) - 1, f"there is no rule {name}"
     return patch.object(destruction, "RULES", remaining)
 
 

@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack
 from itertools import count
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.simulator import FAST, Simulator
 from hooks.simulator.quirks import Quirks
 from tests.properties.campaign.plan import Plan
@@ -34,7 +34,7 @@ class Scene:
     def __init__(self, plan: Plan, result: Result) -> None:
         self.plan = plan
         self.result = result
-        self.chance = seeded(result.seed)
+        self.chance = seeded_random(result.seed)
         self.clock = LoopClock()
         self.cloud = Simulator(self.clock, seed=result.seed, timings=FAST)
         self.cloud.world.set_quirks(Quirks(unsafe_defaults=True))

@@ -83,5 +83,5 @@ def _server(spec: Object, server: Resource, ids: Ids) -> dict[str, tuple[Any, An
 
 def bound(server: Resource, field: str) -> set[str]:
     """Returns the IDs of the resources that the server uses for this field."""
-    held = {one.id for one in server.bound(BOUND[field])}
+    held = {item.id for item in server.linked(BOUND[field])}
     return held - {server.hidden["boot"].id}

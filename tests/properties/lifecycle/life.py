@@ -65,13 +65,13 @@ class Life(Stage):
     async def _rewired(self, name: str) -> None:
         ids = [((await self._get(n)) or {}).get("status", {}).get("resourceID", "") for n in ("srv-a", name)]
         now = self.system.simulator.world.settle()
-        server, other = (self.system.simulator.world.store.find(one) for one in ids)
+        server, other = (self.system.simulator.world.store.find(item) for item in ids)
         if server is None or other is None or not (server.alive and other.alive and server.settled and other.settled):
             return
         if other.id in server.links:
             unlink(server, other)
             refresh_state(other, now)
-        elif not other.bound("CloudServer"):
+        elif not other.linked("CloudServer"):
             bind(server, other, now)
 
     @rule(kind=st.sampled_from(["VPC", "Subnet", "Snapshot", "KeyPair"]))

@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from hooks.meta.times import parse_duration
-from hooks.simulator.resource import BROKEN
+from hooks.simulator.resource import UNUSABLE_STATES
 from tests.properties.lifecycle import strange
 from tests.properties.lifecycle.case import Case, leaving
 from tests.properties.lifecycle.fulfilled import bound
@@ -48,15 +48,15 @@ def _columns(case: Case) -> Iterator[str]:
     """Checks the other fields of the status: the cloud's state, users, and addresses."""
     if case.resource is None:
         return
-    holders = [one.id for one in case.resource.bound("CloudServer")]
+    holders = [item.id for item in case.resource.linked("CloudServer")]
     real = {"cloudState": case.resource.state, "address": case.resource.properties.get("address")}
     if case.kind in ("ElasticIP", "BlockStorage"):
-        real["usedBy"] = ", ".join(f"cloudServers/{one}" for one in holders) or None
+        real["usedBy"] = ", ".join(f"cloudServers/{holder}" for holder in holders) or None
         servers = [o for o in case.objects.values() if o.get("status", {}).get("resourceID") in holders]
         if case.status.get("usedBy") in [f"default/{server['metadata']['name']}" for server in servers]:
             real["usedBy"] = case.status["usedBy"]
     if case.kind == "CloudServer":
-        addresses = [one.properties["address"] for one in case.resource.bound("ElasticIP")]
+        addresses = [item.properties["address"] for item in case.resource.linked("ElasticIP")]
         real = {"publicIP": addresses[0] if addresses else None}
         volumes = {case.resource.hidden["boot"].id} | bound(case.resource, "dataVolumeReferences")
         ours = volumes & {str(item.get("status", {}).get("resourceID")) for item in case.objects.values()}
@@ -165,7 +165,9 @@ def _intention(case: Case) -> Iterator[str]:
         "TagsFit": any(not TAG.fullmatch(tag) for tag in spec.get("tags") or ()),
         "HourlyOnly": spec.get("billingPeriod") != "Hour",
         "NoDuplicates": len(spec.get("subnetReferences", ())) > 1 and _twice(spec["subnetReferences"]),
-        "CidrMustNotOverlap": any(one.id in case.message for one in case.living.values() if one.kind.name == "Subnet"),
+        "CidrMustNotOverlap": any(
+            item.id in case.message for item in case.living.values() if item.kind.name == "Subnet"
+        ),
     }
     rules = RULE.findall(case.message)
     if not rules:
@@ -176,19 +178,19 @@ def _intention(case: Case) -> Iterator[str]:
 
 
 def _twice(refs: list[Object]) -> bool:
-    names = [one["name"] for one in refs]
+    names = [ref["name"] for ref in refs]
     return len(set(names)) < len(names)
 
 
 def _taken(case: Case) -> Iterator[str]:
     """Checks that the named resource has this name and another owner, or is ours with another object's tag."""
-    named = [one for one in case.living.values() if one.id in case.message]
+    named = [entry for entry in case.living.values() if entry.id in case.message]
     if not named:
         yield "what it names does not live"
-    for one in named:
-        recorded = one is case.resource and strange(one.tags)
-        if not recorded and (one.name != case.name or owner_tags({"tags": one.tags or []})):
-            yield f"{one.id} is no stranger of that name"
+    for item in named:
+        recorded = item is case.resource and strange(item.tags)
+        if not recorded and (item.name != case.name or owner_tags({"tags": item.tags or []})):
+            yield f"{item.id} is no stranger of that name"
 
 
 def _gone(case: Case) -> Iterator[str]:
@@ -200,7 +202,7 @@ def _gone(case: Case) -> Iterator[str]:
 
 
 def _failed(case: Case) -> Iterator[str]:
-    if case.resource is None or case.resource.state not in BROKEN or case.resource.state not in case.message:
+    if case.resource is None or case.resource.state not in UNUSABLE_STATES or case.resource.state not in case.message:
         yield f"its resource is {None if case.resource is None else case.resource.state}"
 
 
@@ -233,12 +235,12 @@ def _kept(case: Case) -> Iterator[str]:
     """Checks that the named resources exist and have no object."""
     recorded = {item.get("status", {}).get("resourceID") for item in case.objects.values()}
     named = NAMED.findall(case.message)
-    held = case.resource is not None and case.resource.bound("CloudServer")
+    held = case.resource is not None and case.resource.linked("CloudServer")
     if not leaving(case.item) or not (named or held):
         yield "it names nothing that is in its way"
-    for one in named:
-        if one not in case.living or one in recorded:
-            yield f"{one} is not in its way"
+    for entry in named:
+        if entry not in case.living or entry in recorded:
+            yield f"{entry} is not in its way"
 
 
 def _kin(case: Case) -> Iterator[str]:

@@ -12,7 +12,7 @@ from typing import Any
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
-from hooks.simulator import ADMIN
+from hooks.simulator import ADMIN_PATH
 from tests.properties import lifecycle
 from tests.properties.lifecycle import ANNOTATIONS, EDITS, FIRST, SPECS, Watched
 from tests.support.system import System, running_system
@@ -116,6 +116,6 @@ class Stage(RuleBasedStateMachine):
             body["parentId"] = place["parentId"]
         if body["kind"] != "Project":
             body["projectId"] = place["projectId"]
-        answer = await self.system.cloud.post(f"{ADMIN}/resources", json=body)
+        answer = await self.system.cloud.post(f"{ADMIN_PATH}/resources", json=body)
         if answer.status_code < 300:
             self._foreign.add(answer.json()["id"])

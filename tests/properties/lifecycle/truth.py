@@ -20,7 +20,7 @@ from tests.support.system import System
 async def faults(system: System, foreign: set[str]) -> list[str]:
     """Returns everything that is wrong. `foreign` are the IDs of resources that were created in the console."""
     now = system.simulator.world.settle()
-    living = {one.id: one for one in system.simulator.world.store if one.alive}
+    living = {entry.id: entry for entry in system.simulator.world.store if entry.alive}
     items = await system.objects()
     objects = {(item["kind"], item["metadata"]["name"]): item for item in items}
     invalid = any(condition(item, "Ready").get("reason") == "ValidationFailed" for item in items)
@@ -51,10 +51,10 @@ async def _refused(system: System) -> set[str]:
 
 
 def _left(living: dict[str, Resource], foreign: set[str], recorded: set[Any]) -> Iterator[str]:
-    for one in living.values():
-        above = {one.id, one.project.id, *([one.parent.id] if one.parent is not None else [])}
-        if not above & foreign and one.id not in recorded and not strange(one.tags):
-            yield f"{one.kind.name} {one.name} {one.id} lives without an object"
+    for item in living.values():
+        above = {item.id, item.project.id, *([item.parent.id] if item.parent is not None else [])}
+        if not above & foreign and item.id not in recorded and not strange(item.tags):
+            yield f"{item.kind.name} {item.name} {item.id} lives without an object"
 
 
 def untrue(case: Case) -> list[str]:

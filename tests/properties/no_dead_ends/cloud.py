@@ -10,8 +10,8 @@ from copy import deepcopy
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
-from hooks.aruba.cloud.errors import classify
-from hooks.aruba.model.asker import Asker
+from hooks.aruba.cloud.errors import classify_response
+from hooks.aruba.model.asker import Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
@@ -38,7 +38,7 @@ class Weather(NamedTuple):
 
 def _refused(status: int, **body: Any) -> Failure:
     document = {"title": "Refused", "status": status, **body}
-    return classify(status, {"content-type": "application/problem+json"}, json.dumps(document).encode())
+    return classify_response(status, {"content-type": "application/problem+json"}, json.dumps(document).encode())
 
 
 FAILURES = {
@@ -49,8 +49,8 @@ FAILURES = {
     "odd": _refused(402),
     "not found": _refused(404),
     "conflict": _refused(409),
-    "throttled": classify(429, {"Retry-After": "7"}, b""),
-    "away": classify(503, {}, b"<html>502</html>"),
+    "throttled": classify_response(429, {"Retry-After": "7"}, b""),
+    "away": classify_response(503, {}, b"<html>502</html>"),
     "lost": Failure(Cause.TECHNICAL, "cloud.test: connection lost"),
     "late": Failure(Cause.TECHNICAL, "cloud.test: connection lost"),
     "unauthorized": _refused(401),
@@ -79,10 +79,10 @@ class CloudSide:
         self._used = used
         self._clock = Clock(world)
 
-    def begin_pass(self, asker: Asker) -> None:
+    def begin_pass(self, requester: Requester) -> None:
         """Does nothing: passes do not compete here."""
 
-    async def take_turn(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def admit_write(self, tenant: str, deadline: Deadline) -> Failure | None:
         return None
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
@@ -204,7 +204,7 @@ def _in_the_way(world: World, sort: str, call: Call) -> bool:
         inside = any(row["path"].startswith(f"{call.path}/") for row in world.rows)
         return inside or any(_named(row, "volume") == last_segment(call.path) for row in world.rows)
     held = [row["id"] for row in world.rows if row["properties"].get("linkedResources") and row["id"].startswith("of-")]
-    return any(f'/{one}"' in json.dumps(call.body) for one in held)
+    return any(f'/{item}"' in json.dumps(call.body) for item in held)
 
 
 def _named(row: Object, name: str) -> str:
@@ -218,7 +218,7 @@ def _shown(kind: str, sent: Object) -> Object:
         return deepcopy(sent)
     kept = {name: sent[name] for name in ("dataCenter", "vpc", "keyPair", "bootVolume")}
     links = [*sent["securityGroups"], *([sent["elasticIp"]] if "elasticIp" in sent else []), sent["bootVolume"]]
-    cards = [{"subnet": one["uri"]} for one in sent["subnets"]]
+    cards = [{"subnet": subnet["uri"]} for subnet in sent["subnets"]]
     shown = {"flavor": {"name": sent["flavorName"]}, "networkInterfaces": cards, "linkedResources": links}
     return deepcopy({**kept, **shown})
 
@@ -226,16 +226,16 @@ def _shown(kind: str, sent: Object) -> Object:
 def _moved(properties: Object, body: Object) -> None:
     """Adds and removes links of a server."""
     for name, uris in body.items():
-        for one in uris:
+        for item in uris:
             if name == "subnetsToAssociate":
-                properties["networkInterfaces"].append({"subnet": one["uri"]})
+                properties["networkInterfaces"].append({"subnet": item["uri"]})
             elif name == "subnetsToDisassociate":
-                properties["networkInterfaces"].remove({"subnet": one["uri"]})
+                properties["networkInterfaces"].remove({"subnet": item["uri"]})
             elif name.endswith(("Attach", "ToAssociate")):
-                properties["linkedResources"].append(dict(one))
+                properties["linkedResources"].append(dict(item))
             else:
                 properties["linkedResources"] = [
                     link
                     for link in properties["linkedResources"]
-                    if last_segment(link["uri"]) != last_segment(one["uri"])
+                    if last_segment(link["uri"]) != last_segment(item["uri"])
                 ]

@@ -96,7 +96,7 @@ def twin(world: World) -> bool:
 def furnished(world: World) -> bool:
     """Another owner puts a resource into it or makes a snapshot of it, without an object in the cluster."""
     row = world.known()
-    if row is None or any(one.get("inside") for one in world.rows):
+    if row is None or any(entry.get("inside") for entry in world.rows):
         return False
     item = f"{row['path']}/{row['id']}"
     places = {"Project": f"{item}/providers/Aruba.Network/vpcs", "VPC": f"{item}/subnets"}

@@ -105,7 +105,7 @@ class KubeSide(KubePort):
     async def cluster_id(self, deadline: Deadline) -> str:
         return "cluster"
 
-    async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
+    async def is_crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
         self._used.add("family")
         return _unread(self._weather.family) if self._weather.family != "good" else False
 

@@ -14,12 +14,12 @@ from pathlib import Path
 import hooks.aruba.engine
 from hooks.aruba.engine.decide.destruction import Objection
 from hooks.aruba.engine.decide.failures import FailureRule
-from hooks.aruba.engine.report.progress import Progress
+from hooks.aruba.engine.report.progress import PassReport
 from hooks.aruba.model.phases import Phase
 
 Pair = tuple[str, str]
 WORD = re.compile(r"[A-Z][a-z]+(?:[A-Z][a-z]+)*")
-VERDICT = Progress.__name__
+VERDICT = PassReport.__name__
 SPEAKS = re.compile(rf"\b{VERDICT}\(|\b{FailureRule.__name__}\(|\b{Objection.__name__}\(|\bready_reason=")
 NO_REASONS = frozenset({"Ready", "Stalled", "True", "False", "Unknown", "Changing", "It", "Exist"})
 """Texts in these modules that look like a reason, but are names or values of conditions, or words of a message."""

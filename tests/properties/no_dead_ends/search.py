@@ -84,7 +84,7 @@ def _subject(world: World) -> Any:
 def _relative(item: Object) -> Any:
     meta, status = item["metadata"], item["status"]
     said = [meta.get("annotations"), status.get("origin")]
-    return [meta["name"], status.get("phase"), meta.get("deletionTimestamp"), *(one for one in said if one)]
+    return [meta["name"], status.get("phase"), meta.get("deletionTimestamp"), *(entry for entry in said if entry)]
 
 
 def _outline(world: World) -> tuple[Any, ...]:

@@ -57,7 +57,7 @@ def another_value(world: World) -> None:
     if world.kind == "CloudServer" and row is not None:
         links = [last_segment(link["uri"]).removeprefix("of-") for link in row["properties"]["linkedResources"]]
         world.subject["spec"]["dataVolumeReferences"] = [
-            ref(one) for one in links if one in ("data-a", "data-b")
+            ref(link) for link in links if link in ("data-a", "data-b")
         ] or None
         world.subject["spec"]["elasticIPReference"] = ref("eip-a") if "eip-a" in links else None
     else:
@@ -174,7 +174,7 @@ def unnamed(world: World) -> None:
     """Removes a volume from the spec that is being deleted: its deletion waits as long as the spec names it."""
     assert world.subject is not None
     volumes = world.subject["spec"].get("dataVolumeReferences") or ()
-    staying = [one for one in volumes if "deletionTimestamp" not in world.others[one["name"]]["metadata"]]
+    staying = [volume for volume in volumes if "deletionTimestamp" not in world.others[volume["name"]]["metadata"]]
     world.subject["spec"]["dataVolumeReferences"] = staying or None
     world.edited()
 
@@ -349,8 +349,8 @@ def _attached(world: World, spec: Object, row: Object) -> bool:
     links = {last_segment(link["uri"]) for link in row["properties"]["linkedResources"]}
     address = spec.get("elasticIPReference")
     wanted = [*(spec.get("dataVolumeReferences") or ()), *([address] if address else [])]
-    staying = [one for one in wanted if "deletionTimestamp" not in world.others[one["name"]]["metadata"]]
-    return {f"of-{one['name']}" for one in staying} <= links
+    staying = [item for item in wanted if "deletionTimestamp" not in world.others[item["name"]]["metadata"]]
+    return {f"of-{item['name']}" for item in staying} <= links
 
 
 def told(world: World) -> str:

@@ -15,7 +15,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import owner_tag
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
-from hooks.contract.controller import our_finalizer
+from hooks.contract.controller import finalizer_name
 from hooks.meta.times import format_time
 from tests.support.time import EPOCH
 
@@ -216,4 +216,4 @@ def stamp(seconds: float) -> str:
 
 
 def finalizer(kind: str) -> str:
-    return our_finalizer(CATALOG[kind].names.plural, GROUP)
+    return finalizer_name(CATALOG[kind].names.plural, GROUP)

@@ -5,19 +5,19 @@ from __future__ import annotations
 from functools import cache
 from typing import Any
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, NAME
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.sources.resolve import Sources
-from hooks.component.sources.source import Source
+from hooks.component.sources.resolve import SourceResolver
+from hooks.component.sources.source import FetchedSource
 from hooks.http import AsyncClient
-from hooks.kube.objects import Objects
+from hooks.kube.objects import DynamicClient
 from hooks.local.kubernetes import KubernetesApi
 from hooks.local.lean_client import LeanClient
 from hooks.meta.deadline import Deadline
-from hooks.meta.resources import Resource
+from hooks.meta.resources import ApiResource
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
@@ -30,11 +30,11 @@ class Cluster:
 
     def __init__(self) -> None:
         self.clock = LoopClock()
-        self.api = KubernetesApi(self.clock, seeded(1))
+        self.api = KubernetesApi(self.clock, seeded_random(1))
         self.net = Loopback({KUBE: self.api.app})
         self.client = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
-        self.objects = Objects(self.client, self.clock, NAME)
-        self.sources = Sources(self.objects, AsyncClient(transport=self.net), self.clock, lambda: True)
+        self.objects = DynamicClient(self.client, self.clock, NAME)
+        self.sources = SourceResolver(self.objects, AsyncClient(transport=self.net), self.clock, lambda: True)
 
     async def prepare(self) -> Cluster:
         for crd in _crds():
@@ -46,7 +46,7 @@ class Cluster:
     def soon(self) -> Deadline:
         return Deadline(self.clock.monotonic() + 10)
 
-    async def create(self, resource: Resource, name: str, spec: Object, namespace: str = "default") -> Object:
+    async def create(self, resource: ApiResource, name: str, spec: Object, namespace: str = "default") -> Object:
         metadata = {"name": name, "namespace": namespace}
         manifest = {"apiVersion": API_VERSION, "kind": resource.kind, "metadata": metadata, "spec": spec}
         return _written(await self.objects.create(resource, manifest, self.soon()))
@@ -69,29 +69,29 @@ class Cluster:
         assert live is not None
         await self.store(live, await self.resolve(live))
 
-    async def resolve(self, component: Object) -> Source:
+    async def resolve(self, component: Object) -> FetchedSource:
         spec = ComponentSpec.model_validate(component["spec"])
         source = await self.sources.resolve(component["metadata"]["namespace"], spec, self.soon())
-        assert isinstance(source, Source), source
+        assert isinstance(source, FetchedSource), source
         return source
 
-    async def store(self, component: Object, source: Source) -> None:
+    async def store(self, component: Object, source: FetchedSource) -> None:
         path = f"/apis/{API_VERSION}/namespaces/default/components/{component['metadata']['name']}/status"
         body = {**component, "status": {"sourceRef": source.status.model_dump()}}
         answer = await self.client.put(path, json=body)
         assert answer.status_code == 200, answer.text
 
-    async def get(self, resource: Resource, name: str, namespace: str = "default") -> Object | None:
+    async def get(self, resource: ApiResource, name: str, namespace: str = "default") -> Object | None:
         found = await self.objects.get(resource, namespace, name, self.soon())
         assert found is None or isinstance(found, dict), found
         return found
 
-    async def list(self, resource: Resource) -> list[Object]:
+    async def list(self, resource: ApiResource) -> list[Object]:
         found = await self.objects.list(resource, self.soon())
         assert isinstance(found, list), found
         return found
 
-    async def delete(self, resource: Resource, name: str) -> None:
+    async def delete(self, resource: ApiResource, name: str) -> None:
         answer = await self.client.delete(f"/apis/{API_VERSION}/namespaces/default/{resource.plural}/{name}")
         assert answer.status_code in (200, 202), answer.text
 

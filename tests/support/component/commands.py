@@ -10,8 +10,8 @@ from importlib import import_module
 from typing import Any
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.cluster import Cluster
-from hooks.cli.shared.objects import Objects
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.objects import ObjectClient
 from hooks.http import Response
 from tests.support.component.user import User
 
@@ -29,12 +29,12 @@ class Commands:
         """Runs a line such as `component why app`, and returns all that it prints."""
         outer = self
 
-        class Watched(Cluster):
-            async def ask(self, method: str, path: str, **request: Any) -> Any:
+        class Watched(ApiClient):
+            async def request(self, method: str, path: str, **options: Any) -> Any:
                 outer.requests.append(path)
                 if any(text in path for text in outer.forbidden):
                     return Response(403, json={"message": "not you"})
-                return await super().ask(method, path, **request)
+                return await super().request(method, path, **options)
 
         plugin, name, *words = line.split()
         module, parser = import_module(f"hooks.cli.{name}"), ArgumentParser()
@@ -42,7 +42,7 @@ class Commands:
         parser.set_defaults(program=f"kubectl {plugin}")
         args, self.requests = parser.parse_args(words), []
         await self._user.clock.sleep(0.01)
-        objects = Objects(Watched(self._user.client, self._user.clock), discover(), getattr(args, "timeout", 0.0))
+        objects = ObjectClient(Watched(self._user.client, self._user.clock), discover(), getattr(args, "timeout", 0.0))
         with redirect_stdout(io.StringIO()) as said, redirect_stderr(said):
             ended = await module.work(objects, "" if args.all_namespaces else args.namespace or "default", args)
         assert ended == code, said.getvalue()
@@ -51,5 +51,5 @@ class Commands:
     async def root_causes(self, line: str) -> dict[str, Any]:
         """Returns what `why -o json` says about each root cause, by `Kind/name`."""
         answer = json.loads(await self(f"{line} -o json"))
-        roots = [one for one in answer["objects"] if any(key.items() <= one.items() for key in answer["rootCauses"])]
-        return {f"{one['kind']}/{one['name']}": one for one in roots}
+        roots = [obj for obj in answer["objects"] if any(key.items() <= obj.items() for key in answer["rootCauses"])]
+        return {f"{root['kind']}/{root['name']}": root for root in roots}

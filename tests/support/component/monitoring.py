@@ -48,12 +48,12 @@ async def events(user: User, kind: str) -> list[Object]:
     """Returns the operator's Events on objects of a kind, the oldest first."""
     await asyncio.sleep(0.1)
     items = (await user.client.get("/api/v1/events")).json()["items"]
-    found = [one for one in items if one["involvedObject"]["kind"] == kind and one["source"]["component"] == NAME]
+    found = [item for item in items if item["involvedObject"]["kind"] == kind and item["source"]["component"] == NAME]
     return sorted(found, key=lambda one: int(one["metadata"]["resourceVersion"]))
 
 
 async def reasons(user: User, kind: str) -> list[str]:
-    return [one["reason"] for one in await events(user, kind)]
+    return [event["reason"] for event in await events(user, kind)]
 
 
 async def scrape(cluster: RunningCluster, host: str = HOOKS) -> list[Metric]:

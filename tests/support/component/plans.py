@@ -8,15 +8,15 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from hooks.cli.plan.components import report
+from hooks.cli.plan.components import build_report
 from hooks.cli.plan.output import as_json, as_text, exit_code
 from hooks.component.engine.read.manifest import read_manifest
-from hooks.component.engine.report.diff import content
+from hooks.component.engine.report.diff import comparable_content
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
-from hooks.component.planning.changes import Change
-from hooks.component.planning.play import Planner
-from hooks.component.render.pool import Pool
+from hooks.component.planning.changes import ObjectChange
+from hooks.component.planning.play import ComponentPlanner
+from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from hooks.http import AsyncClient
 from tests.support.component.app import AppUser, manifest
@@ -35,12 +35,12 @@ _LISTS = (
 class Shown(NamedTuple):
     code: int
     text: str
-    changes: list[Change]
+    changes: list[ObjectChange]
     json: str
 
     @property
     def verbs(self) -> dict[str, str]:
-        return {one.key.name: one.verb for one in self.changes}
+        return {change.key.name: change.verb for change in self.changes}
 
     def says(self, words: str) -> bool:
         return words in " ".join(self.text.split())
@@ -48,22 +48,22 @@ class Shown(NamedTuple):
 
 async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = None, **settings: Any) -> Shown:
     net = net or Loopback({})
-    planner = Planner(
+    planner = ComponentPlanner(
         Settings(**settings),
         user.client,
         AsyncClient(transport=net),
         lambda access: AsyncClient(transport=net, base_url=access.server),
-        Pool([InProcess()]),
+        WorkerPool([InProcess()]),
         user.clock,
     )
-    manifests: list[Any] = [read_manifest(deepcopy(one), 0) for one in objects]
+    manifests: list[Any] = [read_manifest(deepcopy(obj), 0) for obj in objects]
     async with aclosing(planner):
         plans = await planner.plan(manifests, "default", files)
-    made = report(plans, planner.notes, planner.hider)
+    made = build_report(plans, planner.notes, planner.redactor)
     lines = as_text(made).splitlines()
     assert max(map(len, lines)) <= 120
-    changes = [change for one in plans for change in one.changes]
-    assert made.changes == bool(changes)
+    changes = [change for item in plans for change in item.changes]
+    assert made.has_changes == bool(changes)
     return Shown(exit_code([made], detailed=False), "\n".join(lines), changes, as_json({"component": made}))
 
 
@@ -89,9 +89,9 @@ def _happened(old: Object | None, new: Object | None, left: bool) -> str:
         return "delete" if old else "create"
     if old["metadata"]["uid"] != new["metadata"]["uid"]:
         return "re-create"
-    if len({one["metadata"].get("labels", {}).get(OWNER_ID) for one in (old, new)}) > 1:
+    if len({item["metadata"].get("labels", {}).get(OWNER_ID) for item in (old, new)}) > 1:
         return "adopt"
-    return "orphan" if left else "change" if content(old) != content(new) else ""
+    return "orphan" if left else "change" if comparable_content(old) != comparable_content(new) else ""
 
 
 async def predicts(user: AppUser, manifests: list[str], revision: int, fails: str = "") -> Shown:
@@ -111,7 +111,7 @@ async def predicts(user: AppUser, manifests: list[str], revision: int, fails: st
     assert shown.verbs == {name: verb for name, verb in happened.items() if verb}
     for change in shown.changes:
         if change.before and change.after:
-            assert content(change.after) == content(after[change.key])
+            assert comparable_content(change.after) == comparable_content(after[change.key])
     return shown
 
 

@@ -10,18 +10,18 @@ from contextlib import asynccontextmanager
 from typing import Any
 
 from hooks import stack
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.component.model.resources import COMPONENT
 from hooks.component.names import operator_names
 from hooks.component.operator import assemble
-from hooks.component.render.pool import Pool
+from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from hooks.http import AsyncClient, Request
 from hooks.local.lean_client import LeanClient
 from hooks.local.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import logger
+from hooks.telemetry.log import create_logger
 from hooks.telemetry.metrics import Metrics
 from tests.support.component.app import AppUser
 from tests.support.component.cluster import KUBE, Cluster, Object
@@ -54,16 +54,16 @@ class RunningCluster(Cluster):
             delivery=self._delivery,
         )
 
-    def start_hooks(self, host: str = HOOKS, **settings: Any) -> stack.Operator:
+    def start_hooks(self, host: str = HOOKS, **settings: Any) -> stack.OperatorApp:
         """Starts a new replica of the webhooks under a host name."""
         operator = assemble(
             Settings(**settings),
             kube=self._client(BEHIND, self._note),
             http=AsyncClient(transport=self.net),
             clock=self.clock,
-            chance=seeded(1),
-            telemetry=Telemetry(logger(self.log, "info", self.clock.now), Metrics("component")),
-            workers=Pool([InProcess()]),
+            chance=seeded_random(1),
+            telemetry=Telemetry(create_logger(self.log, "info", self.clock.now), Metrics("component")),
+            workers=WorkerPool([InProcess()]),
             connect=lambda access: LeanClient(transport=self.net, base_url=access.server),
         )
         self.net.hosts[host] = operator.app
@@ -135,7 +135,7 @@ async def running_components(**settings: Any) -> AsyncIterator[RunningCluster]:
         running.cancel()
         await asyncio.gather(running, return_exceptions=True)
         await cluster.api.aclose()
-        cluster.operator.gate.cut_off()
+        cluster.operator.limiter.cancel_all()
         await asyncio.sleep(0)
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import yaml
 
-from hooks.local.kubernetes.registry.store import Change
+from hooks.local.kubernetes.registry.store import StoreEvent
 from tests.support.component.app import AppUser, job
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.user import Object
@@ -36,7 +36,7 @@ class Runs:
         for timer in self._timers:
             timer.cancel()
 
-    def _observe(self, table: str, change: Change) -> None:
+    def _observe(self, table: str, change: StoreEvent) -> None:
         if table not in ("jobs.batch", "pods"):
             return
         meta, status = change.new["metadata"], change.new.get("status") or {}
@@ -46,7 +46,7 @@ class Runs:
             self._running.add(meta["uid"])
         if meta["uid"] not in self._running:
             return
-        ended = {one["type"] for one in status.get("conditions") or ()} | {status.get("phase")}
+        ended = {condition["type"] for condition in status.get("conditions") or ()} | {status.get("phase")}
         if not ended.isdisjoint(("Complete", "Failed", "Succeeded")):
             self._running.remove(meta["uid"])
             if (seconds := change.new["spec"].get("ttlSecondsAfterFinished")) is not None:

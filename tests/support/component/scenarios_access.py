@@ -133,12 +133,16 @@ async def only_config_maps(scene: Scene) -> None:
 
 
 def _check_audit(requests: list[Audited]) -> None:
-    assert {one.impersonated for one in requests} == {"", username("narrow")}
-    done = {one[1:5] for one in requests if one.impersonated and one.writes and one.status < 300}
+    assert {request.impersonated for request in requests} == {"", username("narrow")}
+    done = {request[1:5] for request in requests if request.impersonated and request.writes and request.status < 300}
     assert done == {(verb, "configmaps", "default", "shown") for verb in ("patch", "delete")}, done
-    written = {(one.verb, one.subject, one.namespace) for one in requests if not one.impersonated and one.writes}
+    written = {
+        (request.verb, request.subject, request.namespace)
+        for request in requests
+        if not request.impersonated and request.writes
+    }
     assert written <= BOOKKEEPING, written - BOOKKEEPING
-    read = {one.subject for one in requests if not one.impersonated and not one.writes}
+    read = {request.subject for request in requests if not request.impersonated and not request.writes}
     assert read <= OWN_READS, read - OWN_READS
 
 
@@ -179,7 +183,7 @@ async def objects_in_a_remote_cluster(scene: Scene, remote: User, kubeconfig: st
     await user.until_gone("Component", "app")
     assert await remote.get("ConfigMap", "shown") is None
     assert await remote.get("CustomResourceDefinition", f"fars.{group}") is None
-    at_home = {(one.verb, one.subject, one.namespace) for one in scene.audit() if one.writes or one.impersonated}
+    at_home = {(item.verb, item.subject, item.namespace) for item in scene.audit() if item.writes or item.impersonated}
     assert at_home <= BOOKKEEPING, at_home - BOOKKEEPING
     for kind, name in (("Secret", "remote"), ("Secret", "cs87"), ("CustomResourceDefinition", f"fars.{group}")):
         await user.delete(kind, name)

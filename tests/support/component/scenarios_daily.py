@@ -60,14 +60,14 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
         rules = [{"apiGroups": [group], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["nothings"]}]
         common = {"sideEffects": "None", "admissionReviewVersions": ["v1"], "rules": rules, "timeoutSeconds": version}
         config = {"url": "https://hook.example/", "caBundle": ours}
-        hooks = [{"name": f"{one}.{group}", "clientConfig": config, **common} for one in ["b", "a"][:version][::-1]]
+        hooks = [{"name": f"{item}.{group}", "clientConfig": config, **common} for item in ["b", "a"][:version][::-1]]
         head = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration"}
         web = workload(name, main={"image": f"example.org/app:{version}"}, paused=False)
         return {"all.yaml": "---\n".join(texts(head | {"metadata": {"name": name}, "webhooks": hooks}, web))}
 
     async def seen() -> tuple[object, ...]:
         web, hooks = await user.live("Deployment", name), await user.live("ValidatingWebhookConfiguration", name)
-        bundles = {one["name"][0]: one["clientConfig"]["caBundle"] for one in hooks["webhooks"]}
+        bundles = {webhook["name"][0]: webhook["clientConfig"]["caBundle"] for webhook in hooks["webhooks"]}
         return web["spec"]["replicas"], web["spec"]["template"]["spec"]["containers"][0]["image"][-1], bundles
 
     ignored = [{"kind": "Deployment", "paths": ["/spec/replicas"]}, {"paths": ["/webhooks/*/clientConfig/caBundle"]}]
@@ -125,7 +125,7 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
     assert (await user.live("Deployment", name))["spec"]["minReadySeconds"] == 7
     await inject(8, force=False)
     spec = (await user.live("Deployment", name))["spec"]
-    variables = {one["name"]: one["value"] for one in spec["template"]["spec"]["containers"][0]["env"]}
+    variables = {item["name"]: item["value"] for item in spec["template"]["spec"]["containers"][0]["env"]}
     assert (spec["replicas"], variables) == (1, {"OURS": "1", "THEIRS8": "x"})
     await remove(user, name)
 

@@ -36,7 +36,7 @@ def service(name: str, port: Object | None = None, **spec) -> str:
 
 
 def texts(*objects: Object) -> list[str]:
-    return [yaml.safe_dump(one) for one in objects]
+    return [yaml.safe_dump(obj) for obj in objects]
 
 
 def another(user: User) -> User:

@@ -6,7 +6,7 @@ import json
 import re
 from collections.abc import Awaitable, Callable
 
-from hooks.component.engine.read.limits import RESERVE, STORED
+from hooks.component.engine.read.limits import ETCD_MAX_BYTES, RESERVED_BYTES
 from hooks.component.model.names import API_VERSION
 from tests.support.component.app import AppUser
 from tests.support.component.user import blueprint, component, config_map, secret
@@ -54,7 +54,7 @@ async def large_status(user: AppUser) -> None:
 async def largest_status(user: AppUser) -> None:
     """What is just below the limit becomes Ready, and can be deleted."""
     records, rest = map(int, re.findall(r"(\d+) KiB", await _too_large(user, 1_510_000))[:2])
-    excess = (records + rest + 2) * 1024 + RESERVE - STORED
+    excess = (records + rest + 2) * 1024 + RESERVED_BYTES - ETCD_MAX_BYTES
     await user.apply(component("app", values={"padding": "x" * (1_510_000 - excess)}))
     await user.until_shown("Ready", within=120)
     await user.remove()

@@ -109,4 +109,4 @@ async def own_object(user: AppUser, outage: Outage) -> None:
         assert await user.get("Meter", "one") is None
 
 
-SCENARIOS = {one.__name__: one for one in (capabilities, whole_list, lookup, unrelated, own_object)}
+SCENARIOS = {item.__name__: item for item in (capabilities, whole_list, lookup, unrelated, own_object)}

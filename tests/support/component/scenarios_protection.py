@@ -116,15 +116,15 @@ async def live_annotations(user: User, name: str) -> None:
 async def live_annotation_outlasts_updates(user: User, name: str) -> None:
     """The default update policy removes all other fields that kubectl has set."""
     policies = ("ssa-override", "replace")
-    await deploy(user, name, *(config_map(f"{name}-{one}", update_policy=one) for one in policies))
-    for one in policies:
-        path = f"/api/v1/namespaces/default/configmaps/{name}-{one}?fieldManager=kubectl-annotate"
+    await deploy(user, name, *(config_map(f"{name}-{item}", update_policy=item) for item in policies))
+    for policy in policies:
+        path = f"/api/v1/namespaces/default/configmaps/{name}-{policy}?fieldManager=kubectl-annotate"
         body, headers = {"metadata": {"annotations": KEEP}}, {"Content-Type": "application/merge-patch+json"}
         assert (await user.client.patch(path, json=body, headers=headers)).is_success
     for text in "ab":
-        await change(user, name, *(config_map(f"{name}-{one}", text=text, update_policy=one) for one in policies))
+        await change(user, name, *(config_map(f"{name}-{item}", text=text, update_policy=item) for item in policies))
     await remove(user, name)
-    assert [(await user.live("ConfigMap", f"{name}-{one}"))["data"] for one in policies] == [{"text": "b"}] * 2
+    assert [(await user.live("ConfigMap", f"{name}-{item}"))["data"] for item in policies] == [{"text": "b"}] * 2
 
 
 @scenario
@@ -229,7 +229,7 @@ async def recreate_spares(user: User, name: str) -> None:
         ]
 
     async def uids() -> Object:
-        found = {one: await uid(user, "ConfigMap", one, name) for one in ("kept", "later", "hook", "plain")}
+        found = {item: await uid(user, "ConfigMap", item, name) for item in ("kept", "later", "hook", "plain")}
         return found | {"namespace": await uid(user, "Namespace", name)}
 
     await deploy(user, name, *manifests("a"), updatePolicy="Recreate")

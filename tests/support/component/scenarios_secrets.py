@@ -27,7 +27,7 @@ async def nothing_shows(user: AppUser, *secrets: str) -> None:
     """Searches the status and all Events."""
     await user.clock.sleep(0.3)
     told = json.dumps([await user.status(), (await user.client.get("/api/v1/events")).json()]).lower()
-    assert [one for one in secrets if one.lower() in told] == [], await user.message()
+    assert [item for item in secrets if item.lower() in told] == [], await user.message()
 
 
 async def refused_values(user: AppUser) -> None:

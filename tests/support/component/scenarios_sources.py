@@ -7,7 +7,7 @@ from functools import partial
 
 from starlette.responses import Response
 
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import conditions_by_type
 from tests.support.artifacts import KINDS, Flux, Repository, chart_version, entry, pack
 from tests.support.component.user import Object, component, config_map
 
@@ -173,10 +173,10 @@ async def statuses_of_flux(flux: Flux) -> None:
 
     async def seen(source: Repository) -> tuple[object, ...]:
         status = (await flux.user.live(source.kind, source.name))["status"]
-        ready, stored = (by_type(status["conditions"])[name] for name in ("Ready", "ArtifactInStorage"))
+        ready, stored = (conditions_by_type(status["conditions"])[name] for name in ("Ready", "ArtifactInStorage"))
         if source.kind == "HelmChart" and ready["status"] == "True":
             assert ready["message"] == f"pulled '{source.name}' chart with version '{status['artifact']['revision']}'"
-        generations = (one["observedGeneration"] for one in (ready, stored, status))
+        generations = (item["observedGeneration"] for item in (ready, stored, status))
         return ready["status"], *generations, status["artifact"]["revision"]
 
     for kind in TAGGED:
@@ -240,7 +240,7 @@ async def server_is_down(flux: Flux) -> None:
     async def outage() -> None:
         flux.down.add(source)
         await flux.fetch(source)
-        told = by_type((await user.live(source.kind, "down"))["status"]["conditions"])["Ready"]["message"]
+        told = conditions_by_type((await user.live(source.kind, "down"))["status"]["conditions"])["Ready"]["message"]
         for name in ("down", "down-2"):
             assert "stale" in await user.until_state("Ready", name, f"is not ready ({told[:25]}")
             await until_repaired(flux, name)

@@ -22,7 +22,7 @@ async def a_chain_and_a_cycle(user: AppUser, within: float = 60.0) -> None:
     await user.apply(*depending("web", "api"), *depending("api", "db"))
     await user.apply(*depending("p", "q"), *depending("q", "r"), *depending("r", "p"))
     for at, name in enumerate(ring):
-        path = " -> ".join(f"default/{one}" for one in (*ring[at:], *ring[: at + 1]))
+        path = " -> ".join(f"default/{item}" for item in (*ring[at:], *ring[: at + 1]))
         await user.until_state("Error", name, f"cycle, {path}", within)
     await user.apply(*depending("db"))
     await user.until_state("Ready", "web", within=within)
@@ -85,4 +85,4 @@ async def a_deleted_workload_comes_back(user: AppUser, within: float = 60.0) -> 
     await user.remove()
 
 
-SCENARIOS = {one.__name__: one for one in (a_chain_and_a_cycle, drift_is_corrected, a_deleted_workload_comes_back)}
+SCENARIOS = {item.__name__: item for item in (a_chain_and_a_cycle, drift_is_corrected, a_deleted_workload_comes_back)}

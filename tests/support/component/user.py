@@ -11,10 +11,10 @@ import yaml
 from hooks.clock import Clock
 from hooks.component.model.names import API_VERSION, PREFIX
 from hooks.http import AsyncClient
-from hooks.kube.objects import Objects
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import Stale
-from hooks.meta.resources import Resource, Resources
+from hooks.meta.resources import ApiResource, ApiResources
 
 Object = dict[str, Any]
 
@@ -28,7 +28,7 @@ class User:
         self.client = client
         self.clock = clock
         self._told = told
-        self._objects = Objects(client, clock, manager)
+        self._objects = DynamicClient(client, clock, manager)
 
     async def apply(self, *objects: Object | str) -> Object:
         """Applies manifests, which can be YAML text. Returns the last object as the API server has it."""
@@ -111,15 +111,15 @@ class User:
         await self.until(shown, within)
         return message
 
-    async def _resource(self, kind: str) -> Resource:
+    async def _resource(self, kind: str) -> ApiResource:
         found = await self._find(kind)
         assert found is not None, f"the API server does not serve {kind}"
         return found
 
-    async def _find(self, kind: str) -> Resource | None:
+    async def _find(self, kind: str) -> ApiResource | None:
         for fresh in (False, True):
             resources = await self._objects.resources(self._soon(), fresh)
-            assert isinstance(resources, Resources), resources
+            assert isinstance(resources, ApiResources), resources
             for resource in resources:
                 if resource.kind == kind:
                     return resource

@@ -31,7 +31,7 @@ DEPENDENTS = {
 
 def recorded(kind: str, name: str) -> Object:
     found = map(json.loads, LEFT.read_text().splitlines())
-    return next(one for one in found if (one["kind"], one["metadata"]["name"]) == (kind, name))
+    return next(item for item in found if (item["kind"], item["metadata"]["name"]) == (kind, name))
 
 
 async def lay_out(user: User, edit: Callable[[Object], object] = id) -> None:
@@ -66,12 +66,12 @@ async def _create(user: User, item: Object) -> None:
 async def dependents(user: User) -> dict[str, Object]:
     """Returns all of each dependent that an operator can change. A restart would show in `generation`."""
     found = {name: await user.live(kind, name) for name, kind in DEPENDENTS.items()}
-    for one in found.values():
-        one.pop("status", None)
-        del one["metadata"]["resourceVersion"], one["metadata"]["managedFields"]
+    for item in found.values():
+        item.pop("status", None)
+        del item["metadata"]["resourceVersion"], item["metadata"]["managedFields"]
     return found
 
 
 async def forecasts(user: User) -> list[str]:
     events = (await user.client.get("/api/v1/namespaces/default/events")).json()["items"]
-    return [one["message"] for one in events if one["reason"] == "Observing"]
+    return [event["message"] for event in events if event["reason"] == "Observing"]

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from hooks.aruba.manifests.admission import impossible_values, warnings
+from hooks.aruba.manifests.admission import admission_warnings, warning_rules
 from hooks.aruba.model.annotations import RESOURCE_ID
 from tests.support.impossible import CASES, CATALOG, changed
 
-RULES = impossible_values(CATALOG)
+RULES = warning_rules(CATALOG)
 
 
 def stored(kind, change):
@@ -18,7 +18,7 @@ def test_each_impossible_value_is_named_and_no_other():
     said = set()
     for kind, change, field in CASES:
         item = stored(kind, change)
-        texts = list(warnings(RULES, item, None))
+        texts = list(admission_warnings(RULES, item, None))
         assert any(f"spec.{field}" in text for text in texts) if field else not texts, (kind, change, texts)
         spec = CATALOG[kind].spec.model_validate(item["spec"])
         assert field or not any(check.test(spec) for check in CATALOG[kind].checks), change
@@ -34,12 +34,12 @@ def test_each_kind_with_checks_has_warnings():
 
 def test_the_name_of_an_object_is_free_if_the_spec_names_the_resource():
     for kind, warned in (("DBaaS", True), ("DBaaSDatabase", False)):
-        assert bool(list(warnings(RULES, stored(kind, {}) | {"metadata": {"name": "db"}}, None))) == warned
+        assert bool(list(admission_warnings(RULES, stored(kind, {}) | {"metadata": {"name": "db"}}, None))) == warned
 
 
 def test_only_the_write_that_makes_it_wrong_is_warned_and_no_adoption():
     right, wrong = stored("BlockStorage", {}), stored("BlockStorage", {"bootable": True})
-    assert list(warnings(RULES, wrong, right))
-    assert not list(warnings(RULES, stored("BlockStorage", {"bootable": True, "sizeGB": 99}), wrong))
+    assert list(admission_warnings(RULES, wrong, right))
+    assert not list(admission_warnings(RULES, stored("BlockStorage", {"bootable": True, "sizeGB": 99}), wrong))
     wrong["metadata"]["annotations"] = {RESOURCE_ID: "1"}
-    assert not list(warnings(RULES, wrong, None))
+    assert not list(admission_warnings(RULES, wrong, None))

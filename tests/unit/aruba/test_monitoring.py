@@ -6,17 +6,17 @@ from pathlib import Path
 from prometheus_client import ProcessCollector
 
 from hooks.aruba.monitoring import CloudMetrics
-from hooks.aruba.operator import METRICS
+from hooks.aruba.operator import METRICS_PREFIX
 from hooks.telemetry.metrics import Metrics
 
 
 def test_the_documented_metrics_and_labels_are_used():
-    metrics = Metrics(METRICS)
+    metrics = Metrics(METRICS_PREFIX)
     cloud = CloudMetrics(metrics)
-    cloud.call("GET", "vpcs", 200, 0.3)
-    cloud.create("VPC", "made")
-    cloud.credential("single", "ok")
-    cloud.listing_age("vpcs", 42)
+    cloud.record_request("GET", "vpcs", 200, 0.3)
+    cloud.count_create("VPC", "made")
+    cloud.count_credential("single", "ok")
+    cloud.record_listing_age("vpcs", 42)
     value = metrics.registry.get_sample_value
     assert value("aruba_cloud_requests_total", {"method": "GET", "collection": "vpcs", "status": "200"}) == 1
     assert value("aruba_cloud_request_duration_seconds_sum", {"method": "GET", "collection": "vpcs"}) == 0.3
@@ -32,11 +32,11 @@ def test_the_reference_page_lists_every_metric_with_its_labels():
         (name.removesuffix("_total"), kind, tuple(re.findall(r"`(\w+)`", labels)), text)
         for name, kind, labels, text in rows
     ]
-    metrics = Metrics(METRICS)
+    metrics = Metrics(METRICS_PREFIX)
     CloudMetrics(metrics)
     registered = [
-        (one._name, one._type, tuple(one._labelnames), one._documentation)
-        for one in metrics.registry._collector_to_names
-        if not isinstance(one, ProcessCollector)
+        (name._name, name._type, tuple(name._labelnames), name._documentation)
+        for name in metrics.registry._collector_to_names
+        if not isinstance(name, ProcessCollector)
     ]
     assert sorted(listed) == sorted(registered)

@@ -10,9 +10,9 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.names import operator_names
-from hooks.cli.doctor import examine
+from hooks.cli.doctor import check_aruba
 from hooks.cli.doctor.finding import Finding
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.shared.cluster import ApiClient
 from hooks.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
 from hooks.manifests import composite_controllers
 from tests.support.time import LoopClock
@@ -67,8 +67,8 @@ class Installed(AsyncBaseTransport):
     async def run_doctor(self, namespace: str = "") -> list[Finding]:
         async with AsyncClient(transport=self, base_url="http://kube.test") as client:
             async with AsyncClient(transport=self) as direct:
-                cluster = Cluster(client, LoopClock())
-                return [finding async for finding in examine(cluster, direct, discover(), namespace)]
+                cluster = ApiClient(client, LoopClock())
+                return [finding async for finding in check_aruba(cluster, direct, discover(), namespace)]
 
 
 def _paths(groups: tuple[str, ...]) -> dict[str, Any]:

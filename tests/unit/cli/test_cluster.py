@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pytest_httpx2 import HTTPXMock
 
-from hooks.cli.shared.cluster import OURS, Cluster, at, path_name
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, path_name
 from hooks.http import AsyncClient
 from hooks.meta.outcomes import KubeFailure
 from tests.support.manifests import vpc
@@ -16,29 +16,29 @@ async def test_missing_objects_are_none_and_other_errors_are_failures() -> None:
     world = Installed()
     world.paths |= {"/refused": status(403, "not you"), "/listed": {"items": [{}, "odd", {}]}, "/odd": {"items": None}}
     async with AsyncClient(transport=world, base_url="http://kube.test") as client:
-        cluster = Cluster(client, LoopClock())
+        cluster = ApiClient(client, LoopClock())
         assert await cluster.get("/missing") is None
-        assert await cluster.items("/missing") is None
+        assert await cluster.list_items("/missing") is None
         assert isinstance(await cluster.get("/refused"), KubeFailure)
-        assert isinstance(await cluster.items("/refused"), KubeFailure)
-        assert await cluster.items("/listed") == [{}, {}]
-        assert await cluster.items("/odd") == []
+        assert isinstance(await cluster.list_items("/refused"), KubeFailure)
+        assert await cluster.list_items("/listed") == [{}, {}]
+        assert await cluster.list_items("/odd") == []
 
 
 async def test_a_long_collection_is_read_page_by_page(httpx2_mock: HTTPXMock) -> None:
-    page = f"http://kube.test{OURS}/vpcs?limit=500"
+    page = f"http://kube.test{ARUBA_API}/vpcs?limit=500"
     httpx2_mock.add_response(url=page, json={"items": [vpc("net-0")], "metadata": {"continue": "next"}})
     httpx2_mock.add_response(url=f"{page}&continue=next", json={"items": [vpc("net-1")]})
     async with AsyncClient(base_url="http://kube.test") as client:
-        found = await Cluster(client, LoopClock()).items(f"{OURS}/vpcs")
+        found = await ApiClient(client, LoopClock()).list_items(f"{ARUBA_API}/vpcs")
     assert [path_name(item) for item in found] == ["default/net-0", "default/net-1"]
 
 
 def test_missing_parts_of_an_object_are_none() -> None:
     item = {"metadata": {"name": "a"}, "list": [{"x": 1}], "text": "t"}
-    assert at(item, "list", 0, "x") == 1
-    assert at(item, "list", 1, "x") is None
-    assert at(item, "text", "x") is None
-    assert at(None, "x") is None
+    assert dig(item, "list", 0, "x") == 1
+    assert dig(item, "list", 1, "x") is None
+    assert dig(item, "text", "x") is None
+    assert dig(None, "x") is None
     assert path_name(item) == "a"
     assert path_name({"metadata": {"name": "a", "namespace": "n"}}) == "n/a"

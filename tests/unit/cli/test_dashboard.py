@@ -11,14 +11,14 @@ from starlette.responses import JSONResponse, PlainTextResponse
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.dashboard import RENEW, renew
-from hooks.cli.dashboard.board import NEWEST, NO_KINDS, Board, Row
-from hooks.cli.dashboard.calls import Calls
-from hooks.cli.dashboard.mirror import RETRY, RETRY_REFUSED, WATCH, Mirror
-from hooks.cli.dashboard.page import app, meanwhile
-from hooks.cli.dashboard.terminal import show
-from hooks.cli.shared.cluster import OURS
-from hooks.clock import seeded
+from hooks.cli.dashboard import TOKEN_CHECK_INTERVAL, renew_token
+from hooks.cli.dashboard.board import MAX_EVENTS, NO_CRDS_MESSAGE, Board, BoardRow
+from hooks.cli.dashboard.calls import CallLogReader
+from hooks.cli.dashboard.mirror import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
+from hooks.cli.dashboard.page import create_app, run_in_background
+from hooks.cli.dashboard.terminal import show_phases
+from hooks.cli.shared.cluster import ARUBA_API
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from hooks.local.loopback import Loopback
@@ -26,13 +26,13 @@ from tests.fakes.kubernetes.widgets import CRDS
 from tests.support.manifests import project
 from tests.support.time import LoopClock
 
-PROJECTS = f"{OURS}/namespaces/default/projects"
+PROJECTS = f"{ARUBA_API}/namespaces/default/projects"
 
 
 @asynccontextmanager
 async def followed(forbidden: str = "nothing", asked: list | None = None):
     """Yields a board, its network, and a client with a network of its own."""
-    api = KubernetesApi(LoopClock(), seeded(1))
+    api = KubernetesApi(LoopClock(), seeded_random(1))
 
     async def guarded(scope, *rest):
         if asked is not None:
@@ -42,7 +42,7 @@ async def followed(forbidden: str = "nothing", asked: list | None = None):
     net = Loopback({"k8s": guarded})
     board = Board(AsyncClient(transport=net, base_url="http://k8s"), LoopClock())
     user = AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s")
-    async with meanwhile(board.follow()):
+    async with run_in_background(board.run()):
         await asyncio.sleep(1)
         yield board, net, user
     await api.aclose()
@@ -50,20 +50,20 @@ async def followed(forbidden: str = "nothing", asked: list | None = None):
 
 async def install(user):
     await user.post(CRDS, json=next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == "Project"))
-    await asyncio.sleep(RETRY_REFUSED)
+    await asyncio.sleep(REFUSED_RETRY_DELAY)
 
 
 async def test_the_board_follows_an_installation_changes_and_an_outage():
     async with followed() as (board, net, user):
-        assert board.state()["problems"] == [NO_KINDS]
+        assert board.state()["problems"] == [NO_CRDS_MESSAGE]
         await install(user)
         await user.post(PROJECTS, json=project("shop") | {"spec": {"tenant": "t-100", "description": "private\u0085"}})
         await asyncio.sleep(0.1)
-        assert board.rows() == [Row(0, "Project", "default", "shop", "Pending", False, "")]
+        assert board.rows() == [BoardRow(0, "Project", "default", "shop", "Pending", False, "")]
         assert "private" not in str(board.state())
 
         server = net.hosts.pop("k8s")
-        await asyncio.sleep(2 * WATCH)
+        await asyncio.sleep(2 * WATCH_TIMEOUT)
         await user.delete(f"{PROJECTS}/shop")
         assert board.state()["problems"] == ["the request to the Kubernetes API failed: nobody listens at k8s"]
         assert board.rows()
@@ -73,20 +73,20 @@ async def test_the_board_follows_an_installation_changes_and_an_outage():
 
 
 async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_what_it_shows(monkeypatch):
-    monkeypatch.setattr("hooks.cli.dashboard.mirror.PAGE", "2")
-    monkeypatch.setattr("hooks.cli.dashboard.board.MOST", 3)
+    monkeypatch.setattr("hooks.cli.dashboard.mirror.PAGE_SIZE", "2")
+    monkeypatch.setattr("hooks.cli.dashboard.board.MAX_ROWS", 3)
     asked = []
     async with followed(asked=asked) as (board, _, user):
         await user.post(CRDS, json=next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == "Project"))
         for number in range(5):
             await user.post(PROJECTS, json=project(f"shop-{number}"))
         asked.clear()
-        await asyncio.sleep(3 * WATCH)
-        browser = AsyncClient(transport=Loopback({"localhost": app(board, None)}), base_url="http://localhost")
+        await asyncio.sleep(3 * WATCH_TIMEOUT)
+        browser = AsyncClient(transport=Loopback({"localhost": create_app(board, None)}), base_url="http://localhost")
 
         async def shown(wanted):
             state = (await browser.get("/state", params={"filter": wanted})).json()
-            return [one["name"] for one in state["objects"]], state["found"], state["tones"]
+            return [obj["name"] for obj in state["objects"]], state["found"], state["tones"]
 
         assert await shown("") == (["shop-0", "shop-1", "shop-2"], 5, {"idle": 5})
         assert await shown("PENDING -4") == (["shop-4"], 1, {"idle": 5})
@@ -107,9 +107,9 @@ async def test_a_watch_that_has_expired_is_followed_by_a_list():
             lists.append({"metadata": {"uid": f"uid-{len(lists)}"}})
             await JSONResponse({"metadata": {"resourceVersion": "1"}, "items": lists[-1:]})(scope, *rest)
 
-    mirror = Mirror(AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s"), "/all", dict, lambda: None)
-    async with meanwhile(mirror.follow(LoopClock())):
-        await asyncio.sleep(1.5 * RETRY)
+    mirror = Informer(AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s"), "/all", dict, lambda: None)
+    async with run_in_background(mirror.run(LoopClock())):
+        await asyncio.sleep(1.5 * RETRY_DELAY)
     assert (list(mirror.items), mirror.problem) == (["uid-1"], "")
 
 
@@ -122,7 +122,9 @@ async def test_missing_rights_are_reported_unless_they_are_for_the_other_operato
 
 async def test_the_page_answers_only_reads_under_the_names_of_this_machine():
     async with followed() as (board, _, _):
-        browser = AsyncClient(transport=Loopback({"localhost": app(board, None)}), base_url="http://localhost:8090")
+        browser = AsyncClient(
+            transport=Loopback({"localhost": create_app(board, None)}), base_url="http://localhost:8090"
+        )
         for path in ("/", "/state"):
             assert (
                 "default-src 'none'" in (await browser.get(path)).raise_for_status().headers["content-security-policy"]
@@ -142,24 +144,26 @@ async def test_calls_get_their_late_answers_outlast_reads_and_go_with_a_reset():
     async def admin(scope, *rest):
         await JSONResponse(record[int(scope["query_string"].removeprefix(b"since=")) :])(scope, *rest)
 
-    calls = Calls(AsyncClient(transport=Loopback({"cloud": admin})), "http://cloud")
+    calls = CallLogReader(AsyncClient(transport=Loopback({"cloud": admin})), "http://cloud")
     arrive("POST", None)
     arrive("GET", 200)
-    await calls.newest()
+    await calls.fetch_newest()
     record[0]["status"] = 201
-    for _ in range(2 * NEWEST):
+    for _ in range(2 * MAX_EVENTS):
         arrive("GET", 200)
-    await calls.newest()
-    assert (await calls.newest())[NEWEST:] == [{"n": 1, "time": "", "method": "POST", "path": "/", "status": 201}]
+    await calls.fetch_newest()
+    assert (await calls.fetch_newest())[MAX_EVENTS:] == [
+        {"n": 1, "time": "", "method": "POST", "path": "/", "status": 201}
+    ]
     record.clear()
-    assert await calls.newest() == []
+    assert await calls.fetch_newest() == []
 
 
 @pytest.mark.parametrize("terminal", [True, False])
 async def test_the_terminal_shows_a_phase_once_and_no_control_characters(terminal):
-    rows, out = [Row(1, "VPC", "default", "main", "Failed", False, "[red]\x1b]0;title")], io.StringIO()
+    rows, out = [BoardRow(1, "VPC", "default", "main", "Failed", False, "[red]\x1b]0;title")], io.StringIO()
     console = Console(file=out, force_terminal=terminal, width=120, _environ={})
-    async with meanwhile(show(lambda: list(rows), LoopClock(), console)):
+    async with run_in_background(show_phases(lambda: list(rows), LoopClock(), console)):
         await asyncio.sleep(5)
         rows.clear()
         await asyncio.sleep(5)
@@ -185,9 +189,9 @@ async def test_refused_credentials_are_renewed_but_not_with_those_of_another_clu
 
     kube = AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s")
     board = Board(kube, LoopClock())
-    async with meanwhile(board.follow()), meanwhile(renew(board, kube, connect, LoopClock())):
-        await asyncio.sleep(2 * RENEW)
-    assert board.unauthorized() == (server == "other")
+    async with run_in_background(board.run()), run_in_background(renew_token(board, kube, connect, LoopClock())):
+        await asyncio.sleep(2 * TOKEN_CHECK_INTERVAL)
+    assert board.is_unauthorized() == (server == "other")
 
 
 async def test_missing_rights_for_a_group_without_crds_are_not_reported():

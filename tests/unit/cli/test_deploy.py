@@ -10,8 +10,8 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.deploy.values import given_values
-from hooks.reading.fault import Unreadable
+from hooks.cli.deploy.values import merge_values
+from hooks.reading.fault import InvalidFileError
 from tests.support.artifacts import pack
 from tests.support.component.user import config_map
 from tests.support.helm_set import READ, REFUSED, VALUES
@@ -37,7 +37,7 @@ def deploy(tmp_path, monkeypatch, capsys):
         if code:
             assert out == ""
             return err
-        blueprint, component = (one["spec"] for one in yaml.safe_load_all(out))
+        blueprint, component = (item["spec"] for item in yaml.safe_load_all(out))
         packed = {name: text.encode() for name, text in blueprint.get("files", {}).items()}
         packed |= {name: b64decode(text) for name, text in blueprint.get("binaryFiles", {}).items()}
         return packed, component, err
@@ -49,10 +49,10 @@ def deploy(tmp_path, monkeypatch, capsys):
 def test_set_is_read_as_helm_does(line, tmp_path):
     (file := tmp_path / "values.yaml").write_text(VALUES)
     if line in READ:
-        assert given_values([str(file)], [line], [], []) == yaml.safe_load(VALUES) | READ[line]
+        assert merge_values([str(file)], [line], [], []) == yaml.safe_load(VALUES) | READ[line]
         return
-    with pytest.raises(Unreadable) as refused:
-        given_values([str(file)], [line], [], [])
+    with pytest.raises(InvalidFileError) as refused:
+        merge_values([str(file)], [line], [], [])
     assert REFUSED[line] in str(refused.value)
 
 

@@ -155,7 +155,8 @@ def test_it_warns_and_the_flag_moves_the_files_without_changing_the_render(deplo
         Path("out.yaml").write_text(output)
         assert main(["render", "-f", "out.yaml"]) == 0
         return [
-            (one["kind"], one["metadata"]["name"], one["data"]) for one in yaml.safe_load_all(capsys.readouterr().out)
+            (item["kind"], item["metadata"]["name"], item["data"])
+            for item in yaml.safe_load_all(capsys.readouterr().out)
         ]
 
     plain, said = deploy(files)
@@ -165,7 +166,7 @@ def test_it_warns_and_the_flag_moves_the_files_without_changing_the_render(deplo
     assert next(yaml.safe_load_all(plain))["spec"]["files"] == files
     hidden, note = deploy(files, "--secret-files")
     assert "made-up" not in said + note + hidden
-    assert [one["kind"] for one in yaml.safe_load_all(hidden)] == ["Secret", "Blueprint", "Component"]
+    assert [item["kind"] for item in yaml.safe_load_all(hidden)] == ["Secret", "Blueprint", "Component"]
     assert rendered(hidden) == rendered(plain)
 
 

@@ -11,10 +11,10 @@ from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
 from hooks.cli.doctor.finding import Finding, Level
-from hooks.cli.doctor.rights import Right, needed, rights
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.doctor.rights import Permission, check_permissions, permissions_in
+from hooks.cli.shared.cluster import ApiClient
 from hooks.http import AsyncClient
-from hooks.manifests import hooks_rbac
+from hooks.manifests import webhooks_rbac
 from tests.support import kinds
 from tests.support.time import LoopClock
 from tests.unit.cli import installed
@@ -41,7 +41,7 @@ async def test_a_complete_installation_has_no_problems() -> None:
     findings = await Installed().run_doctor()
     assert problems(findings) == []
     told = "\n".join(map(str, findings))
-    count = len(needed(hooks_rbac(operator_names(discover(())))))
+    count = len(permissions_in(webhooks_rbac(operator_names(discover(())))))
     for words in (
         "v1.36.3", f"all {MANY} are established", f"{MANY} of {MANY} match this",
         "metacontroller:v4.17.2", "1 ready endpoint",
@@ -328,15 +328,18 @@ async def test_rights_to_a_subresource_are_checked_separately() -> None:
 
 def test_rights_to_named_objects_are_checked_one_by_one() -> None:
     rule = {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"], "resourceNames": ["a", "b"]}
-    assert list(map(str, needed([{"rules": [rule]}, {"kind": "ServiceAccount"}]))) == ["get pods a", "get pods b"]
+    assert list(map(str, permissions_in([{"rules": [rule]}, {"kind": "ServiceAccount"}]))) == [
+        "get pods a",
+        "get pods b",
+    ]
 
 
 async def test_the_check_of_a_right_to_one_object_contains_its_name() -> None:
     world = Installed()
     world.may = lambda spec: spec["resourceAttributes"].get("name") != "a"
     async with AsyncClient(transport=world, base_url="http://kube.test") as client:
-        wanted = [Right("", "pods", "get", name) for name in "ab"]
-        (found,) = await rights(Cluster(client, LoopClock()), "us", ("ns", "me"), wanted, "grant it")
+        wanted = [Permission("", "pods", "get", name) for name in "ab"]
+        (found,) = await check_permissions(ApiClient(client, LoopClock()), "us", ("ns", "me"), wanted, "grant it")
     assert str(found) == "fail  service account ns/me of us lacks rights: get pods a  — grant it"
 
 
@@ -500,5 +503,5 @@ def test_invalid_arguments_end_with_2_and_one_line(words: list[str], capsys: pyt
 async def test_times_that_the_hooks_do_not_report_are_left_out() -> None:
     world = Installed()
     world.paths[installed.READYZ]["peers"] = {"cloud": {"state": "ok"}, "vault": {"state": "failing"}}
-    said = {one.what for one in await world.run_doctor()}
+    said = {item.what for item in await world.run_doctor()}
     assert {"connection of the hooks to cloud: works", "connection of the hooks to vault: failing"} <= said

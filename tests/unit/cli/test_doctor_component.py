@@ -6,11 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.cli.doctor import installed
-from hooks.cli.doctor.component import examine
-from hooks.cli.doctor.component_objects import components
-from hooks.cli.doctor.component_settings import installed_settings
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.doctor import find_installed_operators
+from hooks.cli.doctor.component import check_component_operator
+from hooks.cli.doctor.component_objects import check_components
+from hooks.cli.doctor.component_settings import read_installed_settings
+from hooks.cli.shared.cluster import ApiClient
 from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, NAME
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE, operator_names
@@ -55,10 +55,12 @@ class Site(usual.Installed):
             DEPLOYER: {},
         }
         self.client = AsyncClient(transport=self, base_url="http://kube.test")
-        self.cluster = Cluster(self.client, LoopClock())
+        self.cluster = ApiClient(self.client, LoopClock())
 
     async def problems(self) -> str:
-        return "\n".join([str(one) async for one in examine(self.cluster, self.client) if one.level != "ok"])
+        return "\n".join(
+            [str(item) async for item in check_component_operator(self.cluster, self.client) if item.level != "ok"]
+        )
 
 
 async def test_missing_and_damaged_parts():
@@ -95,7 +97,7 @@ async def test_what_the_chart_installs():
     }
     problems = (await site.problems()).splitlines()
     assert [line for line in problems if "is missing, but Deployment" not in line] == []  # the Secrets of the user
-    settings, notes = await installed_settings(site.cluster)
+    settings, notes = await read_installed_settings(site.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
 
 
@@ -133,18 +135,18 @@ async def test_the_operator_of_sap(mode, level):
     ],
 )
 def test_stuck_components(item, minutes, words):
-    assert words in components([item], parse_time(THEN) + timedelta(minutes=minutes))[0].what
+    assert words in check_components([item], parse_time(THEN) + timedelta(minutes=minutes))[0].what
 
 
 async def test_operators_and_settings_are_found():
     site = Site()
-    assert await installed(site.cluster) == ["aruba"]
+    assert await find_installed_operators(site.cluster) == ["aruba"]
     site.paths[f"/apis/{API_VERSION}"] = {"resources": [{"kind": "Component"}]}
-    assert await installed(site.cluster) == ["component"]
+    assert await find_installed_operators(site.cluster) == ["component"]
     site.paths[usual.KINDS] = {"resources": [{"kind": "VPC"}]}
-    assert await installed(site.cluster) == ["aruba"]
+    assert await find_installed_operators(site.cluster) == ["aruba"]
     site.paths[f"{usual.COMPOSITES}/components.core.cs.sap.com"] = {}
-    assert await installed(site.cluster) == ["aruba", "component"]
-    assert await installed_settings(site.cluster) == ({"COMPONENT_DEFAULT_SERVICE_ACCOUNT": "deployer"}, [])
+    assert await find_installed_operators(site.cluster) == ["aruba", "component"]
+    assert await read_installed_settings(site.cluster) == ({"COMPONENT_DEFAULT_SERVICE_ACCOUNT": "deployer"}, [])
     site.paths[usual.DEPLOYMENTS] = usual.status(403)
-    assert "settings are unknown" in (await installed_settings(site.cluster))[1][0]
+    assert "settings are unknown" in (await read_installed_settings(site.cluster))[1][0]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hooks.aruba.kinds import discover
-from hooks.cli.doctor.groups import SECRETS
+from hooks.cli.doctor.groups import SECRET_ACCESS_OBJECTS
 from tests.unit.cli.installed import DEFINITIONS, DEPLOYMENTS, KINDS, Installed, custom, hooks_deployment
 from tests.unit.cli.test_doctor import only_problem, problems
 
@@ -11,7 +11,7 @@ from tests.unit.cli.test_doctor import only_problem, problems
 def installed(controllers: str, setting: str) -> Installed:
     world = Installed(tuple(controllers.split()))
     world.paths[DEPLOYMENTS] = {"items": [hooks_deployment(env=[{"name": "ARUBA_KIND_GROUPS", "value": setting}])]}
-    world.paths |= {f"/apis/{path}/{name}": {"kind": what} for what, path, name in SECRETS}
+    world.paths |= {f"/apis/{path}/{name}": {"kind": what} for what, path, name in SECRET_ACCESS_OBJECTS}
     return world
 
 
@@ -41,7 +41,7 @@ async def test_the_crds_of_a_group_that_is_off_matter_only_with_objects() -> Non
 
 async def test_the_admission_policy_must_be_bound() -> None:
     world = installed("containers", "containers")
-    del world.paths["/apis/{1}/{2}".format(*SECRETS[-1])]
+    del world.paths["/apis/{1}/{2}".format(*SECRET_ACCESS_OBJECTS[-1])]
     assert "binding" in (await only_problem(world)).what
 
 

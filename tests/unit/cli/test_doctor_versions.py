@@ -10,9 +10,9 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.doctor import _checks, _definitions
-from hooks.cli.doctor.way_back import way_back
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.doctor import _read_older_crds, _run_checks
+from hooks.cli.doctor.way_back import check_downgrade
+from hooks.cli.shared.cluster import ApiClient
 from hooks.component.manifests import crds as component_crds
 from hooks.http import AsyncClient
 from tests.component.test_hooks_as_waves import lay_out, recorded
@@ -28,7 +28,9 @@ from tests.unit.cli.test_doctor import only_problem
 async def test_a_name_that_another_group_has_too() -> None:
     world = Installed()
     groups = [f"{name}/v1" for name in ("velero.io", "silent.example", "arubacloud.com")]
-    world.paths["/apis"] = {"groups": [{"name": one[:-3], "preferredVersion": {"groupVersion": one}} for one in groups]}
+    world.paths["/apis"] = {
+        "groups": [{"name": group[:-3], "preferredVersion": {"groupVersion": group}} for group in groups]
+    }
     world.paths["/apis/velero.io/v1"] = world.paths["/apis/arubacloud.com/v1"] = {"resources": [{"name": "backups"}]}
     world.paths["/apis/silent.example/v1"] = status(503)
     assert (await only_problem(world)).what.endswith("only one of backups.arubacloud.com and backups.velero.io")
@@ -36,12 +38,12 @@ async def test_a_name_that_another_group_has_too() -> None:
 
 async def going_back(world: Installed, older) -> list[str]:
     async with AsyncClient(transport=world, base_url="http://kube.test") as client:
-        return [str(one) async for one in way_back(Cluster(client, LoopClock()), crds(discover()), older)]
+        return [str(item) async for item in check_downgrade(ApiClient(client, LoopClock()), crds(discover()), older)]
 
 
 async def test_what_stands_in_the_way_back(tmp_path) -> None:
     folder = released("d35a473", tmp_path, "crds") / "crds"
-    older = _definitions(str(folder))
+    older = _read_older_crds(str(folder))
     world = Installed()
     assert await going_back(world, older) == ["ok    the older version can read all objects"]
     assert "has no CRD of this operator" in (await going_back(world, []))[0]
@@ -68,10 +70,14 @@ def checkout(tmp_path_factory):
     ("folder", "levels"), [("", ["ok", "ok"]), ("crds", ["ok", "warn"]), ("helm", ["fail", "fail"])]
 )
 async def test_the_way_back_with_both_operators(checkout, folder, levels) -> None:
-    older, both, args = _definitions(str(checkout / folder)), ["aruba", "component"], Namespace(back_to=folder or ".")
+    older, both, args = (
+        _read_older_crds(str(checkout / folder)),
+        ["aruba", "component"],
+        Namespace(back_to=folder or "."),
+    )
     async with AsyncClient(transport=Installed(), base_url="http://kube.test") as client:
-        cluster = Cluster(client, LoopClock())
-        found = [finding for name in both async for finding in _checks(name, both, cluster, client, args, older)]
+        cluster = ApiClient(client, LoopClock())
+        found = [finding for name in both async for finding in _run_checks(name, both, cluster, client, args, older)]
     assert [finding.level for finding in found] == levels
 
 
@@ -83,11 +89,13 @@ def test_the_older_chart_has_the_value_that_the_page_gives(checkout, page, chart
 
 
 async def components_going_back(user, older) -> str:
-    return "\n".join([str(one) async for one in way_back(Cluster(user.client, user.clock), component_crds(), older)])
+    return "\n".join(
+        [str(item) async for item in check_downgrade(ApiClient(user.client, user.clock), component_crds(), older)]
+    )
 
 
 async def test_components_whose_hooks_the_older_version_would_run_are_named(checkout) -> None:
-    older = _definitions(str(checkout))
+    older = _read_older_crds(str(checkout))
     plain = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
     async with counted() as (user, _):
         await user.deploy_files(plain | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
@@ -113,7 +121,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
 
 
 async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(checkout) -> None:
-    older = _definitions(str(checkout))
+    older = _read_older_crds(str(checkout))
     async with counted() as (user, runs):
         lay_out(runs, recorded("upgraded"))
         await user.clock.sleep(30)

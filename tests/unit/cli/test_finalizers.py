@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from hooks.cli.finalizers import examine
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.finalizers import process_finalizers
+from hooks.cli.shared.cluster import ApiClient
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import API_VERSION, NAME, OWNER_ID
 from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
@@ -28,7 +28,7 @@ def shop_in(cluster):
 
 
 def listed(*metadata):
-    return 200, {"items": [{"metadata": FENCE | one} for one in metadata]}
+    return 200, {"items": [{"metadata": FENCE | item} for item in metadata]}
 
 
 class Api(AsyncBaseTransport):
@@ -58,7 +58,7 @@ class Api(AsyncBaseTransport):
 async def run(changes, *, remove=False):
     api = Api(changes)
     async with AsyncClient(transport=api, base_url="http://kube.test") as client:
-        return await examine(Cluster(client, LoopClock()), remove=remove), api.patches
+        return await process_finalizers(ApiClient(client, LoopClock()), remove=remove), api.patches
 
 
 async def test_it_names_the_objects_with_the_finalizer(capsys):

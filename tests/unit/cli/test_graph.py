@@ -8,12 +8,22 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
-from hooks.cli.graph import gather
-from hooks.cli.graph.drawing import MISSING, UNREAD, Edge, Picture, dot_text, mermaid_text, style, untangle, write
-from hooks.cli.shared.cluster import Cluster
-from hooks.cli.shared.hierarchy import Key
-from hooks.cli.shared.objects import Objects
-from hooks.cli.shared.reader import Reader
+from hooks.cli.graph import build_graph
+from hooks.cli.graph.drawing import (
+    MISSING,
+    UNREAD,
+    GraphEdge,
+    ObjectGraph,
+    escape_dot,
+    escape_mermaid,
+    format_graph,
+    remove_transitive_edges,
+    style_of,
+)
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.hierarchy import ObjectKey
+from hooks.cli.shared.objects import ObjectClient
+from hooks.cli.shared.reader import CachedReader
 from hooks.http import AsyncClient
 from tests.support import kinds
 from tests.support.manifests import TARGETS, project, references, vpc
@@ -33,9 +43,9 @@ def world_of(*items: Object) -> Installed:
     return world
 
 
-async def draw(world: Installed, namespace: str = "") -> Picture:
+async def draw(world: Installed, namespace: str = "") -> ObjectGraph:
     async with AsyncClient(transport=world, base_url="http://kube.test") as client:
-        return await gather(Reader(Objects(Cluster(client, LoopClock()), discover(), 0)), namespace)
+        return await build_graph(CachedReader(ObjectClient(ApiClient(client, LoopClock()), discover(), 0)), namespace)
 
 
 def shown(item: Object, phase: str) -> Object:
@@ -44,9 +54,13 @@ def shown(item: Object, phase: str) -> Object:
 
 async def test_all_nine_kinds_with_every_reference() -> None:
     picture = await draw(world_of(*SUBJECTS.values()))
-    named = {Key(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()}
+    named = {
+        ObjectKey(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()
+    }
     assert set(picture.nodes) == named | {
-        Key(TARGETS[field], "default", ref["name"]) for item in SUBJECTS.values() for field, ref in references(item)
+        ObjectKey(TARGETS[field], "default", ref["name"])
+        for item in SUBJECTS.values()
+        for field, ref in references(item)
     }
     wanted = sum(len(references(item)) for item in SUBJECTS.values())
     assert len(picture.edges) == wanted
@@ -60,7 +74,7 @@ async def test_all_nine_kinds_with_every_reference() -> None:
 
 async def test_lines_that_follow_from_others_are_left_out() -> None:
     whole = await draw(world_of(*kinds.needs("CloudServer"), SUBJECTS["CloudServer"]))
-    edges = untangle(whole, {"BlockStorage", "ElasticIP"}).edges
+    edges = remove_transitive_edges(whole, {"BlockStorage", "ElasticIP"}).edges
     assert {(edge.start.kind, edge.end.kind) for edge in edges} == {
         ("Project", "KeyPair"), ("Project", "VPC"), ("VPC", "Subnet"), ("VPC", "SecurityGroup"),
         ("KeyPair", "CloudServer"), ("Subnet", "CloudServer"), ("SecurityGroup", "CloudServer"),
@@ -70,19 +84,19 @@ async def test_lines_that_follow_from_others_are_left_out() -> None:
 
 async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
     world = world_of(shown(vpc(), "Pending"))
-    assert (await draw(world)).nodes[Key("Project", "default", "prj-a")] == MISSING
+    assert (await draw(world)).nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
     world.paths[f"{KINDS}/projects"] = status(403, "not you")
     picture = await draw(world)
-    assert picture.nodes[Key("Project", "default", "prj-a")] == UNREAD
-    assert picture.unread == ["Project: the Kubernetes API answered 403: not you"]
+    assert picture.nodes[ObjectKey("Project", "default", "prj-a")] == UNREAD
+    assert picture.problems == ["Project: the Kubernetes API answered 403: not you"]
 
 
 async def test_a_kind_that_is_not_served_has_no_objects() -> None:
     world = world_of(vpc())
     del world.paths[f"{KINDS}/projects"]
     picture = await draw(world)
-    assert picture.unread == []
-    assert picture.nodes[Key("Project", "default", "prj-a")] == MISSING
+    assert picture.problems == []
+    assert picture.nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
 
 
 async def test_one_namespace_with_the_objects_that_it_uses_from_others() -> None:
@@ -108,19 +122,23 @@ async def test_one_namespace_with_the_objects_that_it_uses_from_others() -> None
     ],
 )  # fmt: skip
 def test_phases_have_a_style(phase: str, name: str) -> None:
-    assert style(phase) == name
+    assert style_of(phase) == name
 
 
-PARENT, CHILD, LOST = Key("Project", "a", "x.y-z"), Key("VPC", "a", 'n"]; x'), Key("ElasticIP", "b", "lost")
-PICTURE = Picture(
+PARENT, CHILD, LOST = (
+    ObjectKey("Project", "a", "x.y-z"),
+    ObjectKey("VPC", "a", 'n"]; x'),
+    ObjectKey("ElasticIP", "b", "lost"),
+)
+PICTURE = ObjectGraph(
     {PARENT: "Active", CHILD: "Failed", LOST: MISSING},
-    [Edge(PARENT, CHILD), Edge(CHILD, LOST, "elasticIP")],
+    [GraphEdge(PARENT, CHILD), GraphEdge(CHILD, LOST, "elasticIP")],
     [],
 )
 
 
 def test_mermaid() -> None:
-    lines = write(PICTURE, "mermaid").splitlines()
+    lines = format_graph(PICTURE, "mermaid").splitlines()
     assert lines[:6] == [
         "flowchart LR",
         '  n0["a/x.y-z<br/>Project - Active"]:::active',
@@ -133,7 +151,7 @@ def test_mermaid() -> None:
 
 
 def test_dot() -> None:
-    lines = write(PICTURE, "dot").splitlines()
+    lines = format_graph(PICTURE, "dot").splitlines()
     assert lines[0] == "digraph aruba {"
     assert lines[-1] == "}"
     assert '  n0 [label="a/x.y-z\\nProject - Active", class="active", fillcolor="#d1e7dd"];' in lines
@@ -144,13 +162,13 @@ def test_dot() -> None:
 
 @pytest.mark.parametrize("text", ['a"b', "a\\b", "<b>", "a#b;", "a\nb", "`a`", "x|y", "\x1b[31mred"])
 def test_no_text_can_end_its_label(text: str) -> None:
-    assert not set(mermaid_text(text)) & set('"<>`|\n\x1b\\')
-    plain = dot_text(text).replace("\\\\", "").replace('\\"', "")
+    assert not set(escape_mermaid(text)) & set('"<>`|\n\x1b\\')
+    plain = escape_dot(text).replace("\\\\", "").replace('\\"', "")
     assert not set(plain) & set('"\\\n\x1b')
 
 
 def test_entities_in_a_text_are_escaped() -> None:
-    assert (dot_text("a&lt;b"), mermaid_text("a&lt;b")) == ("a&amp;lt;b", "a#38;lt#59;b")
+    assert (escape_dot("a&lt;b"), escape_mermaid("a&lt;b")) == ("a&amp;lt;b", "a#38;lt#59;b")
 
 
 @pytest.mark.parametrize("words", [["--namespace", "A_B"], ["--kubeconfig", "/nonexistent"]])

@@ -11,7 +11,7 @@ import yaml
 
 from hooks.__main__ import main
 from hooks.cli.shared.installation import install_command
-from hooks.cli.shared.local_cluster import choose, claimed, default_state, find
+from hooks.cli.shared.local_cluster import default_state_dir, find_running, lock_state_dir, select_cluster
 
 LOCAL = {"KUBECONFIG": "local"}
 
@@ -20,16 +20,16 @@ def chosen(environ, **options):
     """Returns what is wrong, or the kubeconfig that the command then sees."""
     args = Namespace(**{"command": "tree", "local": False, "kubeconfig": None, "context": ""} | options)
     environ = dict(environ)
-    return choose(args, environ) or environ.get("KUBECONFIG")
+    return select_cluster(args, environ) or environ.get("KUBECONFIG")
 
 
 def test_the_local_cluster_counts_only_while_it_runs(tmp_path):
     home = {"HOME": str(tmp_path)}
-    with ThreadPoolExecutor() as pool, claimed(default_state(home)) as announce:
-        early = pool.submit(find, default_state(home))
+    with ThreadPoolExecutor() as pool, lock_state_dir(default_state_dir(home)) as announce:
+        early = pool.submit(find_running, default_state_dir(home))
         announce(LOCAL)
         assert early.result() == LOCAL
-        with pytest.raises(ValueError, match="already running"), claimed(default_state(home)):
+        with pytest.raises(ValueError, match="already running"), lock_state_dir(default_state_dir(home)):
             pass
         assert chosen(home) == "local"
     assert chosen(home) is None
@@ -38,7 +38,7 @@ def test_the_local_cluster_counts_only_while_it_runs(tmp_path):
 
 def test_it_never_takes_the_place_of_what_the_user_has_configured(tmp_path, capsys):
     home, cloud = {"HOME": str(tmp_path)}, {"secret_dir": None, "config_dir": None}
-    with claimed(default_state(home)) as announce:
+    with lock_state_dir(default_state_dir(home)) as announce:
         announce(LOCAL)
         assert chosen(home | {"KUBECONFIG": "own"}) == "own"
         assert chosen(home | {"KUBECONFIG": "own"}, local=True) == "local"
@@ -88,7 +88,7 @@ def test_the_hint_fits_the_installation_and_asks_no_index_for_this_package(marke
 )
 def test_printed_parts_are_objects(part, kind, capsys):
     assert main(["manifests", part, "--operator", "component"]) == 0
-    kinds = {one["kind"] for one in yaml.load_all(capsys.readouterr().out, yaml.CSafeLoader) if one}
+    kinds = {item["kind"] for item in yaml.load_all(capsys.readouterr().out, yaml.CSafeLoader) if item}
     assert kind in kinds
     assert "Kustomization" not in kinds
 

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from hooks.cli.shared.kubeconfigs import find_files, read_context
-from hooks.kube.kubeconfig import Unusable, read_foreign, read_kubeconfig
+from hooks.cli.shared.kubeconfigs import find_kubeconfigs, read_context
+from hooks.kube.kubeconfig import KubeconfigError, parse_untrusted, read_kubeconfig
 
 
 def written(folder, name, **user):
@@ -31,12 +31,12 @@ def with_plugin(folder, script):
 
 def test_the_files_are_found_like_kubectl_finds_them(tmp_path):
     home = {"HOME": str(tmp_path)}
-    assert find_files(None, home) == []
+    assert find_kubeconfigs(None, home) == []
     usual, other = written(tmp_path / ".kube", "a"), written(tmp_path, "b")
-    assert find_files(None, home) == [usual]
-    assert find_files(None, {**home, "KUBECONFIG": f"/missing:{other}::{usual}"}) == [other, usual]
-    assert find_files(None, {**home, "KUBECONFIG": "/missing"}) == [Path("/missing")]
-    assert find_files(other, {"KUBECONFIG": str(usual)}) == [other]
+    assert find_kubeconfigs(None, home) == [usual]
+    assert find_kubeconfigs(None, {**home, "KUBECONFIG": f"/missing:{other}::{usual}"}) == [other, usual]
+    assert find_kubeconfigs(None, {**home, "KUBECONFIG": "/missing"}) == [Path("/missing")]
+    assert find_kubeconfigs(other, {"KUBECONFIG": str(usual)}) == [other]
 
 
 def test_the_first_file_wins_and_paths_are_relative_to_their_own_file(tmp_path):
@@ -44,7 +44,7 @@ def test_the_first_file_wins_and_paths_are_relative_to_their_own_file(tmp_path):
     assert read_context(files, "", {}).namespace == "team-a"
     access, namespace = read_context(files, "b", {})
     assert (access.server, access.token, namespace) == ("https://a.test", tmp_path / "b/token", "team-b")
-    with pytest.raises(Unusable, match="no entry named 'c'"):
+    with pytest.raises(KubeconfigError, match="no entry named 'c'"):
         read_context(files, "c", {})
 
 
@@ -52,24 +52,24 @@ def test_only_commands_run_a_plugin(tmp_path):
     seen = tmp_path / "seen"
     script = f'echo "$KUBERNETES_EXEC_INFO" >{seen}; ' + """printf '{"status": {"token": "%s"}}' $WHO"""
     file = with_plugin(tmp_path, script)
-    for read, given in ((read_foreign, file.read_text()), (read_kubeconfig, file)):
-        with pytest.raises(Unusable, match="'exec' is not supported"):
+    for read, given in ((parse_untrusted, file.read_text()), (read_kubeconfig, file)):
+        with pytest.raises(KubeconfigError, match="'exec' is not supported"):
             read(given)
     assert not seen.exists()
     assert read_context([file], "", {}).access.token == "me"
     assert json.loads(seen.read_text())["spec"]["cluster"]["server"] == "https://a.test"
     (tmp_path / "login").unlink()
-    with pytest.raises(Unusable, match="ask Anna"):
+    with pytest.raises(KubeconfigError, match="ask Anna"):
         read_context([file], "", {})
 
 
 @pytest.mark.parametrize(("code", "words"), [(3, "exit code 3"), (0, "printed no token")])
 def test_the_output_of_a_failing_plugin_is_not_quoted(tmp_path, code, words):
-    with pytest.raises(Unusable, match=words) as refused:
+    with pytest.raises(KubeconfigError, match=words) as refused:
         read_context([with_plugin(tmp_path, f"echo sesame; exit {code}")], "", {})
     assert "sesame" not in str(refused.value)
 
 
 def test_an_unsupported_field_names_the_way_out(tmp_path):
-    with pytest.raises(Unusable, match="kubectl proxy"):
+    with pytest.raises(KubeconfigError, match="kubectl proxy"):
         read_context([written(tmp_path, "a", username="me")], "", {})

@@ -11,19 +11,19 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.wire import Listing
-from hooks.aruba.planning import Objects, Resources, play
+from hooks.aruba.planning import ShadowCloud, ShadowObjects, simulate
 from hooks.aruba.planning.play import ShadowClock
 from hooks.aruba.settings import Settings
-from hooks.cli.plan import shadow
+from hooks.cli.plan import copy_objects
 from hooks.cli.shared import cluster, objects, reader
-from hooks.cli.shared.hierarchy import Key, component_key
-from hooks.cli.why import output, search
-from hooks.cli.why.finding import Inquiry, Suspect
-from hooks.contract.controller import our_finalizer
+from hooks.cli.shared.hierarchy import ObjectKey, component_key
+from hooks.cli.why import find_root_causes, output
+from hooks.cli.why.finding import Candidate, SearchContext
+from hooks.contract.controller import finalizer_name
 from hooks.http import AsyncClient, Response
 from hooks.local.loopback import Loopback
-from hooks.meta.resources import Resource
-from hooks.meta.resources import Resources as Served
+from hooks.meta.resources import ApiResource
+from hooks.meta.resources import ApiResources as Served
 from hooks.meta.times import format_time
 from tests.support.component.user import component
 from tests.support.manifests import make, project, ref
@@ -32,17 +32,19 @@ from tests.support.time import LoopClock
 CATALOG = discover()
 
 
-class Api(cluster.Cluster):
+class Api(cluster.ApiClient):
     """Answers with `items`, whatever their kind, and records path and Accept of each request."""
 
     def __init__(self, items, refused="nothing"):
         super().__init__(AsyncClient(transport=Loopback({})), LoopClock())
         self.stored, self.refused, self.asked = items, refused, []
 
-    async def resources(self):
-        return Served([Resource("", "v1", kind, f"{kind.lower()}s", True, ()) for kind in ("Secret", "ConfigMap")], ())
+    async def discover_resources(self):
+        return Served(
+            [ApiResource("", "v1", kind, f"{kind.lower()}s", True, ()) for kind in ("Secret", "ConfigMap")], ()
+        )
 
-    async def ask(self, method, path, query=None, headers=None):
+    async def request(self, method, path, query=None, headers=None):
         self.asked.append((path, (headers or {}).get("Accept", "")))
         if path == self.refused:
             return Response(403)
@@ -54,12 +56,16 @@ def scattered(count):
 
 
 def reading(api):
-    return reader.Reader(objects.Objects(api, CATALOG, 0))
+    return reader.CachedReader(objects.ObjectClient(api, CATALOG, 0))
 
 
 @pytest.mark.parametrize(
     ("kind", "refused", "requests"),
-    [("ConfigMap", "", reader.SCATTERED + 2), ("ConfigMap", "/api/v1/configmaps", 101), ("Secret", "", 100)],
+    [
+        ("ConfigMap", "", reader.MAX_NAMESPACED_REQUESTS + 2),
+        ("ConfigMap", "/api/v1/configmaps", 101),
+        ("Secret", "", 100),
+    ],
 )
 async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_shows_no_secrets(
     kind, refused, requests
@@ -67,7 +73,7 @@ async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_s
     api = Api(items := scattered(100), refused)
     read = reading(api)
     for item in items:
-        assert isinstance(await read.get(Key(kind, *map(item["metadata"].get, ("namespace", "name")), "")), dict)
+        assert isinstance(await read.get(ObjectKey(kind, *map(item["metadata"].get, ("namespace", "name")), "")), dict)
     assert len(api.asked) == requests
     assert all("as=PartialObjectMetadata" in accepted for _, accepted in api.asked)
 
@@ -75,25 +81,25 @@ async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_s
 @pytest.mark.parametrize(("refused", "requests"), [("", 1), ("/api/v1/namespaces", 101)])
 async def test_a_plan_lists_many_namespaces_if_it_may(refused, requests):
     api = Api([], refused)
-    await shadow(CATALOG, api, scattered(100))
+    await copy_objects(CATALOG, api, scattered(100))
     assert sum(path.startswith("/api/v1/namespaces") for path, _ in api.asked) == requests
 
 
 async def test_only_a_slim_list_loses_the_fields_of_the_managers():
     api = Api([{"metadata": {"managedFields": [{"time": "then", "fieldsV1": {}}]}}])
-    assert await api.items("/all") == api.stored
-    assert await api.items("/all", slim=True) == [{"metadata": {"managedFields": [{"time": "then"}]}}]
+    assert await api.list_items("/all") == api.stored
+    assert await api.list_items("/all", slim=True) == [{"metadata": {"managedFields": [{"time": "then"}]}}]
     assert api.progress.text == "Objects read: 2"
 
 
 async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
     chain = [component(f"app-{number}", dependencies=[{"name": f"app-{number + 1}"}]) for number in range(1100)]
-    for one in chain:
-        one["metadata"]["namespace"] = "default"
+    for item in chain:
+        item["metadata"]["namespace"] = "default"
     api, first = Api(chain), component_key("default", "app-0")
     read = reading(api)
     await read.listed(first._replace(name=""))
-    findings = await search(Inquiry(read), [Suspect(first, chain[0])])
+    findings = await find_root_causes(SearchContext(read), [Candidate(first, chain[0])])
     assert "Component default/app-1100 does not exist" in "\n".join(output.as_text([first], findings))
     assert len(api.asked) == 2
 
@@ -112,14 +118,20 @@ async def test_a_plan_needs_the_same_passes_and_looks_at_the_same_rows_for_each_
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
         items = [project(), *(make("ElasticIP", f"ip-{number}", spec) for number in range(children))]
         for item in items:
-            item["metadata"]["finalizers"] = [our_finalizer(CATALOG[item["kind"]].names.plural, GROUP)]
-        clock, copies = ShadowClock(LoopClock().now()), Objects(CATALOG, [], {"default": {"metadata": {}}})
+            item["metadata"]["finalizers"] = [finalizer_name(CATALOG[item["kind"]].names.plural, GROUP)]
+        clock, copies = ShadowClock(LoopClock().now()), ShadowObjects(CATALOG, [], {"default": {"metadata": {}}})
         keys = [copies.apply(item, format_time(clock.now())) for item in items]
-        parts = CATALOG, copies, Resources(CATALOG, lambda _: EmptyCloud(), clock), clock, operator.policy(Settings())
+        parts = (
+            CATALOG,
+            copies,
+            ShadowCloud(CATALOG, lambda _: EmptyCloud(), clock),
+            clock,
+            operator.engine_settings(Settings()),
+        )
         for goal in ("Ready", "gone"):
             keys = keys if goal == "Ready" else copies.delete_all(items[:1], ())
-            _, outcomes = await play(*parts, keys, lambda: counts.update(["passes"]))
-            assert [(one.goal, one.done) for one in outcomes] == [(goal, True)] * len(items), outcomes
+            _, outcomes = await simulate(*parts, keys, lambda: counts.update(["passes"]))
+            assert [(outcome.goal, outcome.done) for outcome in outcomes] == [(goal, True)] * len(items), outcomes
         return counts.copy()
 
     few, more, most = [await cost(children) for children in (2, 6, 10)]

@@ -10,7 +10,7 @@ import yaml
 
 from hooks.__main__ import main
 from hooks.cli.shared.installation import install_command
-from hooks.cli.shared.operators import OPERATORS, part
+from hooks.cli.shared.operators import OPERATORS, import_operator_module
 
 PARTS = {
     "settings": {"Settings"},
@@ -31,7 +31,7 @@ print(*{module.split(".")[1] for module in sys.modules if module.startswith("hoo
 @pytest.mark.parametrize("operator", OPERATORS)
 def test_each_operator_offers_what_the_commands_use(operator):
     for module, names in PARTS.items():
-        assert names <= set(dir(part(operator, module)))
+        assert names <= set(dir(import_operator_module(operator, module)))
 
 
 @pytest.mark.parametrize("operator", OPERATORS)

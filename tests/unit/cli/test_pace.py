@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks.cli.doctor.finding import Finding, Level
-from hooks.cli.doctor.pace import Load, flags_of, pace
+from hooks.cli.doctor.pace import KindLoad, check_limits, parse_flags
 from hooks.cli.shared.workloads import Workload
 from tests.unit.cli import installed
 from tests.unit.cli.installed import Installed
@@ -19,7 +19,7 @@ def engine(*args: str) -> Workload:
 
 def check(args: tuple[str, ...], objects: int, period: float | None = 300.0) -> list[Finding]:
     """Checks the flags for this number of objects of three kinds."""
-    return pace(engine(*args), {kind: Load(objects // 3, period) for kind in ("VPC", "Subnet", "KeyPair")})
+    return check_limits(engine(*args), {kind: KindLoad(objects // 3, period) for kind in ("VPC", "Subnet", "KeyPair")})
 
 
 def rate(qps: float, burst: int) -> tuple[str, ...]:
@@ -79,7 +79,7 @@ def test_flags_are_compared_with_the_number_of_objects(
 def test_the_recommended_flags_are_sufficient(args: tuple[str, ...], objects: int, flags: str) -> None:
     found = check(args, objects)[0]
     assert found.fix == f"set {flags}"
-    again = check((*args, *(word for one in check(args, objects) for word in one.fix.split()[1:])), objects)
+    again = check((*args, *(word for item in check(args, objects) for word in item.fix.split()[1:])), objects)
     assert [finding.level for finding in again] == [Level.OK], again
 
 
@@ -100,8 +100,8 @@ def test_an_invalid_flag_is_named(flag: str) -> None:
 def test_both_forms_of_flags_are_read_and_only_from_metacontroller() -> None:
     raw = installed.engine(args=("-client-go-qps", "70", "--workers", "9", "--workers=8", "--cache-flush-interval=1h"))
     raw["spec"]["template"]["spec"]["containers"].insert(0, {"image": "proxy:1", "args": ["--workers=99"]})
-    flags = flags_of(Workload("StatefulSet", raw))
-    assert (flags.qps, flags.burst, flags.workers, flags.flush) == (70, 10, 8, 3600)
+    flags = parse_flags(Workload("StatefulSet", raw))
+    assert (flags.qps, flags.burst, flags.workers, flags.flush_interval) == (70, 10, 8, 3600)
 
 
 async def test_doctor_counts_the_objects_and_reads_the_resync_periods() -> None:

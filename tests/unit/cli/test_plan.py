@@ -9,9 +9,9 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
-from hooks.aruba.planning import Objects
-from hooks.cli.plan.manifests import CannotPlan, checked
-from hooks.cli.shared.inputs import named_files
+from hooks.aruba.planning import ShadowObjects
+from hooks.cli.plan.manifests import CannotPlan, validate_manifests
+from hooks.cli.shared.inputs import read_named_files
 from hooks.reading.documents import read_objects
 
 CATALOG = discover()
@@ -19,7 +19,7 @@ PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: 
 
 
 def objects_in(names):
-    return read_objects(named_files(names, print))
+    return read_objects(read_named_files(names, print))
 
 
 def written(folder: Path, name: str, text: str) -> str:
@@ -29,19 +29,19 @@ def written(folder: Path, name: str, text: str) -> str:
 
 def test_objects_of_other_groups_are_skipped_and_the_namespace_is_added(tmp_path: Path) -> None:
     file = written(tmp_path, "a.yaml", f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: a}}\n---\n{PROJECT}---\n")
-    (found,) = checked(CATALOG, objects_in([file]), "team-a")
+    (found,) = validate_manifests(CATALOG, objects_in([file]), "team-a")
     assert (found["kind"], found["metadata"]) == ("Project", {"name": "shop", "namespace": "team-a"})
 
 
 def test_a_folder_is_read_like_kubectl_reads_it(tmp_path: Path) -> None:
     for name in ("b.yml", "a.yaml", "c.json", "notes.txt"):
         written(tmp_path, name, PROJECT if name != "notes.txt" else "{")
-    assert len(list(checked(CATALOG, objects_in([str(tmp_path)]), "default"))) == 3
+    assert len(list(validate_manifests(CATALOG, objects_in([str(tmp_path)]), "default"))) == 3
 
 
 def test_manifests_can_come_from_standard_input(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(PROJECT.encode("utf-16"))))
-    assert [item["kind"] for item in checked(CATALOG, objects_in(["-"]), "default")] == ["Project"]
+    assert [item["kind"] for item in validate_manifests(CATALOG, objects_in(["-"]), "default")] == ["Project"]
 
 
 @pytest.mark.parametrize(
@@ -58,7 +58,7 @@ def test_manifests_can_come_from_standard_input(monkeypatch: pytest.MonkeyPatch)
 )
 def test_invalid_manifests_are_rejected_with_one_line(tmp_path: Path, text: str, words: str) -> None:
     with pytest.raises(CannotPlan) as refused:
-        list(checked(CATALOG, objects_in([written(tmp_path, "a.yaml", text)]), "default"))
+        list(validate_manifests(CATALOG, objects_in([written(tmp_path, "a.yaml", text)]), "default"))
     assert words in str(refused.value)
     assert "\n" not in str(refused.value)
 
@@ -94,7 +94,7 @@ def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:
         "metadata": {**meta, "annotations": noted, "labels": {"old": "1", "kept": "2"}},
         "spec": {"tenant": "t", "tags": ["a"], "description": "b"},
     }
-    objects = Objects(CATALOG, [there], {})
+    objects = ShadowObjects(CATALOG, [there], {})
     key = objects.apply(
         {"kind": "Project", "metadata": {"name": "shop", "namespace": "a"}, "spec": {"tenant": "t", "tags": ["c"]}}, ""
     )

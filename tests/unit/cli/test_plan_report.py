@@ -10,15 +10,15 @@ import pytest
 import yaml
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.planning import Objects
+from hooks.aruba.planning import ShadowObjects
 from hooks.aruba.planning.values import created_values
 from hooks.aruba.settings import Settings
 from hooks.cli.plan import plan_aruba
-from hooks.cli.plan.admission import admit
+from hooks.cli.plan.admission import check_admission
 from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.plan.output import Report, as_json, as_markdown, as_text, exit_code
+from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import Cluster
+from hooks.cli.shared.cluster import ApiClient
 from hooks.http import AsyncClient
 from hooks.reading.documents import read_objects
 from tests.support.system import running_system
@@ -26,9 +26,9 @@ from tests.support.time import LoopClock
 
 
 def shop():
-    items = [one for one in yaml.safe_load_all((files("hooks.cli.demo") / "shop.yaml").read_text()) if one]
-    for one in items:
-        one["metadata"].setdefault("namespace", "default")
+    items = [entry for entry in yaml.safe_load_all((files("hooks.cli.demo") / "shop.yaml").read_text()) if entry]
+    for item in items:
+        item["metadata"].setdefault("namespace", "default")
     return items
 
 
@@ -42,7 +42,7 @@ async def plan(system, *items, delete=False, prune=None, namespace="default", **
     given = read_objects({"a.yaml": json.dumps({"kind": "List", "items": items})})
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
         return await plan_aruba(
-            given, Cluster(system.kube, system.clock, namespace), cloud, settings, delete=delete, prune=prune
+            given, ApiClient(system.kube, system.clock, namespace), cloud, settings, delete=delete, prune=prune
         )
 
 
@@ -53,7 +53,7 @@ def codes(made):
 async def test_plans_for_the_life_of_a_stack():
     async with running_system() as system:
         items = shop()
-        by_kind = {one["kind"]: one for one in items}
+        by_kind = {item["kind"]: item for item in items}
         made = await plan(system, *items)
         assert made.summary.startswith(f"Plan: {len(items)} to add, 0 to change, 0 to destroy.")
         assert max(map(len, made.lines)) <= 120
@@ -71,7 +71,7 @@ async def test_plans_for_the_life_of_a_stack():
         made = await plan(system, *items)
         assert {f"    sizeGB: {size} → 500", f"    dataVolumeReferences: [default/{attached}] → []"} <= set(made.lines)
         changes = json.loads(as_json({"aruba": made}))["aruba"]["changes"]
-        assert {"sizeGB": {"old": size, "new": 500}} in [one["fields"] for one in changes]
+        assert {"sizeGB": {"old": size, "new": 500}} in [change["fields"] for change in changes]
 
         made = await plan(system, by_kind["BlockStorage"], delete=True)
         assert (codes(made), made.changes) == ((1, 1), False)
@@ -83,8 +83,8 @@ async def test_plans_for_the_life_of_a_stack():
         assert await system.writes(since) == []
         await system.delete("Project", by_kind["Project"]["metadata"]["name"])
         await system.until(system.all_gone, within=600, every=2)
-        sent = {f"{one['method']} {one['path']}" for one in await system.writes(since)}
-        assert {call.partition("?")[0] for one in made.data["changes"] for call in one["calls"]} == sent
+        sent = {f"{write['method']} {write['path']}" for write in await system.writes(since)}
+        assert {call.partition("?")[0] for change in made.data["changes"] for call in change["calls"]} == sent
 
 
 async def test_refusals_namespaces_and_orphans():
@@ -110,18 +110,18 @@ async def test_a_reader_gets_a_note_and_a_refused_patch_is_not_quoted(httpx2_moc
     httpx2_mock.add_response(403, json={"message": 'User "ci" cannot create resource "projects"'})
     httpx2_mock.add_response(422, json={"message": r' "" is invalid: patch: Invalid value: "{\"a\":\"sesame\"}": why'})
     async with AsyncClient(base_url="http://kube.test") as client:
-        arguments = Cluster(client, LoopClock()), Objects(discover(), [], {}), [project(namespace="a")], ()
-        assert "has not checked Project a/shop" in (await admit(*arguments, delete=False))[0]
+        arguments = ApiClient(client, LoopClock()), ShadowObjects(discover(), [], {}), [project(namespace="a")], ()
+        assert "has not checked Project a/shop" in (await check_admission(*arguments, delete=False))[0]
         with pytest.raises(CannotPlan, match=r"a/shop: why$"):
-            await admit(*arguments, delete=False)
+            await check_admission(*arguments, delete=False)
 
 
 def test_user_data_is_hidden():
-    assert [one.new for one in created_values({"userData": "password: sesame"})] == ["(hidden)"]
+    assert [value.new for value in created_values({"userData": "password: sesame"})] == ["(hidden)"]
 
 
 def test_no_value_escapes_from_markdown():
-    made = Report(["+ a\n```\x1b"], "Plan", {}, True, True)
+    made = PlanReport(["+ a\n```\x1b"], "Plan", {}, True, True)
     assert as_markdown(made) == "**Plan**\n\n````diff\n+ a\\n```\\x1b\n````"
 
 
@@ -172,6 +172,6 @@ async def test_a_refused_change_is_not_planned_as_a_success():
 async def test_a_plan_reads_no_user_data_and_does_not_take_it_for_empty():
     async with running_system() as system:
         items = shop()
-        server = next(one for one in items if one["kind"] == "CloudServer")
+        server = next(item for item in items if item["kind"] == "CloudServer")
         server["spec"]["userDataFrom"] = {"secretKeyRef": {"name": "init", "key": "text"}}
         assert codes(await plan(system, *items)) == (0, 2)

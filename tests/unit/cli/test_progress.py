@@ -33,9 +33,9 @@ def plain_terminal(monkeypatch):
 def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
     monkeypatch.setattr(progress, "DELAY", 0)
     monkeypatch.setattr("sys.stderr", screen := Screen())
-    with (shown := progress.Progress()).shown():
-        shown.count("Components planned", 1000, of=2000)
-        shown.count("Components planned", of=2000)
+    with (shown := progress.ProgressLine()).display():
+        shown.count("Components planned", 1000, total=2000)
+        shown.count("Components planned", total=2000)
         assert screen.counted.wait(300)
     assert screen.getvalue().endswith("\x1b[2K")
     assert capsys.readouterr().out == ""
@@ -48,7 +48,7 @@ def test_a_pipe_a_quick_command_and_an_image_without_the_library_get_nothing(cas
     monkeypatch.setattr(progress, "DELAY", 3600)
     monkeypatch.setattr("sys.stderr", screen := Screen(case != "pipe"))
     threads = threading.active_count()
-    with (shown := progress.Progress()).shown():
+    with (shown := progress.ProgressLine()).display():
         shown.count("Objects read")
         assert case == "quick" or threading.active_count() <= threads
     assert screen.getvalue() == ""

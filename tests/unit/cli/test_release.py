@@ -12,10 +12,10 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
-from hooks.aruba.model.annotations import USED_BY, WRITTEN
-from hooks.cli.release.one_object import Release, Report, parts, release_object
-from hooks.cli.release.operators import Operator, active_operators
-from hooks.cli.shared.cluster import OURS, Cluster
+from hooks.aruba.model.annotations import OPERATOR_ANNOTATIONS, USED_BY
+from hooks.cli.release.one_object import ReleaseResult, ReleaseTarget, read_metadata, release_object
+from hooks.cli.release.operators import ActiveOperator, find_active_operators
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient
 from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
 from tests.support import kinds
 from tests.support.manifests import vpc
@@ -26,10 +26,10 @@ Object = dict[str, Any]
 COMMANDS = Path(__file__).parents[3] / "docs" / "reference" / "commands.md"
 KINDS = discover()
 VPC = KINDS["VPC"]
-PATH = f"{OURS}/namespaces/default/vpcs/net-a"
+PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
 METACONTROLLER = "metacontroller.io/compositecontroller-vpcs.arubacloud.com"
 GO = "vpc.arubacloud.com/finalizer"
-CONTROLLER = Operator(
+CONTROLLER = ActiveOperator(
     "CompositeController vpcs.arubacloud.com", "kubectl delete compositecontroller vpcs.arubacloud.com"
 )
 
@@ -61,19 +61,19 @@ def vpc_with_traces(*more: str) -> Object:
     return item
 
 
-def cluster(system: System) -> Cluster:
-    return Cluster(system.kube, system.clock)
+def cluster(system: System) -> ApiClient:
+    return ApiClient(system.kube, system.clock)
 
 
-async def released(system: System, *operators: Operator, act: bool = True) -> Report:
-    return await release_object(cluster(system), Release(VPC, PATH, operators), act)
+async def released(system: System, *operators: ActiveOperator, act: bool = True) -> ReleaseResult:
+    return await release_object(cluster(system), ReleaseTarget(VPC, PATH, operators), act)
 
 
 async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
     async with system_without_operator() as system:
         await system.apply(vpc_with_traces("other.io/keep"))
         report = await released(system)
-        assert report.fine
+        assert report.succeeded
         assert len(report.lines) == 8
         metadata = (await system.get("VPC", "net-a"))["metadata"]
         assert metadata["finalizers"] == ["other.io/keep"]
@@ -87,7 +87,7 @@ async def test_without_yes_the_changes_are_only_shown() -> None:
         await system.apply(vpc_with_traces())
         before = await system.get("VPC", "net-a")
         report = await released(system, act=False)
-        assert report.fine
+        assert report.succeeded
         assert "would be released" in report.text
         assert f"finalizer   {METACONTROLLER}" in report.lines
         assert await system.get("VPC", "net-a") == before
@@ -98,7 +98,7 @@ async def test_an_object_in_deletion_is_released_even_if_an_operator_runs() -> N
         await system.apply(vpc_with_traces())
         await system.delete("VPC", "net-a")
         report = await released(system, CONTROLLER)
-        assert report.fine
+        assert report.succeeded
         assert "this completes its deletion" in report.text
         assert "already started" in report.text
         assert await system.get("VPC", "net-a") is None
@@ -113,7 +113,7 @@ async def test_an_object_that_remains_is_not_released_while_an_operator_runs(del
             await system.delete("VPC", "net-a")
         before = await system.get("VPC", "net-a")
         report = await released(system, CONTROLLER)
-        assert not report.fine
+        assert not report.succeeded
         assert "kubectl delete compositecontroller vpcs.arubacloud.com, or use --force" in report.text
         assert await system.get("VPC", "net-a") == before
 
@@ -123,14 +123,14 @@ async def test_an_object_without_traces_is_not_changed() -> None:
         await system.apply(vpc())
         before = await system.get("VPC", "net-a")
         report = await released(system, CONTROLLER)
-        assert report.fine
+        assert report.succeeded
         assert "nothing to remove" in report.text
         assert await system.get("VPC", "net-a") == before
 
 
 async def test_a_missing_object_is_reported() -> None:
     async with system_without_operator() as system:
-        assert await released(system) == Report(False, "this object does not exist")
+        assert await released(system) == ReleaseResult(False, "this object does not exist")
 
 
 class Meddler(AsyncBaseTransport):
@@ -146,9 +146,9 @@ class Meddler(AsyncBaseTransport):
         return await self._system.net.handle_async_request(request)
 
 
-async def meddled(system: System, times: int, act: Callable[[], Awaitable[Any]]) -> Report:
+async def meddled(system: System, times: int, act: Callable[[], Awaitable[Any]]) -> ReleaseResult:
     async with AsyncClient(transport=Meddler(system, times, act), base_url=f"http://{KUBE}") as client:
-        return await release_object(Cluster(client, system.clock), Release(VPC, PATH, ()), act=True)
+        return await release_object(ApiClient(client, system.clock), ReleaseTarget(VPC, PATH, ()), apply=True)
 
 
 async def test_after_a_conflict_the_object_is_read_again() -> None:
@@ -158,7 +158,7 @@ async def test_after_a_conflict_the_object_is_read_again() -> None:
         async def add_a_finalizer() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"finalizers": [METACONTROLLER, GO, "new.io/one"]}})
 
-        assert (await meddled(system, 1, add_a_finalizer)).fine
+        assert (await meddled(system, 1, add_a_finalizer)).succeeded
         assert (await system.get("VPC", "net-a"))["metadata"]["finalizers"] == ["new.io/one"]
 
 
@@ -171,7 +171,7 @@ async def test_a_second_conflict_ends_the_command() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"labels": {"n": str(next(numbers))}}})
 
         report = await meddled(system, 2, touch)
-        assert not report.fine
+        assert not report.succeeded
         assert "changed twice in the meantime" in report.text
         assert METACONTROLLER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
 
@@ -184,7 +184,7 @@ async def test_an_object_deleted_in_the_meantime_counts_as_released() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
             await system.delete("VPC", "net-a")
 
-        assert await meddled(system, 1, go) == Report(True, "deleted in the meantime")
+        assert await meddled(system, 1, go) == ReleaseResult(True, "deleted in the meantime")
 
 
 async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
@@ -197,7 +197,7 @@ async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
             await system.apply(vpc_with_traces())
 
         report = await meddled(system, 1, replace)
-        assert report.fine
+        assert report.succeeded
         assert "the new object of the same name is not changed" in report.text
         assert METACONTROLLER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
 
@@ -213,8 +213,8 @@ async def test_after_the_release_the_cloud_resource_remains_without_its_object(k
         running.cancel()
         await asyncio.gather(running, return_exceptions=True)
         before = await system.writes()
-        path = f"{OURS}/namespaces/default/{KINDS[kind].names.plural}/{kinds.name(kind)}"
-        assert (await release_object(cluster(system), Release(KINDS[kind], path, ()), act=True)).fine
+        path = f"{ARUBA_API}/namespaces/default/{KINDS[kind].names.plural}/{kinds.name(kind)}"
+        assert (await release_object(cluster(system), ReleaseTarget(KINDS[kind], path, ()), apply=True)).succeeded
         metadata = (await system.get(kind, kinds.name(kind)))["metadata"]
         assert not metadata.get("finalizers")
         assert not metadata.get("labels")
@@ -227,7 +227,7 @@ async def test_after_the_release_the_cloud_resource_remains_without_its_object(k
 
 async def found(world: Installed) -> list[str]:
     async with AsyncClient(transport=world, base_url="http://kube.test") as client:
-        return [holder.name for holder in await active_operators(Cluster(client, System().clock), VPC)]
+        return [holder.name for holder in await find_active_operators(ApiClient(client, System().clock), VPC)]
 
 
 async def test_active_operators_are_found() -> None:
@@ -278,10 +278,10 @@ def test_invalid_arguments_end_with_2_and_one_line(
 
 def test_the_page_of_commands_lists_every_annotation_that_release_removes() -> None:
     section = COMMANDS.read_text().split("## release\n")[1].split("\n## ")[0]
-    assert [name for name in WRITTEN if f"`{name.partition('/')[2]}`" not in section] == []
+    assert [name for name in OPERATOR_ANNOTATIONS if f"`{name.partition('/')[2]}`" not in section] == []
 
 
 def test_a_released_volume_names_no_user_any_more() -> None:
     """Otherwise the admission policy would refuse its deletion for ever."""
-    found = parts(KINDS["BlockStorage"], {"metadata": {"annotations": {USED_BY: "shop/web"}}})
+    found = read_metadata(KINDS["BlockStorage"], {"metadata": {"annotations": {USED_BY: "shop/web"}}})
     assert found.annotations == (USED_BY,)

@@ -14,7 +14,7 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.cli.demo.component import CHART, MANIFESTS
-from hooks.cli.render import Folder, as_yaml
+from hooks.cli.render import SourceFolder, as_yaml
 from hooks.cli.shared.installation import install_command
 from hooks.component.render.documents import read_objects
 from tests.support.offline import component, write
@@ -91,7 +91,7 @@ def test_a_folder_has_only_plain_files_outside_git(tmp_path):
     write(tmp_path, {".git/config": "", "a/.git": "", "a/.env": "text"})
     (tmp_path / "link").symlink_to("a/.env")
     os.mkfifo(tmp_path / "pipe")
-    folder = Folder(tmp_path)
+    folder = SourceFolder(tmp_path)
     assert (folder.skipped, list(folder), folder["a/.env"]) == (["link", "pipe"], ["a/.env"], b"text")
 
 

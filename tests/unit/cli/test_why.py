@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.cli.shared.inventory import without_waits
-from hooks.cli.shared.text import gist
-from hooks.cli.why.pod import configuration, holds_up, trouble
+from hooks.cli.shared.inventory import strip_object_states
+from hooks.cli.shared.text import shorten_message
+from hooks.cli.why.pod import blocks_workload, find_problem, required_config
 from tests.support.component import pod_states as states
 from tests.support.component.pod_states import container, crashing, ended, placed, waiting
 
@@ -32,21 +32,21 @@ SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy":
     ],
 )
 def test_the_trouble_of_a_pod(status, reason, text):
-    found = trouble({"spec": SPEC, "status": status})
+    found = find_problem({"spec": SPEC, "status": status})
     assert found.reason == reason
     assert text in f"{found.text}$"
 
 
 def test_only_a_job_waits_for_a_pod_that_has_failed():
     pod = {"status": placed("Failed", container(ended(1)))}
-    assert (holds_up(pod, job=True), holds_up(pod, job=False)) == (True, False)
+    assert (blocks_workload(pod, job=True), blocks_workload(pod, job=False)) == (True, False)
 
 
 def test_a_pod_does_not_need_what_is_optional():
     volumes = [{"secret": {"secretName": "a"}}, {"projected": {"sources": [{"configMap": {"name": "b"}}]}}]
     env = [{"value": "x"}, {"valueFrom": {"secretKeyRef": {"name": "c", "optional": True}}}]
     spec = {"volumes": volumes, "containers": [{"env": env, "envFrom": [{"secretRef": {"name": "d"}}]}]}
-    assert configuration({"spec": spec}) == [("Secret", "a"), ("ConfigMap", "b"), ("Secret", "d")]
+    assert required_config({"spec": spec}) == [("Secret", "a"), ("ConfigMap", "b"), ("Secret", "d")]
 
 
 @pytest.mark.parametrize(
@@ -62,10 +62,10 @@ def test_a_pod_does_not_need_what_is_optional():
     ],
 )
 def test_a_message_that_is_cut_starts_at_field_and_cause(message, shown):
-    assert gist(message, 35) == shown
+    assert shorten_message(message, 35) == shown
 
 
 def test_the_waits_of_a_component_are_left_to_its_objects():
     waits = "VPC a/b is not ready: bad. Correct it; then go on; Job a/c is not ready: it has not started; and 2 more"
     message = f"Not finished within 1m0s. {waits}. Held back until wave 0 is ready: Service a/d"
-    assert without_waits(message) == "Not finished within 1m0s. Held back until wave 0 is ready: Service a/d"
+    assert strip_object_states(message) == "Not finished within 1m0s. Held back until wave 0 is ready: Service a/d"

@@ -8,7 +8,7 @@ import tracemalloc
 
 import pytest
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.component import archive
 from hooks.component.archive import MIB, unpack
 from tests.support.artifacts import entry, pack
@@ -56,7 +56,7 @@ HOSTILE = {
 
 @pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
 def test_all_formats(form):
-    files = {"empty": b"", "ü/" * 40 + "long": b"1", "..a": seeded(1).randbytes(100_001), "zeros": bytes(MIB)}
+    files = {"empty": b"", "ü/" * 40 + "long": b"1", "..a": seeded_random(1).randbytes(100_001), "zeros": bytes(MIB)}
     folders = [entry(name, type=tarfile.DIRTYPE) for name in (".", "./ü")]
     assert unpack(pack({f"./{path}": data for path, data in files.items()}, *folders, form=form)) == files
 

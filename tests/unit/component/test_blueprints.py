@@ -6,15 +6,15 @@ import asyncio
 import io
 from contextlib import asynccontextmanager
 
-from hooks.component.controllers.blueprint import Blueprints
+from hooks.component.controllers.blueprint import BlueprintController
 from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
-from hooks.edge import Gate, Limits, build
+from hooks.edge import InFlightLimiter, ServerLimits, build_webhook_app
 from hooks.http import AsyncClient
-from hooks.kube import Kube
+from hooks.kube import KubeClient
 from hooks.local.metacontroller import Metacontroller
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import logger
+from hooks.telemetry.log import create_logger
 from hooks.telemetry.metrics import Metrics
 from tests.support.component.cluster import Cluster
 
@@ -39,11 +39,13 @@ def composite():
 @asynccontextmanager
 async def running():
     cluster = await Cluster().prepare()
-    kube = Kube(cluster.client, cluster.clock, GROUP, VERSION, NAME)
-    telemetry = Telemetry(logger(io.StringIO(), "error", cluster.clock.now), Metrics("component"))
-    controller = Blueprints(cluster.objects, kube).controller()
-    gate = Gate(Limits())
-    cluster.net.hosts[HOOKS] = build({"blueprints": controller}, gate=gate, clock=cluster.clock, telemetry=telemetry)
+    kube = KubeClient(cluster.client, cluster.clock, GROUP, VERSION, NAME)
+    telemetry = Telemetry(create_logger(io.StringIO(), "error", cluster.clock.now), Metrics("component"))
+    controller = BlueprintController(cluster.objects, kube).controller()
+    gate = InFlightLimiter(ServerLimits())
+    cluster.net.hosts[HOOKS] = build_webhook_app(
+        {"blueprints": controller}, limiter=gate, clock=cluster.clock, telemetry=telemetry
+    )
     hooks = AsyncClient(transport=cluster.net, timeout=None)
     metacontroller = Metacontroller([composite()], kube=cluster.client, hooks=hooks, clock=cluster.clock)
     task = asyncio.ensure_future(metacontroller.run())
@@ -54,7 +56,7 @@ async def running():
         task.cancel()
         await asyncio.gather(task, return_exceptions=True)
         await cluster.api.aclose()
-        gate.cut_off()
+        gate.cancel_all()
         await asyncio.sleep(0)
 
 

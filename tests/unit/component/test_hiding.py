@@ -7,35 +7,35 @@ from base64 import b64encode
 
 import pytest
 
-from hooks.component.model.faults import shown
-from hooks.component.model.hiding import Hider
+from hooks.component.model.faults import format_value
+from hooks.component.model.hiding import Redactor
 from hooks.http import Response
-from hooks.kube.answers import trouble
-from hooks.meta.text import one_line, sentence
+from hooks.kube.answers import to_failure
+from hooks.meta.text import capitalize, one_line
 
 ODD = 'a"b\\c  <ü>'
 LONG = "correct-horse-battery-staple"
 
 
 def filtered(text: str, *secrets: str) -> str:
-    hider = Hider()
+    hider = Redactor()
     hider.learn_texts(secrets)
     hider.allow(("shop-web", "Deployment"))
-    return hider.message(text)
+    return hider.redact_message(text)
 
 
 @pytest.mark.parametrize(
     ("secret", "quoted"),
     [
         (ODD, json.dumps(ODD)[1:-1]),
-        (ODD, shown(ODD)[1:-1]),
+        (ODD, format_value(ODD)[1:-1]),
         (ODD, repr(ODD)[1:-1]),
         (ODD, one_line(ODD)),
         ("a<b>c", "a\\u003cb\\u003ec"),
         ("p@ss/w", "p%40ss%2Fw"),
         ("hunter", b64encode(b"hunter").decode()),
         (b64encode(b"hunter").decode(), "hunter"),
-        ("hunter-2", sentence("hunter-2")),
+        ("hunter-2", capitalize("hunter-2")),
         ("swordfish", "SWORDFISH"),
         ("pin: 84736251", "8.4736251e+07"),
         ("pin: 0123456", "42798"),
@@ -54,7 +54,7 @@ def test_forms(secret: str, quoted: str) -> None:
 def test_no_cut_leaves_a_part(place: int) -> None:
     assert filtered(one_line(f"is {LONG} ok", place + 4), LONG) == "is (hidden)…"
     message = f"{'#' * (450 - place)}{LONG}{'#' * 500}{LONG}{'#' * (450 - place)}"
-    said = filtered(trouble(Response(422, json={"message": message})).text, LONG)
+    said = filtered(to_failure(Response(422, json={"message": message})).text, LONG)
     assert said.replace("#", "").endswith(": (hidden) ... (hidden)")
 
 

@@ -7,12 +7,12 @@ from typing import Any
 
 import pytest
 
-from hooks.component.planning.offline import Circumstances, prepare, read_manifests
+from hooks.component.planning.offline import ClusterFacts, load_offline_component, read_manifests
 from hooks.component.render.fault import BadInput
-from hooks.component.render.pool import Pool
+from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 from hooks.reading.documents import read_objects
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 from tests.support.offline import component
 from tests.support.rendering import Files, InProcess, chart, showing
 from tests.support.time import EPOCH
@@ -23,13 +23,15 @@ def item(kind: str, name: str = "a", version: str = "v1", labels: Any = None, **
 
 
 def joined(*objects: Any) -> str:
-    return "\n---\n".join(one if isinstance(one, str) else json.dumps(one) for one in objects)
+    return "\n---\n".join(obj if isinstance(obj, str) else json.dumps(obj) for obj in objects)
 
 
 async def preview(files: Files | None, *given: Any) -> Any:
-    renderer = Renderer(Pool([InProcess()]))
+    renderer = Renderer(WorkerPool([InProcess()]))
     manifests = read_manifests(read_objects({"mine.yaml": joined(*given)}))
-    return await (await prepare(manifests, files, Circumstances("v1.36.0", (), 1, b"seed", EPOCH))).preview(renderer)
+    return await (
+        await load_offline_component(manifests, files, ClusterFacts("v1.36.0", (), 1, b"seed", EPOCH))
+    ).preview(renderer)
 
 
 async def test_the_blueprint_and_the_secrets_come_from_the_file():
@@ -51,7 +53,7 @@ async def test_only_namespaced_kinds_get_a_namespace_and_a_guess_is_named():
         item("Service"), item("Node"), item("Zone", "a", "example.com/v1"), item("Menu", "a", "example.com/v1")
     )
     result = await preview({"a.yaml": text}, component(namespace="target"), crd)
-    assert [one["metadata"].get("namespace") for one in result.objects] == ["target", None, None, "target"]
+    assert [obj["metadata"].get("namespace") for obj in result.objects] == ["target", None, None, "target"]
     (note,) = result.notes
     assert note.startswith("Menu in example.com/v1 is not known")
 
@@ -64,7 +66,7 @@ async def test_a_list_has_the_selected_objects(selector, names):
     given = item("Pod", "b", labels={"k": "2"}), item("Pod", "a", labels={"k": "1"}), item("Pod", "c"), item("Service")
     files = {"a.yaml": showing(f'lookupList "v1" "Pod" "" "{selector}" | toJson')}
     found = json.loads((await preview(files, component(), *given)).objects[0]["data"]["text"])
-    assert "".join(one["metadata"]["name"] for one in found) == names
+    assert "".join(entry["metadata"]["name"] for entry in found) == names
 
 
 async def test_lookup_respects_the_namespace():
@@ -102,5 +104,5 @@ async def test_faults_of_the_manifests(text, fault):
     ],
 )
 async def test_faults_of_the_input(given, fault):
-    with pytest.raises((BadInput, Unreadable), match=fault):
+    with pytest.raises((BadInput, InvalidFileError), match=fault):
         await preview(None, *given)

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.engine.report.diff import LAST_APPLIED, diff
-from hooks.component.model.hiding import Hider
+from hooks.component.engine.report.diff import LAST_APPLIED, diff_lines
+from hooks.component.model.hiding import Redactor
 from tests.support.component.user import secret
 
 A, B = {"name": "a", "v": 1}, {"name": "b", "v": 2}
 
 
-def hider() -> Hider:
-    found = Hider()
+def hider() -> Redactor:
+    found = Redactor()
     found.learn(secret("s", word="sesame", pin="42", long="correct-horse-battery-staple", pem="AAAA1\nBBBB2\n"))
     return found
 
@@ -34,14 +34,14 @@ def hider() -> Hider:
     ],
 )
 def test_lines(old, new, lines):
-    assert list(diff({"metadata": {}, "spec": old}, {"metadata": {}, "spec": new}, hider())) == lines
+    assert list(diff_lines({"metadata": {}, "spec": old}, {"metadata": {}, "spec": new}, hider())) == lines
 
 
 def test_a_secret_shows_only_its_keys():
     old = secret("s", a="1", b="2") | {"metadata": {"annotations": {LAST_APPLIED: "a copy"}}}
-    lines = diff(old, secret("s", a="3", c="4"), Hider())
+    lines = diff_lines(old, secret("s", a="3", c="4"), Redactor())
     assert list(lines) == ["~ data.a: (hidden)", "- data.b: (hidden)", "+ data.c: (hidden)"]
 
 
 def test_a_message_may_quote_only_a_part():
-    assert hider().message('wrong: "correct-horse-bat…"') == 'wrong: "(hidden)…"'
+    assert hider().redact_message('wrong: "correct-horse-bat…"') == 'wrong: "(hidden)…"'

@@ -6,19 +6,19 @@ import asyncio
 
 import pytest
 
-from hooks.component.render.pool import SLOW, Pool
-from hooks.component.turns import Busy, Turns
+from hooks.component.render.pool import BORROW_SECONDS, WorkerPool
+from hooks.component.turns import FairShareLimiter, NamespaceBusyError
 from tests.support.rendering import job_of
 from tests.unit.component.render.test_renderer import Scripted
 
-OTHER = job_of({})._replace(home="blue")
+OTHER = job_of({})._replace(tenant="blue")
 
 
 async def test_namespaces_alternate():
-    turns, order = Turns(1), []
+    turns, order = FairShareLimiter(1), []
 
     async def work(namespace):
-        async with turns.take(namespace):
+        async with turns.acquire(namespace):
             order.append(namespace)
             await asyncio.sleep(1)
 
@@ -27,32 +27,32 @@ async def test_namespaces_alternate():
 
 
 async def test_a_cancelled_wait_takes_no_place():
-    turns = Turns(1)
-    async with turns.take("a"):
+    turns = FairShareLimiter(1)
+    async with turns.acquire("a"):
         with pytest.raises(TimeoutError):
-            async with asyncio.timeout(1), turns.take("b"):
+            async with asyncio.timeout(1), turns.acquire("b"):
                 pass
-    async with asyncio.timeout(1), turns.take("c"):
+    async with asyncio.timeout(1), turns.acquire("c"):
         pass
 
 
 @pytest.mark.parametrize("after", [0.1, 1.5, 9])
 async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after):
-    pool, clock = Pool([Scripted(), Scripted()]), asyncio.get_running_loop().time
+    pool, clock = WorkerPool([Scripted(), Scripted()]), asyncio.get_running_loop().time
     # The turn is that of the Component's own Namespace, whatever its spec says.
     jobs = [job_of({}, name="endless", namespace=f"team-{number}") for number in range(8)]
     endless = asyncio.gather(*(pool.run(job) for job in jobs), return_exceptions=True)
     await asyncio.sleep(after)
-    assert after < SLOW or any(worker.running for worker in pool.workers)
+    assert after < BORROW_SECONDS or any(worker.running for worker in pool.workers)
     await pool.run(OTHER)
-    assert clock() == max(after, SLOW) + 0.5
+    assert clock() == max(after, BORROW_SECONDS) + 0.5
     first, *others = await endless
     assert first.fault.startswith("rendering took longer than 10 s")
-    assert all(isinstance(one, Busy) for one in others)
+    assert all(isinstance(item, NamespaceBusyError) for item in others)
 
 
 async def test_a_free_worker_starts_during_a_slow_job():
-    pool = Pool([Scripted(), Scripted()])
+    pool = WorkerPool([Scripted(), Scripted()])
     await pool.run(OTHER)
     assert pool.running == 0  # these count as running only after `start`
     await pool.run(job_of({}, name="endless"))
@@ -60,6 +60,6 @@ async def test_a_free_worker_starts_during_a_slow_job():
 
 
 async def test_quick_jobs_of_one_namespace_use_all_workers():
-    pool = Pool([Scripted(), Scripted()])
+    pool = WorkerPool([Scripted(), Scripted()])
     await asyncio.gather(*(pool.run(OTHER) for _ in range(8)))
     assert (asyncio.get_running_loop().time(), pool.restarts) == (2, 0)

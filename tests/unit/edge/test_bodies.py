@@ -8,16 +8,16 @@ import tracemalloc
 
 import pytest
 
-from hooks.edge import Limits, pieces
-from hooks.edge.body import SMALL
-from hooks.edge.memory import Memory
+from hooks.edge import ServerLimits, pieces
+from hooks.edge.body import SMALL_BODY
+from hooks.edge.memory import MemoryBudget
 from tests.unit.edge.test_calls import BAD
 from tests.unit.edge.world import API, World, call, vpc
 
 SUBNETS = f"Subnet.{API}"
 OURS = {"arubacloud.com/mode": "observe"}
 NAMESPACE = {"Namespace.v1": {"team-blue": {"metadata": {"annotations": OURS}}}}
-both_parsers = pytest.mark.parametrize("padding", [0, SMALL])
+both_parsers = pytest.mark.parametrize("padding", [0, SMALL_BODY])
 
 
 def text(body, padding=0):
@@ -69,7 +69,7 @@ async def test_a_large_body_takes_less_memory_than_its_size_and_lets_others_run(
         tracemalloc.stop()
     with Rounds() as usual:
         await world.post("sync")
-    assert rounds.count - usual.count >= len(body) // (3 * pieces.PIECE)
+    assert rounds.count - usual.count >= len(body) // (3 * pieces.CHUNK_SIZE)
 
 
 @pytest.mark.parametrize("step", [1, 2, 3, 7])
@@ -82,14 +82,14 @@ async def test_a_body_may_be_cut_anywhere(step, monkeypatch):
         for at in range(0, len(data), step):
             yield data[at : at + step]
 
-    assert await pieces.Pieces(parts(), "arubacloud.com", 2**20, may_leave_out=False).read() == body
+    assert await pieces.StreamingParser(parts(), "arubacloud.com", 2**20, may_drop_related=False).read() == body
 
 
 async def test_large_invalid_calls_get_a_400():
     world, valid = World(), text(call())
     broken = (valid + b"x", valid[:-1] + b",}", text(call(related={"\ud800": {}})), text(call(related={"a": 7})))
     for body in (*BAD.values(), *broken):
-        assert (await world.post("finalize", body + b" " * SMALL)).status_code == 400, body[:300]
+        assert (await world.post("finalize", body + b" " * SMALL_BODY)).status_code == 400, body[:300]
 
 
 async def test_an_endless_object_gets_a_400_in_finalize_too():
@@ -97,14 +97,14 @@ async def test_an_endless_object_gets_a_400_in_finalize_too():
 
 
 async def test_the_body_limit_does_not_stop_a_deletion():
-    world, related = World(Limits(body=2000)), family(5000, OURS)
+    world, related = World(ServerLimits(body=2000)), family(5000, OURS)
     assert (await world.post("finalize", call(related=related))).status_code == 200
     assert world.engine.calls[0][1].related == related
 
 
 @pytest.mark.parametrize("namespace_first", [True, False])
 async def test_finalize_continues_with_only_the_namespace_if_related_objects_do_not_fit(namespace_first):
-    world, children = World(Limits(memory=2**20)), family(2000, OURS)
+    world, children = World(ServerLimits(memory=2**20)), family(2000, OURS)
     body = call(related=NAMESPACE | children if namespace_first else children | NAMESPACE, finalizing=True)
     assert [(await world.post(hook, body)).status_code for hook in ("sync", "finalize")] == [413, 200]
     ((_, seen, _),) = world.engine.calls
@@ -113,7 +113,7 @@ async def test_finalize_continues_with_only_the_namespace_if_related_objects_do_
 
 @pytest.mark.parametrize(("size", "running"), [(100_000, 1), (150_000, 2)])
 async def test_passes_wait_for_memory_and_then_get_a_429_but_customize_does_neither(size, running):
-    world, go = World(Limits(memory=2**20)), asyncio.Event()
+    world, go = World(ServerLimits(memory=2**20)), asyncio.Event()
     world.engine.before = go.wait
     bodies = [call(vpc(f"u-{n}", spec={"x": "y" * size})) for n in range(6)]
     calls = [asyncio.ensure_future(world.post("sync", body)) for body in bodies[:4]]
@@ -129,9 +129,9 @@ async def test_passes_wait_for_memory_and_then_get_a_429_but_customize_does_neit
 
 
 async def test_smaller_calls_do_not_overtake_a_large_one():
-    memory = Memory(10)
-    first = await memory.take(3)
-    large, small = (asyncio.ensure_future(memory.take(size)) for size in (10, 1))
+    memory = MemoryBudget(10)
+    first = await memory.reserve(3)
+    large, small = (asyncio.ensure_future(memory.reserve(size)) for size in (10, 1))
     await asyncio.sleep(1)
     first.shrink(0)
     await asyncio.sleep(1)
@@ -194,6 +194,6 @@ async def test_guests_from_other_namespaces_cannot_fill_the_room_of_a_call():
     async def parts():
         yield text(call(related={SUBNETS: guests | {home: guests["a/s-0"]}}))
 
-    seen = (await pieces.Pieces(parts(), "arubacloud.com", 2**20, False, proofs).read())["related"]
+    seen = (await pieces.StreamingParser(parts(), "arubacloud.com", 2**20, False, proofs).read())["related"]
     assert {"a/s-0", "a/s-399", home} < seen[SUBNETS].keys()
     assert len(seen[SUBNETS]) < 30

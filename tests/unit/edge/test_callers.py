@@ -6,7 +6,7 @@ import hmac
 
 import pytest
 
-from hooks.edge import Callers
+from hooks.edge import TokenAuthenticator
 from hooks.edge import callers as module
 from tests.unit.edge.world import World
 
@@ -14,7 +14,7 @@ ONE, TWO = "first-token-of-the-test", "second-token-of-the-test"
 
 
 def world(*tokens: str, trusted: bool = False) -> World:
-    return World(authorise=Callers(lambda: tokens, trusted))
+    return World(authorise=TokenAuthenticator(lambda: tokens, trusted))
 
 
 async def ask(world: World, hook: str = "sync", **headers: str):

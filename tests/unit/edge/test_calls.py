@@ -5,7 +5,7 @@ import json
 import pytest
 
 from hooks.contract.replies import CustomizeReply, RelatedRule, RetryLater, SyncReply
-from hooks.edge import Limits
+from hooks.edge import ServerLimits
 from tests.unit.edge.world import API, World, call, vpc
 
 
@@ -38,7 +38,7 @@ async def test_a_sync_reply_from_finalize_means_not_finalized():
 
 
 async def test_the_engine_gets_the_object_its_related_ones_and_a_deadline():
-    world = World(Limits(budget=8))
+    world = World(ServerLimits(budget=8))
     related = {f"Project.{API}": {"team-blue/p": {"metadata": {}}}}
     await world.post("sync", call(vpc(status={"phase": "Creating"}), related=related))
     hook, seen, deadline = world.engine.calls[0]
@@ -151,7 +151,7 @@ async def test_moderate_nesting_is_accepted():
 
 @pytest.mark.parametrize("declared", [True, False])
 async def test_a_body_over_the_limit_gets_a_413(declared):
-    world = World(Limits(body=2000))
+    world = World(ServerLimits(body=2000))
     body = json.dumps(call(vpc(spec={"x": "y" * 2000}))).encode()
 
     async def parts():

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.edge import Health, Peer, watch_app
+from hooks.edge import HealthChecks, PeerHealth, build_metrics_app
 from hooks.http import AsyncClient
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
@@ -11,12 +11,14 @@ from tests.unit.edge.world import World
 
 async def test_failing_peers_are_listed_but_do_not_change_readiness():
     clock, faults = LoopClock(), []
-    cloud, token = Peer(clock), Peer(clock)
-    health = Health(own=lambda: tuple(faults), notes=lambda: ("mode: bad",), peers={"cloud": cloud, "token": token})
+    cloud, token = PeerHealth(clock), PeerHealth(clock)
+    health = HealthChecks(
+        unready=lambda: tuple(faults), notes=lambda: ("mode: bad",), peers={"cloud": cloud, "token": token}
+    )
     world = World(health=health)
-    cloud.failed("503 from the gateway")
+    cloud.record_failure("503 from the gateway")
     await asyncio.sleep(40)
-    cloud.failed("timed out")
+    cloud.record_failure("timed out")
     await asyncio.sleep(2)
     answer = await world.client.get("/readyz")
     assert answer.status_code == 200
@@ -35,17 +37,17 @@ async def test_failing_peers_are_listed_but_do_not_change_readiness():
 
 
 async def test_a_peer_that_responds_again_is_ok_from_then_on():
-    peer = Peer(LoopClock())
-    peer.failed("x")
+    peer = PeerHealth(LoopClock())
+    peer.record_failure("x")
     await asyncio.sleep(5)
-    peer.ok()
+    peer.record_success()
     assert peer.view() == {"state": "ok", "age": 0.0, "for": 0.0}
 
 
 async def test_metrics_are_served_with_the_hooks_and_on_a_separate_port():
     world = World()
     await world.post("sync")
-    alone = AsyncClient(transport=Loopback({"m": watch_app(world.telemetry.metrics)}), base_url="http://m")
+    alone = AsyncClient(transport=Loopback({"m": build_metrics_app(world.telemetry.metrics)}), base_url="http://m")
     for client in (world.client, alone):
         page = await client.get("/metrics")
         assert page.headers["content-type"].startswith("text/plain; version=")

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from hooks.edge import Limits
+from hooks.edge import ServerLimits
 from hooks.http import ReadTimeout
 from tests.unit.edge.world import World, call, vpc
 
@@ -23,7 +23,7 @@ async def _started(world, count):
 
 
 async def test_over_the_limit_sync_and_finalize_get_a_429_but_not_customize():
-    world = World(Limits(in_flight=2))
+    world = World(ServerLimits(in_flight=2))
     go = _hold(world)
     running = [asyncio.ensure_future(world.post("sync", call(vpc(f"u-{n}")))) for n in range(2)]
     await _started(world, 2)
@@ -37,7 +37,7 @@ async def test_over_the_limit_sync_and_finalize_get_a_429_but_not_customize():
 
 
 async def test_the_limit_applies_to_calls_that_arrive_together():
-    world = World(Limits(in_flight=3))
+    world = World(ServerLimits(in_flight=3))
     go = _hold(world)
     calls = [asyncio.ensure_future(world.post("sync", call(vpc(f"u-{n}")))) for n in range(10)]
     await _started(world, 3)
@@ -47,7 +47,7 @@ async def test_the_limit_applies_to_calls_that_arrive_together():
 
 
 async def test_a_delayed_reply_has_neither_a_place_nor_memory():
-    world = World(Limits(in_flight=1, memory=6), delay=lambda _call, _reply: asyncio.sleep(3))
+    world = World(ServerLimits(in_flight=1, memory=6), delay=lambda _call, _reply: asyncio.sleep(3))
     delayed = []
     for number in range(3):
         delayed.append(asyncio.ensure_future(world.post("sync", call(vpc(f"u-{number}")))))
@@ -103,7 +103,7 @@ async def test_an_object_has_one_pass_at_a_time_even_after_a_timeout():
 
 
 async def test_a_pass_that_exceeds_its_deadline_is_cancelled():
-    world = World(Limits(budget=5))
+    world = World(ServerLimits(budget=5))
     go = _hold(world)
     answer = await world.post("sync", timeout=60)
     assert answer.status_code == 500
@@ -113,7 +113,7 @@ async def test_a_pass_that_exceeds_its_deadline_is_cancelled():
 
 
 async def test_a_request_whose_body_never_arrives_is_rejected():
-    world = World(Limits(budget=5))
+    world = World(ServerLimits(budget=5))
     sent = []
 
     async def receive():
@@ -131,7 +131,7 @@ async def test_a_request_whose_body_never_arrives_is_rejected():
 async def test_while_draining_sync_gets_a_503_and_readiness_ends():
     world = World()
     assert (await world.client.get("/readyz")).status_code == 200
-    world.gate.leaving = world.gate.draining = True
+    world.gate.stopping = world.gate.draining = True
     for hook in ("sync", "finalize"):
         refused = await world.post(hook)
         assert (refused.status_code, refused.headers["connection"]) == (503, "close")

@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse
 from starlette.routing import Route
 
 from hooks.clock import SystemClock
-from hooks.edge import CannotListen, Server, serve, stop_signal
+from hooks.edge import CannotListen, Server, run_servers, stop_signal
 from hooks.edge.server import listen
 from hooks.http import AsyncClient, ConnectError
 from tests.unit.edge.world import World, call, vpc
@@ -80,7 +80,7 @@ async def test_a_stopping_server_closes_connections_and_ends_its_passes():
         closed.append(deadline.remaining(clock.monotonic()))
 
     async with stop_signal() as stop, AsyncClient(base_url=server.url) as client:
-        serving = asyncio.ensure_future(serve([server], world.gate, clock, stop, [close]))
+        serving = asyncio.ensure_future(run_servers([server], world.gate, clock, stop, [close]))
         running = asyncio.ensure_future(client.post("/v2/vpcs/sync", json=call()))
         await asyncio.wait({running}, timeout=0.2)
         os.kill(os.getpid(), signal.SIGTERM)

@@ -7,10 +7,10 @@ import json
 
 from hooks.contract.controller import Controller
 from hooks.contract.replies import CustomizeReply, FinalizeReply, RelatedRule, SyncReply
-from hooks.edge import Gate, Health, Limits, build
+from hooks.edge import HealthChecks, InFlightLimiter, ServerLimits, build_webhook_app
 from hooks.http import AsyncClient
 from hooks.telemetry import Telemetry
-from hooks.telemetry.log import logger
+from hooks.telemetry.log import create_logger
 from hooks.telemetry.metrics import Metrics
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
@@ -62,18 +62,18 @@ class Engine:
 class World:
     def __init__(self, limits=None, health=None, authorise=None, **options):
         self.engine, self.clock, self.lines = Engine(), LoopClock(), io.StringIO()
-        self.gate = Gate(limits or Limits())
-        self.telemetry = Telemetry(logger(self.lines, "info", self.clock.now), Metrics("aruba"))
+        self.gate = InFlightLimiter(limits or ServerLimits())
+        self.telemetry = Telemetry(create_logger(self.lines, "info", self.clock.now), Metrics("aruba"))
         controller = Controller(
             "vpcs", "VPC", API, self.engine.sync, self.engine.finalize, self.engine.customize, **options
         )
         more = {"authorise": authorise} if authorise else {}
-        self.app = build(
+        self.app = build_webhook_app(
             {"vpcs": controller},
-            gate=self.gate,
+            limiter=self.gate,
             clock=self.clock,
             telemetry=self.telemetry,
-            health=health or Health(),
+            health=health or HealthChecks(),
             **more,
         )
         self.net = Loopback({"hooks": self.app})

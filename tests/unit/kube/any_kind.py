@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
-from hooks.kube.objects import Objects
+from hooks.kube.objects import DynamicClient
 from hooks.local.kubernetes import KubernetesApi
 from hooks.meta.deadline import Deadline
 from tests.support.loopback import Loopback
@@ -16,12 +16,12 @@ class World:
 
     def __init__(self):
         self.clock = LoopClock()
-        self.api = KubernetesApi(self.clock, seeded(1))
+        self.api = KubernetesApi(self.clock, seeded_random(1))
         self.seen = []
         self._scripted = []
         self.client = AsyncClient(transport=Loopback({"kube": self.api.app}), base_url="http://kube")
         scripted = AsyncClient(transport=Loopback({"kube": self._serve}), base_url="http://kube")
-        self.objects = Objects(scripted, self.clock, "maker", lambda *call: self.seen.append(call))
+        self.objects = DynamicClient(scripted, self.clock, "maker", lambda *call: self.seen.append(call))
 
     def script(self, *answers):
         """Sets the responses to the next calls of `objects`; the API answers later ones."""

@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.http import AsyncClient
-from hooks.kube import Kube
+from hooks.kube import KubeClient
 from hooks.meta.deadline import Deadline
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
@@ -109,7 +109,7 @@ class World:
         self.net = Loopback({"kube": self.api.app})
         self.seen = []
         self.client = AsyncClient(transport=self.net, base_url="https://kube:6443")
-        self.kube = Kube(
+        self.kube = KubeClient(
             self.client,
             self.clock,
             "arubacloud.com",

@@ -81,7 +81,7 @@ async def test_a_crd_that_is_deleted_or_missing_counts_as_deleting(metadata, exp
     path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/vpcs.arubacloud.com"
     if metadata is not None:
         world.api.put(path, {"metadata": {"name": "vpcs.arubacloud.com", **metadata}})
-    assert await world.kube.crd_deleting("vpcs", world.soon()) is expected
+    assert await world.kube.is_crd_deleting("vpcs", world.soon()) is expected
 
 
 async def test_without_a_selector_all_objects_are_listed():
@@ -147,7 +147,7 @@ async def test_every_other_error_response_is_a_failure(answer, expected):
         lambda: world.kube.list_objects("vpcs", "a=b", world.soon()),
         lambda: world.kube.delete("vpcs", "team-blue", "net-a", "u-1", world.soon()),
         lambda: world.kube.get_namespace("team-blue", world.soon()),
-        lambda: world.kube.crd_deleting("vpcs", world.soon()),
+        lambda: world.kube.is_crd_deleting("vpcs", world.soon()),
         lambda: replace_finalizers(world, []),
     )
     for ask in calls:
@@ -265,4 +265,4 @@ async def test_calls_are_reported_to_the_observer():
     await annotate(world, {"a": "1"})
     world.net.cut("kube")
     await world.kube.get_object("vpcs", "team-blue", "net-a", world.soon())
-    assert [one[:3] for one in world.seen] == [("PATCH", "vpcs", 200), ("GET", "vpcs", 0)]
+    assert [item[:3] for item in world.seen] == [("PATCH", "vpcs", 200), ("GET", "vpcs", 0)]

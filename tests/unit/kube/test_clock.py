@@ -42,13 +42,13 @@ async def test_offsets_are_whole_seconds():
 async def test_a_missing_or_invalid_date_does_not_change_the_clock():
     clock = ServerClock(LoopClock())
     for date in (None, "", "tomorrow", "Wed, 99 Jul 2026 08:00:00 GMT"):
-        clock.learn(date, EPOCH)
+        clock.adjust(date, EPOCH)
     assert clock.now() == EPOCH
 
 
 async def test_a_slow_response_does_not_change_the_clock():
     clock = ServerClock(LoopClock())
-    clock.learn("Wed, 01 Jul 2026 07:59:51 GMT", EPOCH - timedelta(seconds=9))
+    clock.adjust("Wed, 01 Jul 2026 07:59:51 GMT", EPOCH - timedelta(seconds=9))
     assert clock.now() == EPOCH
 
 

@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from hooks.http import ConnectError
-from hooks.kube import Unusable, connect
+from hooks.kube import KubeconfigError, connect
 from hooks.kube.config import _Bearer
 from hooks.kube.kubeconfig import read_kubeconfig
 
@@ -86,7 +86,7 @@ def test_a_token_file_is_read_again_after_a_change_and_kept_if_it_vanishes(tmp_p
 )
 def test_an_unsupported_kubeconfig_is_rejected_with_its_path(tmp_path, change, said):
     file = write(tmp_path, **change)
-    with pytest.raises(Unusable, match=said) as refused:
+    with pytest.raises(KubeconfigError, match=said) as refused:
         connect(file, "test")
     assert str(file) in str(refused.value)
 
@@ -94,21 +94,21 @@ def test_an_unsupported_kubeconfig_is_rejected_with_its_path(tmp_path, change, s
 @pytest.mark.parametrize("text", ["", "[1]", "{a: b: c}", "\x00"])
 def test_a_file_that_is_not_a_kubeconfig_is_rejected(tmp_path, text):
     (tmp_path / "config").write_text(text)
-    with pytest.raises(Unusable):
+    with pytest.raises(KubeconfigError):
         connect(tmp_path / "config", "test")
 
 
 def test_invalid_certificates_are_rejected(tmp_path):
     bad = {"server": "https://127.0.0.1", "certificate-authority-data": base64.b64encode(b"hello").decode()}
-    with pytest.raises(Unusable, match="the certificates for https"):
+    with pytest.raises(KubeconfigError, match="the certificates for https"):
         connect(write(tmp_path, bad), "test")
 
 
 def test_outside_a_cluster_a_kubeconfig_is_required(tmp_path, monkeypatch):
     monkeypatch.setenv("KUBECONFIG", str(write(tmp_path)))
-    with pytest.raises(Unusable, match="pass --kubeconfig"):
+    with pytest.raises(KubeconfigError, match="pass --kubeconfig"):
         connect(None, "test", {})
-    with pytest.raises(Unusable, match="no service account at"):
+    with pytest.raises(KubeconfigError, match="no service account at"):
         connect(None, "test", {"KUBERNETES_SERVICE_HOST": "10.0.0.1"}, tmp_path / "nowhere")
 
 

@@ -11,18 +11,18 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from hooks.clock import SystemClock
-from hooks.kube import Kube
-from hooks.kube.lists import PAGE, PAGE_BYTES, SMALL_PAGE
+from hooks.kube import KubeClient
+from hooks.kube.lists import MAX_PAGE_BYTES, PAGE, SMALL_PAGE
 from hooks.meta.deadline import Deadline
-from hooks.stack.local import served
-from hooks.transport.clients import ClusterClient
+from hooks.stack.local import serve_app
+from hooks.transport.clients import ApiServerClient
 
 pytestmark = pytest.mark.real_time
 
 
 @pytest.mark.parametrize("encoding", ["gzip", "identity"])
 async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_stay(encoding):
-    ballast = "x" * (PAGE_BYTES // SMALL_PAGE)
+    ballast = "x" * (MAX_PAGE_BYTES // SMALL_PAGE)
     items = [{"metadata": {"name": str(n)}, "spec": ballast if 100 <= n < 120 else ""} for n in range(250)]
     limits = []
 
@@ -36,9 +36,9 @@ async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_st
         await Response(content, headers={"Content-Encoding": encoding})(scope, receive, send)
 
     async with AsyncExitStack() as opened:
-        client = ClusterClient(await served(opened, api), None, lambda: {"accept-encoding": encoding})
+        client = ApiServerClient(await serve_app(opened, api), None, lambda: {"accept-encoding": encoding})
         await opened.enter_async_context(client)
-        kube = Kube(client, SystemClock(), "example.com", "v1", "test", summary=lambda _, raw: raw["metadata"])
+        kube = KubeClient(client, SystemClock(), "example.com", "v1", "test", summarize=lambda _, raw: raw["metadata"])
         found = await kube.list_objects("toys", "", Deadline(kube.monotonic() + 60))
     assert found == [item["metadata"] for item in items]
     assert limits == [PAGE, PAGE, SMALL_PAGE, SMALL_PAGE, SMALL_PAGE, PAGE, PAGE]

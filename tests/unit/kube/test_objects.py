@@ -6,16 +6,16 @@ import pytest
 from starlette.responses import JSONResponse
 
 from hooks.kube import objects as client
-from hooks.kube.objects import ABSENT
+from hooks.kube.objects import ABSENT_VERSION
 from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.resources import Resource
+from hooks.meta.resources import ApiResource
 from tests.unit.kube.any_kind import World
 
-MAPS = Resource("", "v1", "ConfigMap", "configmaps", True)
-ACCOUNTS = Resource("", "v1", "ServiceAccount", "serviceaccounts", True)
-SPACES = Resource("", "v1", "Namespace", "namespaces", False)
-LEASES = Resource("coordination.k8s.io", "v1", "Lease", "leases", True)
-TOYS = Resource("toys.example.com", "v1", "Toy", "toys", True)
+MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", True)
+ACCOUNTS = ApiResource("", "v1", "ServiceAccount", "serviceaccounts", True)
+SPACES = ApiResource("", "v1", "Namespace", "namespaces", False)
+LEASES = ApiResource("coordination.k8s.io", "v1", "Lease", "leases", True)
+TOYS = ApiResource("toys.example.com", "v1", "Toy", "toys", True)
 
 
 def config(name="one", data=None, **metadata):
@@ -53,7 +53,7 @@ class TestReading:
         assert [item["metadata"]["name"] for item in found] == ["c0", "c1", "c2", "c3", "c4"]
         assert {(item["apiVersion"], item["kind"]) for item in found} == {("v1", "ConfigMap")}
         assert len(world.seen) == 3
-        assert len(await world.objects.list(MAPS, world.soon(), most=1)) == 1
+        assert len(await world.objects.list(MAPS, world.soon(), limit=1)) == 1
         assert len(world.seen) == 4
 
     async def test_lists_of_metadata_have_the_real_kind_and_no_data(self):
@@ -86,9 +86,9 @@ class TestReading:
 class TestApply:
     async def test_creates_only_if_absent(self):
         world = World()
-        made = await world.objects.apply(MAPS, config(resourceVersion=ABSENT), world.soon())
+        made = await world.objects.apply(MAPS, config(resourceVersion=ABSENT_VERSION), world.soon())
         assert made["metadata"]["managedFields"][0]["manager"] == "maker"
-        again = await world.objects.apply(MAPS, config(data={"a": "2"}, resourceVersion=ABSENT), world.soon())
+        again = await world.objects.apply(MAPS, config(data={"a": "2"}, resourceVersion=ABSENT_VERSION), world.soon())
         assert isinstance(again, Stale)
         assert await world.objects.get(MAPS, "default", "one", world.soon()) == made
 

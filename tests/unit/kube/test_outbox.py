@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.kube.outbox import AT_ONCE, MOST, Outbox
+from hooks.kube.outbox import MAX_IN_FLIGHT, MAX_QUEUED, SendQueue
 
 
-def slow(length: int) -> tuple[Outbox[int], list[int]]:
+def slow(length: int) -> tuple[SendQueue[int], list[int]]:
     sent: list[int] = []
 
     async def send(message: int) -> None:
         sent.append(message)
         await asyncio.sleep(1)
 
-    return Outbox(send, length), sent
+    return SendQueue(send, length), sent
 
 
 async def test_a_sender_with_many_messages_loses_only_its_own_and_lets_others_pass() -> None:
@@ -27,8 +27,8 @@ async def test_a_sender_with_many_messages_loses_only_its_own_and_lets_others_pa
 
 
 async def test_memory_and_connections_are_limited_for_all_senders_together() -> None:
-    outbox, sent = slow(MOST)
+    outbox, sent = slow(MAX_QUEUED)
     for rounds in (1, 2):
-        assert sum(outbox.put(number, str(number % 10)) for number in range(MOST + 50)) == MOST
+        assert sum(outbox.put(number, str(number % 10)) for number in range(MAX_QUEUED + 50)) == MAX_QUEUED
         await outbox.drain(0.5)
-        assert len(sent) == rounds * AT_ONCE
+        assert len(sent) == rounds * MAX_IN_FLIGHT

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
-from hooks.kube import Kube
-from hooks.kube.lists import PER_SELECTOR
+from hooks.kube import KubeClient
+from hooks.kube.lists import OBJECTS_PER_REQUEST
 from hooks.local.kubernetes import KubernetesApi
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
@@ -30,7 +30,7 @@ def manifest(name):
 
 async def _world():
     clock = LoopClock()
-    api = KubernetesApi(clock, seeded(1))
+    api = KubernetesApi(clock, seeded_random(1))
     client = AsyncClient(transport=Loopback({"kube": api.app}), base_url="http://kube")
     namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team-blue"}}
     crds = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
@@ -38,7 +38,7 @@ async def _world():
         assert (await client.post(path, json=body)).status_code == 201
     await asyncio.sleep(1)
     return (
-        Kube(client, clock, "arubacloud.com", "v1alpha1", "aruba-cloud-operator"),
+        KubeClient(client, clock, "arubacloud.com", "v1alpha1", "aruba-cloud-operator"),
         client,
         Deadline(clock.monotonic() + 10),
     )
@@ -122,7 +122,7 @@ async def test_readers_share_a_request_but_never_one_that_was_already_sent():
     assert await early == [None] * 5
 
 
-@pytest.mark.parametrize(("others", "requests"), [(1, 2), (2 * PER_SELECTOR, 5)])
+@pytest.mark.parametrize(("others", "requests"), [(1, 2), (2 * OBJECTS_PER_REQUEST, 5)])
 async def test_selectors_share_one_list_only_while_the_kind_is_small(others, requests):
     kube, client, soon = await _world()
     for number in range(others):
@@ -131,7 +131,7 @@ async def test_selectors_share_one_list_only_while_the_kind_is_small(others, req
         await _create(client, side, labels={"side": side})
     urls = _requests(client)
     for _ in range(2):
-        found = await kube.together(kube.list_objects("vpcs", by, soon) for by in ("side=left", "side in (left,right)"))
+        found = await kube.gather(kube.list_objects("vpcs", by, soon) for by in ("side=left", "side in (left,right)"))
         assert [[item["metadata"]["name"] for item in items] for items in found] == [["left"], ["left", "right"]]
     assert len(urls) == requests
 

@@ -7,7 +7,7 @@ import json
 import yaml
 
 from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
-from hooks.kube.wire import Wire
+from hooks.kube.wire import KubeTransport
 from hooks.meta.deadline import Deadline
 from tests.support.time import LoopClock
 
@@ -20,7 +20,7 @@ class Echo(AsyncBaseTransport):
 async def test_a_body_means_the_same_as_json_and_as_yaml() -> None:
     clock, texts = LoopClock(), ["😀", "\\😀", "\\ud83d\\ude00", "ä\x7f\x85\u2028"]
     async with AsyncClient(transport=Echo(), base_url="http://kube.test") as client:
-        sent = await Wire(client, clock, None).ask(
-            "PATCH", "/", Deadline(clock.monotonic() + 1), what="", content=texts
+        sent = await KubeTransport(client, clock, None).request(
+            "PATCH", "/", Deadline(clock.monotonic() + 1), resource="", content=texts
         )
     assert json.loads(sent.content) == yaml.safe_load(sent.content) == texts

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.meta.text import sentence
+from hooks.meta.text import capitalize
 
 
 @pytest.mark.parametrize(
@@ -14,4 +14,4 @@ from hooks.meta.text import sentence
     ],
 )
 def test_a_sentence_begins_with_a_capital_letter_or_a_name(text, expected):
-    assert sentence(text) == expected
+    assert capitalize(text) == expected

@@ -6,10 +6,10 @@ import pytest
 
 from hooks.component.render import parser as of_worker
 from hooks.component.render.fault import BadInput
-from hooks.component.render.values import given_values
+from hooks.component.render.values import combine_values
 from hooks.reading import parser as of_commands
 from hooks.reading.documents import read_json, read_map, read_objects, read_values
-from hooks.reading.fault import Unreadable
+from hooks.reading.fault import InvalidFileError
 from hooks.reading.files import read_files
 from tests.support.forms import HEAD
 from tests.support.rendering import job_of
@@ -18,7 +18,7 @@ BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for 
 
 
 def faults(files, *more, **options):
-    with pytest.raises(Unreadable) as raised:
+    with pytest.raises(InvalidFileError) as raised:
         read_objects(files, *more, **options)
     return raised.value.args
 
@@ -68,7 +68,7 @@ def test_all_faults_of_all_files_are_named_at_once(tmp_path):
         f"cannot read {tmp_path}: Is a directory",
         "c, document 1, near line 2: this line is indented less than the first one of the document",
     )
-    with pytest.raises(Unreadable) as raised:
+    with pytest.raises(InvalidFileError) as raised:
         read_values(files)
     assert len(raised.value.args) == 5
 
@@ -91,6 +91,6 @@ def test_a_component_names_all_faulty_values_and_takes_a_repeated_entry_last():
     def job(*entries):
         return job_of({})._replace(values_from=entries)
 
-    assert given_values(job(("a", b"x: 1"), ("b", b"x: 2"), ("a", b"x: 1")), ()) == {"x": 1}
+    assert combine_values(job(("a", b"x: 1"), ("b", b"x: 2"), ("a", b"x: 1")), ()) == {"x": 1}
     with pytest.raises(BadInput, match=r"^file, near line 2: .* a tab, .*; secret: this is no valid YAML object$"):
-        given_values(job(("secret", b"x: !!int hidden")), [("file", b"x:\n\ty: 1")])
+        combine_values(job(("secret", b"x: !!int hidden")), [("file", b"x:\n\ty: 1")])

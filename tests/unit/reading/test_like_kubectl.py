@@ -8,7 +8,7 @@ import subprocess
 import pytest
 
 from hooks.component.render import parser as of_worker
-from hooks.component.render.sandbox import kubectl
+from hooks.component.render.sandbox import kubectl_path
 from hooks.reading import parser as of_commands
 from hooks.reading.documents import read_objects
 from tests.support.forms import MANIFESTS
@@ -23,13 +23,13 @@ def by_kubectl(tmp_path_factory):
     for number, content in enumerate(MANIFESTS.values()):
         (folder / f"{number:03}-a.yaml").write_bytes(content)
         (folder / f"{number:03}-b.yaml").write_text(json.dumps(END))
-    words = [kubectl(), "annotate", "--local", "-f", str(folder), "none-", "-o", "jsonpath={@}{'\\n'}"]
+    words = [kubectl_path(), "annotate", "--local", "-f", str(folder), "none-", "-o", "jsonpath={@}{'\\n'}"]
     done = subprocess.run(words, capture_output=True, env={"KUBERC": "off"}, check=False)
     assert (done.returncode, done.stderr) == (0, b"")
     groups = [[]]
-    for one in map(json.loads, done.stdout.splitlines()):
-        assert not one["metadata"].pop("annotations", None)
-        groups[-1].append(one) if one != END else groups.append([])
+    for item in map(json.loads, done.stdout.splitlines()):
+        assert not item["metadata"].pop("annotations", None)
+        groups[-1].append(item) if item != END else groups.append([])
     return dict(zip(MANIFESTS, groups[:-1], strict=True))
 
 

@@ -11,13 +11,13 @@ import trustme
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
-from hooks.cli.probe.journal import Journal as ProbeJournal
+from hooks.cli.probe.journal import ProbeJournal
 from hooks.cli.shared.objects import CommandError
-from hooks.cli.undelete.journal import Journal
+from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.kube.config import _Bearer
-from hooks.kube.kubeconfig import read_foreign, read_kubeconfig
-from hooks.reading.text import decoded
-from hooks.settings import Watched
+from hooks.kube.kubeconfig import parse_untrusted, read_kubeconfig
+from hooks.reading.text import decode_text
+from hooks.settings import SettingsWatcher
 from hooks.simulator import load_timings
 from tests.support.rendering import chart, objects_of, showing
 from tests.support.time import EPOCH
@@ -42,7 +42,7 @@ def file(saved, tmp_path):
 
 def test_settings_and_keys(file):
     folder = file("client-id", "me\n").parent
-    settings = Watched(Settings, None, folder, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}).current
+    settings = SettingsWatcher(Settings, None, folder, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}).current
     assert (settings.client_id, settings.client_secret) == ("me", "example")
 
 
@@ -57,7 +57,7 @@ def test_a_kubeconfig_and_the_files_that_it_names(file, saved):
     access = read_kubeconfig(file("config", text({"certificate-authority": "ca.pem"}, {"tokenFile": "token"})))
     assert (access.authority, _Bearer(access.token).current()) == (CA, "example")
     inline = text({"certificate-authority-data": b64encode(saved(CA)).decode()}, {})
-    assert read_foreign(decoded(saved(inline))).authority == CA
+    assert parse_untrusted(decode_text(saved(inline))).authority == CA
 
 
 def test_a_certificate_and_timings(file, capsys):
@@ -69,13 +69,13 @@ def test_a_certificate_and_timings(file, capsys):
 def test_journals(file, tmp_path):
     probe = ProbeJournal.begin("account", EPOCH)
     assert ProbeJournal.load(file("probe.json", probe.model_dump_json(indent=2))) == probe
-    journal = Journal("server", {"XDG_STATE_HOME": str(tmp_path)})
+    journal = UndeleteJournal("server", {"XDG_STATE_HOME": str(tmp_path)})
     held = {"kind": "Project", "metadata": {"name": "a", "namespace": "b"}, "spec": {}}
     path = file("aruba-hooks/undelete/server/a.json", json.dumps([held], indent=2))
-    assert [one.raw for one in journal.unfinished(discover())[path]] == [held]
+    assert [item.raw for item in journal.load_unfinished(discover())[path]] == [held]
     file("aruba-hooks/undelete/server/b.json", "[\n{"), file("aruba-hooks/undelete/server/c.json", "[{}]")
     with pytest.raises(CommandError, match=r"b.json, line 2: this is no valid JSON.*c.json is no list of"):
-        journal.unfinished(discover())
+        journal.load_unfinished(discover())
 
 
 SOURCES = {

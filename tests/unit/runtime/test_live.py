@@ -40,7 +40,7 @@ async def check(shown: Object) -> Any:
     parent = Parent.model_validate(shown)
     kube: Any = Kube()
     deadline: Any = None
-    return await check_fresh(kube, "vpcs", parent, deadline, whole=True)
+    return await check_fresh(kube, "vpcs", parent, deadline, compare_content=True)
 
 
 def with_change(part: str, **more: Any) -> Object:

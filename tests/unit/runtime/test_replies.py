@@ -6,7 +6,7 @@ import pytest
 
 from hooks.contract.replies import SyncReply
 from hooks.contract.requests import Parent
-from hooks.runtime.replies import CACHE_LAG, LastReplies, View
+from hooks.runtime.replies import MIN_LAG, CallFreshness, ReplyCache
 
 CREATING = SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=1)
 
@@ -17,36 +17,39 @@ def shown(version: str, phase: str) -> Parent:
 
 
 def test_only_the_replied_status_is_current() -> None:
-    replies = LastReplies(lambda: 0.0)
-    assert replies.view(shown("1", "Pending")) is View.UNKNOWN
+    replies = ReplyCache(lambda: 0.0)
+    assert replies.classify(shown("1", "Pending")) is CallFreshness.UNKNOWN
     replies.record(shown("1", "Pending"), CREATING)
-    assert replies.view(shown("2", "Creating")) is View.CURRENT
-    assert replies.view(shown("3", "Active")) is View.UNKNOWN
+    assert replies.classify(shown("2", "Creating")) is CallFreshness.CURRENT
+    assert replies.classify(shown("3", "Active")) is CallFreshness.UNKNOWN
 
 
 def test_a_lost_reply_costs_one_call_at_most() -> None:
     now = 0.0
-    replies = LastReplies(lambda: now)
+    replies = ReplyCache(lambda: now)
     replies.record(shown("1", "Pending"), CREATING)
-    assert [replies.view(shown("1", "Pending")) for _ in range(2)] == [View.BEHIND, View.UNKNOWN]
+    assert [replies.classify(shown("1", "Pending")) for _ in range(2)] == [CallFreshness.BEHIND, CallFreshness.UNKNOWN]
     replies.record(shown("1", "Pending"), CREATING)
-    now += CACHE_LAG + 1
-    assert replies.view(shown("1", "Pending")) is View.UNKNOWN
+    now += MIN_LAG + 1
+    assert replies.classify(shown("1", "Pending")) is CallFreshness.UNKNOWN
 
 
 def test_the_same_status_in_another_version_may_have_overwritten_a_newer_one() -> None:
-    replies = LastReplies(lambda: 0.0)
+    replies = ReplyCache(lambda: 0.0)
     replies.record(shown("2", "Creating"), CREATING)
-    assert replies.view(shown("2", "Creating")) is View.CURRENT
-    assert replies.view(shown("4", "Creating")) is View.UNKNOWN
+    assert replies.classify(shown("2", "Creating")) is CallFreshness.CURRENT
+    assert replies.classify(shown("4", "Creating")) is CallFreshness.UNKNOWN
 
 
 @pytest.mark.parametrize(
-    ("requeue", "lag", "view"), [(30, 9, View.BEHIND), (8, 7.9, View.UNKNOWN), (300, 11, View.UNKNOWN)]
+    ("requeue", "lag", "view"),
+    [(30, 9, CallFreshness.BEHIND), (8, 7.9, CallFreshness.UNKNOWN), (300, 11, CallFreshness.UNKNOWN)],
 )
-def test_a_slow_cache_needs_no_read_unless_the_call_may_be_the_requeue(requeue: int, lag: float, view: View) -> None:
+def test_a_slow_cache_needs_no_read_unless_the_call_may_be_the_requeue(
+    requeue: int, lag: float, view: CallFreshness
+) -> None:
     now = 0.0
-    replies = LastReplies(lambda: now)
+    replies = ReplyCache(lambda: now)
     replies.record(shown("1", "Pending"), SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=requeue))
     now += lag
-    assert replies.view(shown("1", "Pending")) is view
+    assert replies.classify(shown("1", "Pending")) is view

@@ -5,17 +5,17 @@ from __future__ import annotations
 from pathlib import Path
 
 from hooks.component.settings import Settings
-from hooks.settings.watched import BURST, INTERVAL, Watched
+from hooks.settings.watched import BURST, CHECK_INTERVAL, SettingsWatcher
 
 
 def test_a_change_applies_at_once_or_after_the_interval(tmp_path: Path) -> None:
     now = 0.0
-    settings = Watched(Settings, tmp_path, None, {}, lambda: now)
+    settings = SettingsWatcher(Settings, tmp_path, None, {}, lambda: now)
     (tmp_path / "log-level").write_text("warn")
     assert settings.refresh()
     for _ in range(BURST):
         settings.refresh()
     (tmp_path / "log-level").write_text("error")
     assert not settings.refresh()
-    now += 2 * INTERVAL
+    now += 2 * CHECK_INTERVAL
     assert settings.refresh()

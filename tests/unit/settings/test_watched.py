@@ -3,7 +3,7 @@ from __future__ import annotations
 import os
 
 from hooks.aruba.settings import Settings
-from hooks.settings import Watched
+from hooks.settings import SettingsWatcher
 
 
 def write(folder, **keys):
@@ -15,7 +15,7 @@ def write(folder, **keys):
 def make(tmp_path, **config):
     write(tmp_path / "config", **config)
     write(tmp_path / "secret", client_id="id", client_secret="one")
-    return Watched(Settings, tmp_path / "config", tmp_path / "secret", {})
+    return SettingsWatcher(Settings, tmp_path / "config", tmp_path / "secret", {})
 
 
 def test_settings_are_read_at_start(tmp_path):
@@ -45,7 +45,7 @@ def test_an_update_of_a_mounted_config_map_is_detected(tmp_path):
     (mount / "..data").symlink_to(tmp_path / "..1")
     (mount / "log-level").symlink_to(mount / "..data" / "log-level")
     write(tmp_path / "secret", client_id="id", client_secret="s")
-    watched = Watched(Settings, mount, tmp_path / "secret", {})
+    watched = SettingsWatcher(Settings, mount, tmp_path / "secret", {})
     assert (watched.current.log_level, watched.warnings) == ("info", ())
     (mount / "..new").symlink_to(tmp_path / "..2")
     os.replace(mount / "..new", mount / "..data")  # noqa: PTH105 - like the kubelet
@@ -74,7 +74,7 @@ def test_a_credential_that_vanishes_is_reported_and_kept(tmp_path):
 
 def test_after_a_start_with_errors_there_are_no_settings_until_a_fix(tmp_path):
     write(tmp_path / "secret", client_id="id")
-    watched = Watched(Settings, None, tmp_path / "secret", {})
+    watched = SettingsWatcher(Settings, None, tmp_path / "secret", {})
     assert watched.current is None
     write(tmp_path / "secret", client_secret="s")
     assert watched.refresh() is True
@@ -82,7 +82,9 @@ def test_after_a_start_with_errors_there_are_no_settings_until_a_fix(tmp_path):
 
 
 def test_a_missing_directory_and_an_unreadable_file_are_reported(tmp_path):
-    missing = Watched(Settings, tmp_path / "nowhere", None, {"ARUBA_CLIENT_ID": "i", "ARUBA_CLIENT_SECRET": "s"})
+    missing = SettingsWatcher(
+        Settings, tmp_path / "nowhere", None, {"ARUBA_CLIENT_ID": "i", "ARUBA_CLIENT_SECRET": "s"}
+    )
     assert missing.current is None
     assert missing.faults[0] == f"--config-dir: '{tmp_path}/nowhere': expected a directory with one file per key"
     watched = make(tmp_path)
@@ -95,5 +97,5 @@ def test_a_missing_directory_and_an_unreadable_file_are_reported(tmp_path):
 
 
 def test_without_directories_the_environment_is_enough():
-    watched = Watched(Settings, None, None, {"ARUBA_CLIENT_ID": "i", "ARUBA_CLIENT_SECRET": "s"})
+    watched = SettingsWatcher(Settings, None, None, {"ARUBA_CLIENT_ID": "i", "ARUBA_CLIENT_SECRET": "s"})
     assert (watched.current.client_id, watched.refresh()) == ("i", False)

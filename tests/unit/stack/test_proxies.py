@@ -5,8 +5,8 @@ import asyncio
 import pytest
 
 from hooks.http import URL, AsyncClient, ConnectError
-from hooks.stack import pool
-from hooks.stack.proxies import Proxies, variable_for
+from hooks.stack import outbound_client
+from hooks.stack.proxies import ProxyTransport, proxy_variable
 
 
 @pytest.mark.parametrize(
@@ -30,7 +30,7 @@ from hooks.stack.proxies import Proxies, variable_for
     ],
 )
 def test_which_proxy_a_request_uses(url, no_proxy, variable):
-    assert variable_for(URL(url), {"HTTPS_PROXY": "one", "all_proxy": "two", "NO_PROXY": no_proxy}) == variable
+    assert proxy_variable(URL(url), {"HTTPS_PROXY": "one", "all_proxy": "two", "NO_PROXY": no_proxy}) == variable
 
 
 @pytest.mark.real_time
@@ -46,7 +46,7 @@ async def test_a_refused_tunnel_counts_as_not_sent_and_names_the_proxy_without_i
         address = f"127.0.0.1:{server.sockets[0].getsockname()[1]}"
         monkeypatch.setenv("https_proxy", f"me:example@{address}")
         monkeypatch.setenv("no_proxy", "other")
-        async with pool(90) as http:
+        async with outbound_client(90) as http:
             with pytest.raises(ConnectError) as caught:
                 await http.post("https://api.example/projects")
     assert str(caught.value) == f"403 Forbidden (through the proxy {address} of https_proxy)"
@@ -56,6 +56,6 @@ async def test_a_refused_tunnel_counts_as_not_sent_and_names_the_proxy_without_i
 
 @pytest.mark.parametrize("value", ["socks5://proxy:1080", "http://proxy:port", "http://", "proxy:99999"])
 async def test_an_invalid_proxy_is_named(value):
-    async with AsyncClient(transport=Proxies({"HTTPS_PROXY": value})) as http:
+    async with AsyncClient(transport=ProxyTransport({"HTTPS_PROXY": value})) as http:
         with pytest.raises(ConnectError, match="HTTPS_PROXY is not the address of an HTTP proxy"):
             await http.get("https://api.example")

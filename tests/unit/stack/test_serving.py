@@ -7,9 +7,9 @@ from argparse import Namespace
 import pytest
 
 from hooks.aruba.settings import Settings
-from hooks.edge import Certificates
-from hooks.settings import Watched
-from hooks.stack.serving import Access
+from hooks.edge import CertificateReloader
+from hooks.settings import SettingsWatcher
+from hooks.stack.serving import ListenerSecurity
 
 EVERYWHERE, HERE = "0.0.0.0", "127.0.0.1"  # noqa: S104 - no test listens on it
 TOKEN = {"ARUBA_HOOK_TOKEN": "a-token-of-the-test-1"}
@@ -18,9 +18,11 @@ NONE = {"ARUBA_HOOK_AUTH": "none"}
 
 def door(tmp_path, host=EVERYWHERE, client_ca=None, tls=False, **environ):
     pair = {"ARUBA_CLIENT_ID": "id", "ARUBA_CLIENT_SECRET": "secret"}
-    certificates = Certificates(tmp_path, client_ca) if tls else None
-    return Access(
-        Watched(Settings, None, None, {**pair, **environ}), Namespace(host=host, client_ca_file=client_ca), certificates
+    certificates = CertificateReloader(tmp_path, client_ca) if tls else None
+    return ListenerSecurity(
+        SettingsWatcher(Settings, None, None, {**pair, **environ}),
+        Namespace(host=host, client_ca_file=client_ca),
+        certificates,
     )
 
 

@@ -8,13 +8,13 @@ from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
 
-from hooks.telemetry.log import HIDDEN, LONGEST, about, adopt, logger
+from hooks.telemetry.log import HIDDEN, MAX_FIELD_LENGTH, create_logger, log_context, redirect_loggers
 
 
 def make(level="info"):
     out = io.StringIO()
     rome = timezone(timedelta(hours=2))
-    log = logger(out, level, lambda: datetime(2026, 7, 1, 10, 0, 0, 250_000, tzinfo=rome))
+    log = create_logger(out, level, lambda: datetime(2026, 7, 1, 10, 0, 0, 250_000, tzinfo=rome))
     return log, lambda: [json.loads(line) for line in out.getvalue().splitlines()]
 
 
@@ -45,7 +45,7 @@ def test_special_characters_stay_within_their_field():
     log.info("x", text='a\n{"level": "ERROR", "message": "fake"}\x1b[31m %s {}', big="é" * 100_000)
     (line,) = lines()
     assert line["text"].startswith('a\n{"level"')
-    assert len(line["big"]) == LONGEST + 1
+    assert len(line["big"]) == MAX_FIELD_LENGTH + 1
 
 
 @pytest.mark.parametrize(
@@ -90,7 +90,7 @@ async def test_each_task_has_its_own_context():
     log, lines = make()
 
     async def one(name):
-        with about(name=name, namespace=None):
+        with log_context(name=name, namespace=None):
             await asyncio.sleep(1)
             log.info("call")
         log.info("after")
@@ -105,7 +105,7 @@ async def test_each_task_has_its_own_context():
 def test_libraries_write_to_the_same_log():
     log, lines = make()
     theirs = logging.getLogger("test_libraries_write_to_the_same_log")
-    adopt(log, [theirs.name])
+    redirect_loggers(log, [theirs.name])
     theirs.info("started")
     theirs.error("broke %s", "x")
     assert [(line["message"], line["logger"], line["level"]) for line in lines()] == [("broke x", theirs.name, "ERROR")]
@@ -123,6 +123,6 @@ def test_an_exception_has_its_traceback():
 
 def test_a_closed_log_causes_no_error():
     gone = io.StringIO()
-    log = logger(gone, "info", lambda: datetime(2026, 7, 1, tzinfo=UTC))
+    log = create_logger(gone, "info", lambda: datetime(2026, 7, 1, tzinfo=UTC))
     gone.close()
     log.info("a line for nobody")

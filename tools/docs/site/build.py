@@ -10,14 +10,14 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.pages import Page
 
 from tools.docs.site.markup import copy_commands, indent_lists, label_cells
-from tools.docs.site.navigation import expand, search_weight
-from tools.docs.site.sources import collect, foreign
+from tools.docs.site.navigation import expand_nav, search_weight
+from tools.docs.site.sources import collect_pages, find_external_urls
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
     written = {file.src_uri: file for file in files.documentation_pages()}
-    config.nav = expand(config.nav or [], written)
-    for name, text in collect(Path(config.docs_dir).resolve().parent).items():
+    config.nav = expand_nav(config.nav or [], written)
+    for name, text in collect_pages(Path(config.docs_dir).resolve().parent).items():
         if name in written:
             written[name].content_string = text
         else:
@@ -35,6 +35,6 @@ def on_page_content(html: str, **_: object) -> str:
 
 
 def on_post_page(output: str, page: Page, config: MkDocsConfig) -> str:
-    if addresses := foreign(output):
+    if addresses := find_external_urls(output):
         raise PluginError(f"{page.file.src_uri} loads {addresses[0]} from another host. Put the file into docs/")
     return output.replace('<html lang="en"', '<html lang="it"') if page.url.startswith("it/") else output

@@ -37,25 +37,25 @@ def copy_commands(html: str) -> str:
     """Makes the copy button of a block with prompts copy only the commands, without prompts and output."""
 
     def mark(block: re.Match[str]) -> str:
-        commands = _commands(unescape(re.sub("<.*?>", "", block[0])))
+        commands = _extract_commands(unescape(re.sub("<.*?>", "", block[0])))
         return block[0].replace("<code", f'<code data-copy="{escape(commands)}"', 1) if commands else block[0]
 
     return re.sub(r"<pre\b.*?</pre>", mark, html, flags=re.DOTALL)
 
 
-def _commands(text: str) -> str:
+def _extract_commands(text: str) -> str:
     commands: list[str] = []
     for line in text.splitlines():
-        if commands and _goes_on(commands[-1]):
+        if commands and _is_incomplete(commands[-1]):
             commands[-1] += f"\n{line}"
         elif line.startswith("$ "):
             commands.append(line[2:])
     return "\n".join(commands)
 
 
-def _goes_on(command: str) -> bool:
-    if here := re.search(r"<<-?\s*['\"]?(\w+)", command):
-        return not command.endswith(f"\n{here[1]}")
+def _is_incomplete(command: str) -> bool:
+    if heredoc := re.search(r"<<-?\s*['\"]?(\w+)", command):
+        return not command.endswith(f"\n{heredoc[1]}")
     try:
         shlex.split(command, comments=True)
     except ValueError:  # an open quote, or a backslash at the end

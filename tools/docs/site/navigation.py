@@ -7,14 +7,14 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 
-def expand(nav: list[Any], pages: Iterable[str]) -> list[Any]:
+def expand_nav(nav: list[Any], pages: Iterable[str]) -> list[Any]:
     """Puts each page without an entry in the place of the longest pattern that matches it."""
     entries = set(_entries(nav))
     matches: dict[str, list[str]] = {entry: [] for entry in sorted(entries) if "*" in entry}
     for page in sorted(set(pages) - entries, key=lambda name: name.removesuffix("README.md")):
         if fitting := [pattern for pattern in matches if fnmatchcase(page, pattern)]:
             matches[max(fitting, key=len)].append(page)
-    return list(_replaced(nav, matches))
+    return list(_replace_patterns(nav, matches))
 
 
 def _entries(item: Any) -> Iterator[str]:
@@ -25,15 +25,15 @@ def _entries(item: Any) -> Iterator[str]:
             yield from _entries(child)
 
 
-def _replaced(item: Any, matches: dict[str, list[str]]) -> Any:
+def _replace_patterns(item: Any, matches: dict[str, list[str]]) -> Any:
     if isinstance(item, str):
         return item
     if isinstance(item, dict):
-        return {title: _replaced(child, matches) for title, child in item.items()}
-    made: list[Any] = []
+        return {title: _replace_patterns(child, matches) for title, child in item.items()}
+    expanded: list[Any] = []
     for child in item:
-        made += matches.get(child, [child]) if isinstance(child, str) else [_replaced(child, matches)]
-    return made
+        expanded += matches.get(child, [child]) if isinstance(child, str) else [_replace_patterns(child, matches)]
+    return expanded
 
 
 def search_weight(page: str) -> float:

@@ -13,20 +13,20 @@ _CODE_OR_LINK = re.compile(r"(`+).*?\1|\]\((?P<target>[^)\s#:]+)(?P<anchor>#[^)\
 _FIRST_COMMENT = re.compile(r"\A<!--.*?-->\s*", re.DOTALL)
 
 
-def collect(root: Path) -> dict[str, str]:
+def collect_pages(root: Path) -> dict[str, str]:
     """Returns the Markdown of all pages by their names in the site."""
     pages: dict[str, str] = {}
     waiting = list((root / "docs").rglob("*.md"))
     while waiting:
         path = waiting.pop()
-        name = _name(root, path)
+        name = _page_name(root, path)
         if name.endswith(".md") and name not in pages:
-            pages[name], linked = _relinked(root, path)
+            pages[name], linked = _rewrite_links(root, path)
             waiting += linked
     return pages
 
 
-def _name(root: Path, path: Path) -> str:
+def _page_name(root: Path, path: Path) -> str:
     inside = path.is_relative_to(root / "docs")
     name = str(path.relative_to(root / "docs") if inside else "repository" / path.relative_to(root))
     if path.is_dir():
@@ -34,7 +34,7 @@ def _name(root: Path, path: Path) -> str:
     return name if path.suffix in (".md", ".svg", ".png") else f"{name}.md"
 
 
-def _markdown(root: Path, path: Path) -> str:
+def _to_markdown(root: Path, path: Path) -> str:
     if path.suffix == ".md":
         return _FIRST_COMMENT.sub("", path.read_text("utf-8"))  # MkDocs finds a title only in the first line
     head = f"---\nsearch: {{exclude: true}}\n---\n# `{path.relative_to(root)}`\n\n"
@@ -45,7 +45,7 @@ def _markdown(root: Path, path: Path) -> str:
     return f"{head}This folder of the repository contains:\n\n{''.join(lines)}"
 
 
-def _relinked(root: Path, path: Path) -> tuple[str, list[Path]]:
+def _rewrite_links(root: Path, path: Path) -> tuple[str, list[Path]]:
     """Returns a page and what it links to. A broken link stays as it is, and MkDocs reports it."""
     linked = []
 
@@ -56,11 +56,11 @@ def _relinked(root: Path, path: Path) -> tuple[str, list[Path]]:
         if not (target.exists() and target.is_relative_to(root)):
             return found[0]
         linked.append(target / "README.md" if (target / "README.md").exists() else target)
-        return f"]({os.path.relpath(_name(root, linked[-1]), Path(_name(root, path)).parent)}{found['anchor'] or ''})"
+        return f"]({os.path.relpath(_page_name(root, linked[-1]), Path(_page_name(root, path)).parent)}{found['anchor'] or ''})"
 
-    return _CODE_OR_LINK.sub(rewrite, _markdown(root, path)), linked
+    return _CODE_OR_LINK.sub(rewrite, _to_markdown(root, path)), linked
 
 
-def foreign(html: str) -> list[str]:
+def find_external_urls(html: str) -> list[str]:
     """Returns what a page would load from other hosts."""
     return re.findall(r"""<(?!a\s)\w+[^<>]*\s(?:src|href)=["']?((?:https?:)?//[^"'\s>]+)""", html)

@@ -10,10 +10,17 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from hooks.aruba.engine.act.hand_over import inherited_annotations, inherited_tag, mark_predecessor
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import MaxAge
-from hooks.aruba.engine.observe.resource_owner import believed, list_others, others_tag, own_tag, owns, reported_owner
+from hooks.aruba.engine.observe.resource_owner import (
+    creation_tag,
+    filter_credible,
+    foreign_tag,
+    list_others,
+    owns,
+    read_reported_owner,
+)
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.model.annotations import (
@@ -21,7 +28,7 @@ from hooks.aruba.model.annotations import (
     INSTALLATION,
     RESOURCE_NAME,
     RESTORED,
-    Place,
+    ResourceLocation,
     go_finalizer,
     is_copy,
     is_owner_tag,
@@ -38,132 +45,140 @@ from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.meta.times import format_time
 
 
-async def adopt(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def adopt(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Looks for rivals, records the wish, looks again, and records the resource."""
-    live, meta = ctx.observation.live, ctx.parent.metadata
+    live, meta = assessment.observation.live, assessment.parent.metadata
     assert live is not None, "only a resource that was seen can be adopted"
-    wish = mark_adopting(meta, live.id)
-    recorded = meta.annotations.get(ADOPTING) == wish[ADOPTING]
-    result, version = await _find_rival(ctx, live, ports, deadline), meta.resourceVersion
+    intent = mark_adopting(meta, live.id)
+    recorded = meta.annotations.get(ADOPTING) == intent[ADOPTING]
+    result, version = await _find_rival(assessment, live, ports, deadline), meta.resourceVersion
     if isinstance(result, Done) and not recorded and (not result.rival or result.rival_yields):
-        patched = await patch(ctx, ports, deadline, wish)
+        patched = await patch_self(assessment, ports, deadline, intent)
         if not isinstance(patched, Patched):
             return patched
         version = str(patched.raw["metadata"].get("resourceVersion", ""))
-        result = await _find_rival(ctx, live, ports, deadline)
+        result = await _find_rival(assessment, live, ports, deadline)
     if isinstance(result, KubeFailure) or result.rival_yields:
         return result
     withdraw: Mapping[str, str | None] = {ADOPTING: None} if recorded or version != meta.resourceVersion else {}
-    account = await ports.cloud.account(ctx.tenant, deadline)
+    account = await ports.cloud.account(assessment.tenant, deadline)
     if isinstance(account, Failure):
         return account
     if result.rival:
-        return await _record(ctx, withdraw, version, ports, deadline) or result
-    return await _complete(ctx, live, account, version, ports, deadline)
+        return await _patch_annotations(assessment, withdraw, version, ports, deadline) or result
+    return await _complete_adoption(assessment, live, account, version, ports, deadline)
 
 
-async def _complete(
-    ctx: Assessment, live: Live, account: str, version: str, ports: Ports, deadline: Deadline
+async def _complete_adoption(
+    assessment: Assessment, live: Live, account: str, version: str, ports: Ports, deadline: Deadline
 ) -> Outcome:
     """Records the resource on the object. In a rename, the old object learns of it first."""
-    meta = ctx.parent.metadata
-    old = ctx.move.predecessor if ctx.move.offered_id else None
-    if old is not None and (doubt := await mark_predecessor(ctx, old, ports.kube, deadline)):
-        return doubt
-    tag = own_tag(ctx, live) if old is None else inherited_tag(old)
-    final = mark_adopted(meta, live.id, Place(ctx.tenant, ctx.path or "", account), tag)
-    if str(ctx.installation):  # a restored status, which may be written at any time, names the old installation
-        final[INSTALLATION] = f"{ctx.installation} {meta.uid}"
+    meta = assessment.parent.metadata
+    old = assessment.move.predecessor if assessment.move.offered_id else None
+    if old is not None and (stale := await mark_predecessor(assessment, old, ports.kube, deadline)):
+        return stale
+    tag = creation_tag(assessment, live) if old is None else inherited_tag(old)
+    annotations = mark_adopted(meta, live.id, ResourceLocation(assessment.tenant, assessment.path or "", account), tag)
+    if str(assessment.installation):  # a restored status, which may be written at any time, names the old installation
+        annotations[INSTALLATION] = f"{assessment.installation} {meta.uid}"
     if old is not None:
-        final |= inherited_annotations(ctx, old, live)
-    elif (restored := await _is_restored_login(ctx, ports, deadline)) is True:
-        final[RESTORED] = f"true {meta.uid}"
+        annotations |= inherited_annotations(assessment, old, live)
+    elif (restored := await _is_restored_login(assessment, ports, deadline)) is True:
+        annotations[RESTORED] = f"true {meta.uid}"
     elif isinstance(restored, Failure):
         return restored
-    return await _record(ctx, final, version, ports, deadline) or Done(live, created=bool(tag))
+    return await _patch_annotations(assessment, annotations, version, ports, deadline) or Done(live, created=bool(tag))
 
 
-async def _is_restored_login(ctx: Assessment, ports: Ports, deadline: Deadline) -> bool | Failure:
+async def _is_restored_login(assessment: Assessment, ports: Ports, deadline: Deadline) -> bool | Failure:
     """Whether this is a user that comes back after the loss of a cluster, so that its Secret has the password to set.
 
     A user has no tags. With the policy `always`, the sign is that an object of another cluster created its server.
     """
-    if ctx.kind.rotation is None or ctx.kind.collection.by_name is None or ctx.kind.owner is None:
+    if assessment.kind.rotation is None or assessment.kind.collection.by_name is None or assessment.kind.owner is None:
         return False
-    if ctx.policies.restoring or ctx.policies.adoption != "always" or ctx.named_id:
-        return ctx.policies.restoring
-    [server] = ctx.references.of(ctx.kind.owner.name)
+    if assessment.policies.restoring or assessment.policies.adoption != "always" or assessment.named_id:
+        return assessment.policies.restoring
+    [server] = assessment.references.for_field(assessment.kind.owner.name)
     path, _, server_id = reference_uri(server).rpartition("/")
-    seen = await ports.cloud.get_resource(ctx.tenant, path, server_id, ctx.now - MaxAge.TO_ADOPT, deadline, proof=True)
-    if isinstance(seen, Failure):
-        return seen._replace(sent=False)
-    tags = seen.live.tags if seen.live is not None else ()
+    reading = await ports.cloud.get_resource(
+        assessment.tenant, path, server_id, assessment.now - MaxAge.TO_ADOPT, deadline, proof=True
+    )
+    if isinstance(reading, Failure):
+        return reading._replace(sent=False)
+    tags = reading.live.tags if reading.live is not None else ()
     return server.moved_from is None and any(is_owner_tag(tag) and tag != owner_tag(server.uid) for tag in tags)
 
 
-async def _record(
-    ctx: Assessment, annotations: Mapping[str, str | None], version: str, ports: Ports, deadline: Deadline
+async def _patch_annotations(
+    assessment: Assessment, annotations: Mapping[str, str | None], version: str, ports: Ports, deadline: Deadline
 ) -> Stale | KubeFailure | None:
     if not annotations:
         return None
-    patched = await patch(ctx, ports, deadline, annotations, version=version)
+    patched = await patch_self(assessment, ports, deadline, annotations, version=version)
     return None if isinstance(patched, Patched) else patched
 
 
-async def _find_rival(ctx: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Done | KubeFailure:
+async def _find_rival(assessment: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Done | KubeFailure:
     """Names another object with a better claim: one that has the resource, else the oldest that wants it."""
-    moving = bool(ctx.move.offered_id)
-    owner = None if moving else await reported_owner(ctx, live, ports.kube, deadline)
-    outside = None if moving else _outside_rival(ctx, live)
+    moving = bool(assessment.move.offered_id)
+    owner = None if moving else await read_reported_owner(assessment, live, ports.kube, deadline)
+    external = None if moving else _external_rival(assessment, live)
     if owner:
         return Done(live, rival=owner)
-    if outside and owner is not None:
-        return outside
-    others = await _claimants(ctx, live, ports, deadline)
+    if external and owner is not None:
+        return external
+    others = await _list_claimants(assessment, live, ports, deadline)
     if isinstance(others, KubeFailure):
         return others
     for other in others:
         if owns(other, live):
             return Done(live, rival=str(other))
-    if outside:
-        return outside
-    rivals = sorted((other for other in others if _wants(other, live)), key=_age)
-    if not ctx.named_id:
-        rivals = [*(other for other in others if _awaits(other, live)), *rivals]
+    if external:
+        return external
+    rivals = sorted((other for other in others if _is_adopting(other, live)), key=_age_key)
+    if not assessment.named_id:
+        rivals = [*(other for other in others if _has_go_create_pending(other, live)), *rivals]
     if not rivals:
         return Done(live)
-    meta = ctx.parent.metadata
+    meta = assessment.parent.metadata
     own_age = (format_time(meta.creationTimestamp) if meta.creationTimestamp is not None else "", meta.uid)
-    yields = _wants(rivals[0], live) and _age(rivals[0]) > own_age
+    yields = _is_adopting(rivals[0], live) and _age_key(rivals[0]) > own_age
     return Done(live, rival=str(rivals[0]), rival_yields=yields)
 
 
-async def _claimants(ctx: Assessment, live: Live, ports: Ports, deadline: Deadline) -> list[OtherObject] | KubeFailure:
+async def _list_claimants(
+    assessment: Assessment, live: Live, ports: Ports, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
     """Lists the objects that have or want the resource. Annotations count only where the resource may be adopted."""
-    others = await list_others(ctx, ports.kube, deadline)
+    others = await list_others(assessment, ports.kube, deadline)
     if isinstance(others, KubeFailure):
         return others
-    if ctx.move.offered_id and (old := ctx.move.predecessor) is not None:
+    if assessment.move.offered_id and (old := assessment.move.predecessor) is not None:
         others = [other for other in others if other.uid != old.uid]
-    found = [other for other in others if owns(other, live) or _wants(other, live) or _awaits(other, live)]
-    return await believed(ctx, found, live, ports.kube, deadline)
+    found = [
+        other
+        for other in others
+        if owns(other, live) or _is_adopting(other, live) or _has_go_create_pending(other, live)
+    ]
+    return await filter_credible(assessment, found, live, ports.kube, deadline)
 
 
-def _outside_rival(ctx: Assessment, live: Live) -> Done | None:
+def _external_rival(assessment: Assessment, live: Live) -> Done | None:
     """Names an owner that may exist elsewhere, unless the policy overrides it."""
-    foreign = others_tag(ctx, live)
-    if foreign and ctx.policies.adoption != "always":
+    foreign = foreign_tag(assessment, live)
+    if foreign and assessment.policies.adoption != "always":
         return Done(live, rival=f"an object outside this cluster (tag {foreign})", rival_unknown=True)
-    if is_copy(ctx.parent.metadata) and ctx.policies.adoption not in ("if-unowned", "always"):
+    if is_copy(assessment.parent.metadata) and assessment.policies.adoption not in ("if-unowned", "always"):
         return Done(live, rival="the object from which this manifest was copied", rival_unknown=True)
     return None
 
 
-def _wants(other: OtherObject, live: Live) -> bool:
-    return (other.recorded(ADOPTING) or "").lower() == live.id.lower() and not other.handed_over
+def _is_adopting(other: OtherObject, live: Live) -> bool:
+    return (other.recorded_value(ADOPTING) or "").lower() == live.id.lower() and not other.handed_over
 
 
-def _awaits(other: OtherObject, live: Live) -> bool:
+def _has_go_create_pending(other: OtherObject, live: Live) -> bool:
     """Whether the Go operator may have created the resource for this object without recording the ID."""
     by_go_operator = go_finalizer(other.kind.names.singular) in (other.metadata.get("finalizers") or ())
     requested = any(c.get("type") == Phase.CREATING for c in other.status.get("conditions") or ())
@@ -171,6 +186,6 @@ def _awaits(other: OtherObject, live: Live) -> bool:
     return by_go_operator and requested and not other.id and name == live.name
 
 
-def _age(other: OtherObject) -> tuple[str, str]:
+def _age_key(other: OtherObject) -> tuple[str, str]:
     """Sorts older objects first."""
     return str(other.metadata.get("creationTimestamp")), other.uid

@@ -5,65 +5,78 @@ from __future__ import annotations
 from datetime import timedelta
 
 from hooks.aruba.engine.act import requests
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import PendingChange, own_ids
+from hooks.aruba.engine.observe.diff import PendingChange, managed_ids
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.ports import Ports
-from hooks.aruba.model.sent import Sent, mark_sent, read_sent, stamp_of
+from hooks.aruba.model.sent import AttachmentRecord, mark_attachments, read_attachments, stamp_of
 from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import Patched
 
-ABOUT_THE_REQUEST = frozenset({Cause.SEMANTIC, Cause.NOT_READY, Cause.CONFLICT, Cause.GONE})
+ALREADY_APPLIED_CAUSES = frozenset({Cause.SEMANTIC, Cause.NOT_READY, Cause.CONFLICT, Cause.GONE})
 """Refusals that the cloud may give because it has already done what the request asks for."""
 
 
-async def attach(ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
+async def send_attachment(
+    assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
+) -> Outcome:
     """Sends the action; `live` is a recent reading. The first patch is also a fence against a second caller."""
-    shown, meta = ctx.observation.live, ctx.parent.metadata
-    assert shown is not None, "decide changes only a resource that is ready"
-    field, record = ctx.kind.by_name[pending.fields[0]], read_sent(meta)
-    before = as_set(field.read(shown)) & (own_ids(ctx, field) | as_set(ctx.references.ids(field)))
-    sent = Sent(before, (before | pending.add) - pending.remove, stamp_of(live))
-    earlier = record.get(field.name) if field.name in shown.assumed else None
+    observed, meta = assessment.observation.live, assessment.parent.metadata
+    assert observed is not None, "decide changes only a resource that is ready"
+    field, record = assessment.kind.by_name[pending.fields[0]], read_attachments(meta)
+    before = as_set(field.read(observed)) & (managed_ids(assessment, field) | as_set(assessment.references.ids(field)))
+    sent = AttachmentRecord(before, (before | pending.add) - pending.remove, stamp_of(live))
+    earlier = record.get(field.name) if field.name in observed.assumed else None
     earlier = earlier if earlier is not None and earlier.unsure else None
     if earlier is not None and (earlier.before, earlier.after) == (sent.before, sent.after):
         sent = earlier
-    call = requests.change_request(ctx, pending, shown)
-    fence = await patch(ctx, ports, deadline, mark_sent(meta, {**record, field.name: sent}))
+    call = requests.change_request(assessment, pending, observed)
+    fence = await patch_self(assessment, ports, deadline, mark_attachments(meta, {**record, field.name: sent}))
     if not isinstance(fence, Patched):
         return fence
-    response = await ports.cloud.write(ctx.tenant, call, deadline)
+    response = await ports.cloud.write(assessment.tenant, call, deadline)
     ids: Ids | None = sent.after
     if isinstance(response, Failure):
-        ids = await _after_failure(ctx, response, sent, earlier, ports, deadline)
+        ids = await _infer_attached_ids(assessment, response, sent, earlier, ports, deadline)
     if ids is not None:  # if this patch fails, the result stays unknown, as after a kill
         version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
-        await patch(ctx, ports, deadline, mark_sent(meta, {**record, field.name: Sent(ids, ids)}), version)
+        await patch_self(
+            assessment,
+            ports,
+            deadline,
+            mark_attachments(meta, {**record, field.name: AttachmentRecord(ids, ids)}),
+            version,
+        )
     if isinstance(response, Failure):
         return Done() if ids == sent.after else response
     return Done(response)
 
 
-async def _after_failure(
-    ctx: Assessment, failure: Failure, sent: Sent, earlier: Sent | None, ports: Ports, deadline: Deadline
+async def _infer_attached_ids(
+    assessment: Assessment,
+    failure: Failure,
+    sent: AttachmentRecord,
+    earlier: AttachmentRecord | None,
+    ports: Ports,
+    deadline: Deadline,
 ) -> Ids | None:
     """Returns the IDs that are attached after a failed request, or None if that is unknown.
 
     `earlier` is a request before this one whose result nothing shows. The refusal of this one tells it.
     """
-    if failure.sent or (earlier is not None and failure.cause not in ABOUT_THE_REQUEST):
+    if failure.sent or (earlier is not None and failure.cause not in ALREADY_APPLIED_CAUSES):
         return None
     if earlier is None and not failure.unexplained:
         return sent.before
-    path, _, resource_id = ctx.resource_path.rpartition("/")
+    path, _, resource_id = assessment.resource_path.rpartition("/")
     since = ports.clock.now() + timedelta(milliseconds=1)  # after the request, also if the clock has not moved
-    read = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
-    if isinstance(read, Failure) or read.live is None or state_of(ctx, read.live) is not StateClass.READY:
+    read = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, deadline, proof=True)
+    if isinstance(read, Failure) or read.live is None or state_of(assessment, read.live) is not StateClass.READY:
         return None  # a gateway may have repeated a request that the cloud had accepted
     if earlier is None:
         return None if sent.stamp and sent.may_have_run(read.live) else sent.before

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from hooks.aruba.engine.act.delete import AT_ONCE, TIME_TO_REPORT, has_go_finalizer, release
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch, patch_other
+from hooks.aruba.engine.act.delete import BATCH_SIZE, TIME_TO_REPORT, has_go_finalizer, release
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.read.context import Goal
-from hooks.aruba.engine.read.others import OtherObject, other_object
+from hooks.aruba.engine.read.others import OtherObject, wrap_object
 from hooks.aruba.engine.read.status import ADOPTED
 from hooks.aruba.model.annotations import (
     ATTACHMENTS,
@@ -38,16 +38,16 @@ from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.runtime.ports import KubePort
 
-SETTLES_WITHIN = timedelta(seconds=60)
+SUCCESSOR_TIMEOUT = timedelta(seconds=60)
 """How long the old object waits for the first complete pass of the new one."""
-_RECORDS = (ATTACHMENTS, ITEMS_REQUESTED, REQUESTED, REPLACED, RESTORED, SECRET_REPLACED)
+_INHERITED_ANNOTATIONS = (ATTACHMENTS, ITEMS_REQUESTED, REQUESTED, REPLACED, RESTORED, SECRET_REPLACED)
 
 
 async def mark_predecessor(
-    ctx: Assessment, old: OtherObject, kube: KubePort, deadline: Deadline
+    assessment: Assessment, old: OtherObject, kube: KubePort, deadline: Deadline
 ) -> Stale | KubeFailure | None:
     """Writes on the old object that it has handed the resource over, unless it has changed since it was read."""
-    meta = ctx.parent.metadata
+    meta = assessment.parent.metadata
     return await patch_other(old, {HANDED_OVER: f"{meta.path} {old.uid}", USED_BY: None}, {}, kube, deadline)
 
 
@@ -56,37 +56,41 @@ def inherited_tag(old: OtherObject) -> str:
     return "" if old.status.get("origin") == ADOPTED else tag_of(old.meta)
 
 
-def inherited_annotations(ctx: Assessment, old: OtherObject, live: Live) -> dict[str, str | None]:
+def inherited_annotations(assessment: Assessment, old: OtherObject, live: Live) -> dict[str, str | None]:
     """Returns the old object's records for the new one, and the cloud name, which a later restore looks for."""
-    meta, collection = ctx.parent.metadata, ctx.kind.collection
-    records: dict[str, str | None] = {name: f"{value} {meta.uid}" for name in _RECORDS if (value := old.recorded(name))}
+    meta, collection = assessment.parent.metadata, assessment.kind.collection
+    records: dict[str, str | None] = {
+        name: f"{value} {meta.uid}" for name in _INHERITED_ANNOTATIONS if (value := old.recorded_value(name))
+    }
     if overwritten := old.annotation(OVERWRITTEN_BY):
         records[OVERWRITTEN_BY] = overwritten
-    if live.name != ctx.name and not (
+    if live.name != assessment.name and not (
         collection.by_name or collection.cloud_names or RESOURCE_NAME in meta.annotations
     ):
         records[RESOURCE_NAME] = live.name
     return records
 
 
-async def hand_over(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def hand_over(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Does the old object's part. `Done.gone` says that it may be released."""
-    meta, successor = ctx.parent.metadata, ctx.move.successor
+    meta, successor = assessment.parent.metadata, assessment.move.successor
     if successor is not None and recorded_value(meta, HANDED_OVER) is None:  # `kubectl replace` has removed it
-        patched = await patch(ctx, ports, deadline, {HANDED_OVER: f"{successor.named} {meta.uid}"})
+        patched = await patch_self(assessment, ports, deadline, {HANDED_OVER: f"{successor.key} {meta.uid}"})
         return Done() if isinstance(patched, Patched) else patched
     if not meta.deleting:
-        return Done(gone=ctx.goal is Goal.RELEASE)
-    if successor is not None and not _has_settled(ctx, successor):
+        return Done(gone=assessment.goal is Goal.RELEASE)
+    if successor is not None and not _has_settled(assessment, successor):
         return Done()
-    passed_on = await _pass_on_dependents(ctx, successor, ports, deadline) if successor is not None else Done(gone=True)
-    if isinstance(passed_on, Done) and passed_on.gone and has_go_finalizer(ctx):
-        released = await release(ctx, ports, deadline)
-        return passed_on if isinstance(released, Patched) else released
-    return passed_on
+    relabeled = (
+        await _relabel_dependents(assessment, successor, ports, deadline) if successor is not None else Done(gone=True)
+    )
+    if isinstance(relabeled, Done) and relabeled.gone and has_go_finalizer(assessment):
+        released = await release(assessment, ports, deadline)
+        return relabeled if isinstance(released, Patched) else released
+    return relabeled
 
 
-def _has_settled(ctx: Assessment, successor: OtherObject) -> bool:
+def _has_settled(assessment: Assessment, successor: OtherObject) -> bool:
     """Whether the new object has the resource, is ready for its dependents, and has taken the connection Secret.
 
     Kubernetes would otherwise delete that Secret together with the old object.
@@ -94,26 +98,32 @@ def _has_settled(ctx: Assessment, successor: OtherObject) -> bool:
     ready = condition_of(successor.status, "Ready")
     settled = successor.phase == Phase.ACTIVE and ready.get("reason") != "WaitingForSecret"
     return bool(successor.id) and (
-        settled or ctx.now - (ctx.parent.metadata.deletionTimestamp or ctx.now) > SETTLES_WITHIN
+        settled or assessment.now - (assessment.parent.metadata.deletionTimestamp or assessment.now) > SUCCESSOR_TIMEOUT
     )
 
 
-async def _pass_on_dependents(ctx: Assessment, successor: OtherObject, ports: Ports, deadline: Deadline) -> Outcome:
+async def _relabel_dependents(
+    assessment: Assessment, successor: OtherObject, ports: Ports, deadline: Deadline
+) -> Outcome:
     """Points the labels of children and users to the new object, whose deletion finds them only by these labels."""
-    uid, owner_label, kube = ctx.parent.metadata.uid, f"{OWNER_LABEL}{ctx.kind.names.singular}", ports.kube
+    uid, owner_label, kube = (
+        assessment.parent.metadata.uid,
+        f"{OWNER_LABEL}{assessment.kind.names.singular}",
+        ports.kube,
+    )
     as_child: dict[str, str | None] = {owner_label: successor.uid}
     as_user: dict[str, str | None] = {user_label(uid): None, user_label(successor.uid): "true"}
-    groups = [(kind, f"{owner_label}={uid}", as_child) for kind in ctx.catalog.children(ctx.kind)]
-    groups += [(kind, f"{user_label(uid)}=true", as_user) for kind in ctx.catalog.users(ctx.kind)]
+    groups = [(kind, f"{owner_label}={uid}", as_child) for kind in assessment.catalog.children(assessment.kind)]
+    groups += [(kind, f"{user_label(uid)}=true", as_user) for kind in assessment.catalog.users(assessment.kind)]
     for kind, selector, labels in groups:
         listed = await kube.list_objects(kind.names.plural, selector, deadline)
         if isinstance(listed, KubeFailure):
             return listed
-        for start in range(0, len(listed), AT_ONCE):
+        for start in range(0, len(listed), BATCH_SIZE):
             if deadline.remaining(ports.clock.monotonic()) < TIME_TO_REPORT:
                 return Done()
-            some = [other_object(kind, raw) for raw in listed[start : start + AT_ONCE]]
-            for failure in await kube.together(patch_other(other, {}, labels, kube, deadline) for other in some):
+            batch = [wrap_object(kind, raw) for raw in listed[start : start + BATCH_SIZE]]
+            for failure in await kube.gather(patch_other(other, {}, labels, kube, deadline) for other in batch):
                 if failure is not None:
                     return failure
     return Done(gone=True)

@@ -41,15 +41,17 @@ class Done(NamedTuple):
 Outcome = Done | Patched | Stale | Failure | KubeFailure
 
 
-async def patch(
-    ctx: Assessment,
+async def patch_self(
+    assessment: Assessment,
     ports: Ports,
     deadline: Deadline,
     annotations: Mapping[str, str | None],
     version: str | None = None,
 ) -> Patched | Stale | KubeFailure:
     """Patches the object's metadata, fenced by the version in the hook call or in a later response."""
-    return await patch_metadata(ports.kube, ctx.kind.names.plural, ctx.parent, deadline, annotations, {}, version)
+    return await patch_metadata(
+        ports.kube, assessment.kind.names.plural, assessment.parent, deadline, annotations, {}, version
+    )
 
 
 async def patch_other(

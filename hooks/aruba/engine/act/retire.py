@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 
 from hooks.aruba.engine.act import requests
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.resource import DELETE_VISIBLE_AFTER
-from hooks.aruba.engine.observe.resource_owner import claimed_by_other
+from hooks.aruba.engine.observe.resource_owner import check_sole_owner
 from hooks.aruba.model.annotations import resource_name
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Put
@@ -22,57 +22,61 @@ from hooks.aruba.model.wire import Call
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import Patched
 
-_ABOUT_NAME = re.compile(r"\bname\b", re.IGNORECASE)
+_MENTIONS_NAME = re.compile(r"\bname\b", re.IGNORECASE)
 
 
-async def retire(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def delete_replaced(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Works on the oldest one. A failure never counts as sent, because that would be about the present resource."""
-    old = ctx.left_over[0]
-    outcome = await _retire(ctx, old, ports, deadline)
+    old = assessment.pending_replaced[0]
+    outcome = await _delete_if_ours(assessment, old, ports, deadline)
     if isinstance(outcome, Failure):
         return outcome._replace(text=f"cannot delete the replaced resource {old.id}: {outcome.text}", sent=False)
     return outcome
 
 
-async def _retire(ctx: Assessment, old: Replaced, ports: Ports, deadline: Deadline) -> Outcome:
-    if ctx.tenant_violations:
-        return Failure(Cause.FORBIDDEN, ctx.tenant_violations[0].text)
+async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, deadline: Deadline) -> Outcome:
+    if assessment.tenant_violations:
+        return Failure(Cause.FORBIDDEN, assessment.tenant_violations[0].text)
     now = ports.clock.now()
-    seen = await ports.cloud.get_resource(ctx.tenant, old.collection, old.id, now, deadline, proof=True)
-    if isinstance(seen, Failure):
-        return seen
-    live = seen.live
+    reading = await ports.cloud.get_resource(assessment.tenant, old.collection, old.id, now, deadline, proof=True)
+    if isinstance(reading, Failure):
+        return reading
+    live = reading.live
     if live is None and not old.deleted_at:
-        doubt = await confirm_not_found(ctx, ports.cloud, old.id, seen.started, deadline, sent=True)
-        if doubt is not None:
-            return doubt
-    if live is None or state_of(ctx, live) is StateClass.GONE or not _is_ours(ctx, old, live):
-        return await _record(ctx, Replaced(old.id), Done(gone=True), ports, deadline)
-    invisible = old.deleted_at is not None and now < old.deleted_at + DELETE_VISIBLE_AFTER
-    if invisible or state_of(ctx, live) in (StateClass.DELETING, StateClass.IN_PROGRESS):
+        failure = await confirm_not_found(assessment, ports.cloud, old.id, reading.started, deadline, sent=True)
+        if failure is not None:
+            return failure
+    if live is None or state_of(assessment, live) is StateClass.GONE or not _is_ours(assessment, old, live):
+        return await _record_replaced(assessment, Replaced(old.id), Done(gone=True), ports, deadline)
+    just_sent = old.deleted_at is not None and now < old.deleted_at + DELETE_VISIBLE_AFTER
+    if just_sent or state_of(assessment, live) in (StateClass.DELETING, StateClass.IN_PROGRESS):
         return Done()
-    if held := await claimed_by_other(ctx, live, ports.kube, deadline):
-        return held
-    response = await ports.cloud.write(ctx.tenant, requests.delete_request(ctx.kind, old.path), deadline)
+    if conflict := await check_sole_owner(assessment, live, ports.kube, deadline):
+        return conflict
+    response = await ports.cloud.write(assessment.tenant, requests.delete_request(assessment.kind, old.path), deadline)
     if isinstance(response, Failure):
         return response
-    return await _record(ctx, old._replace(deleted_at=now), Done(live), ports, deadline)
+    return await _record_replaced(assessment, old._replace(deleted_at=now), Done(live), ports, deadline)
 
 
-async def free_name(ctx: Assessment, refusal: Failure, ports: Ports, deadline: Deadline) -> Failure:
+async def rename_replaced(assessment: Assessment, refusal: Failure, ports: Ports, deadline: Deadline) -> Failure:
     """After a refused create: renames the replaced resources, in case the cloud wants names to be unique."""
-    if refusal.sent or not (refusal.cause is Cause.CONFLICT or _ABOUT_NAME.search(refusal.text)):
+    if refusal.sent or not (refusal.cause is Cause.CONFLICT or _MENTIONS_NAME.search(refusal.text)):
         return refusal
-    name, now = resource_name(ctx.parent.metadata), ports.clock.now()
-    subject = requests.Subject(ctx.kind, ctx.parent.metadata, ctx.references, created_by_us=False)
-    for old in ctx.left_over:
-        seen = await ports.cloud.get_resource(ctx.tenant, old.collection, old.id, now, deadline, proof=True)
-        if isinstance(seen, Failure):
-            return seen._replace(sent=False)
-        if (live := seen.live) is not None and live.name == name and _is_ours(ctx, old, live):
-            body = requests.put_body(subject, next(one for one in ctx.kind.changes if isinstance(one, Put)), (), live)
+    name, now = resource_name(assessment.parent.metadata), ports.clock.now()
+    subject = requests.PutSubject(
+        assessment.kind, assessment.parent.metadata, assessment.references, created_by_us=False
+    )
+    for old in assessment.pending_replaced:
+        reading = await ports.cloud.get_resource(assessment.tenant, old.collection, old.id, now, deadline, proof=True)
+        if isinstance(reading, Failure):
+            return reading._replace(sent=False)
+        if (live := reading.live) is not None and live.name == name and _is_ours(assessment, old, live):
+            body = requests.put_body(
+                subject, next(change for change in assessment.kind.changes if isinstance(change, Put)), (), live
+            )
             body["metadata"]["name"] = f"{name[:40].rstrip('-')}-{old.id[-8:]}"
-            response = await ports.cloud.write(ctx.tenant, Call("PUT", old.path, body), deadline)
+            response = await ports.cloud.write(assessment.tenant, Call("PUT", old.path, body), deadline)
             if isinstance(response, Failure):
                 return response._replace(sent=False)
             text = f"the replaced resource {old.id} had the same name, and has another one now"
@@ -80,11 +84,15 @@ async def free_name(ctx: Assessment, refusal: Failure, ports: Ports, deadline: D
     return refusal
 
 
-def _is_ours(ctx: Assessment, old: Replaced, live: Live) -> bool:
+def _is_ours(assessment: Assessment, old: Replaced, live: Live) -> bool:
     """Anybody who may edit the object can write the annotation, so the tag or the status must agree."""
-    return ctx.owner_tag in live.tags or old.proven
+    return assessment.owner_tag in live.tags or old.proven
 
 
-async def _record(ctx: Assessment, changed: Replaced, done: Done, ports: Ports, deadline: Deadline) -> Outcome:
-    patched = await patch(ctx, ports, deadline, mark_replaced(ctx.parent.metadata, ctx.previous.replaced, changed))
+async def _record_replaced(
+    assessment: Assessment, changed: Replaced, done: Done, ports: Ports, deadline: Deadline
+) -> Outcome:
+    patched = await patch_self(
+        assessment, ports, deadline, mark_replaced(assessment.parent.metadata, assessment.previous.replaced, changed)
+    )
     return done if isinstance(patched, Patched) else patched

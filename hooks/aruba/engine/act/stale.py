@@ -19,53 +19,63 @@ from hooks.meta.outcomes import KubeFailure, Stale
 from hooks.runtime.live import SchemaChanged, check_fresh
 from hooks.runtime.ports import KubePort
 
-Doubt = Stale | KubeFailure | SchemaChanged | None
+FreshnessFailure = Stale | KubeFailure | SchemaChanged | None
 
 
-async def before_reply(step: Step, ctx: Assessment, kube: KubePort, deadline: Deadline) -> Doubt:
+async def check_before_reply(
+    step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline
+) -> FreshnessFailure:
     """Checks a call whose step only reports.
 
     A reply to an old status could overwrite our own later reply, wake the next pass, and so on without end (mc §3.5).
     That an edit needs no request must hold for the live spec, which may have a newer schema.
     """
-    trusted = (ctx.shows_last_reply and not (ctx.edited and step is Step.DONE)) or at_rest(step, ctx)
-    if trusted and not ctx.keeps_changing:
+    trusted = (assessment.shows_last_reply and not (assessment.edited and step is Step.DONE)) or is_at_rest(
+        step, assessment
+    )
+    if trusted and not assessment.keeps_changing:
         return None
-    return await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=step is Step.DONE)
+    return await check_fresh(
+        kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=step is Step.DONE
+    )
 
 
-def at_rest(step: Step, ctx: Assessment) -> bool:
+def is_at_rest(step: Step, assessment: Assessment) -> bool:
     """Whether the object is Ready and stays so."""
-    ready = ctx.previous.condition("Ready")
-    same = ready.get("status") == "True" and ready.get("observedGeneration") == ctx.parent.metadata.generation
-    return step is Step.DONE and ctx.previous.phase == Phase.ACTIVE and same
+    ready = assessment.previous.condition("Ready")
+    same = ready.get("status") == "True" and ready.get("observedGeneration") == assessment.parent.metadata.generation
+    return step is Step.DONE and assessment.previous.phase == Phase.ACTIVE and same
 
 
-async def before_write(step: Step, ctx: Assessment, kube: KubePort, deadline: Deadline) -> Doubt:
+async def check_before_write(
+    step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline
+) -> FreshnessFailure:
     """Checks a call whose step writes. The object itself comes last, so that this read is the most recent."""
-    checks = [_check_reference(reference, kube, deadline) for reference in _references_in_use(step, ctx)]
-    if _follows_policies(step, ctx):
-        checks += [_check_namespace(name, used, kube, deadline) for name, used in ctx.namespaces_used]
-    for doubt in await kube.together(checks):
-        if doubt is not None:
-            return doubt
-    if step is Step.CLAIM or (step is Step.RECORD_INTENT and ctx.needs_intent):
+    checks = [_check_reference(reference, kube, deadline) for reference in _references_in_use(step, assessment)]
+    if _depends_on_policies(step, assessment):
+        checks += [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
+    for stale in await kube.gather(checks):
+        if stale is not None:
+            return stale
+    if step is Step.CLAIM or (step is Step.RECORD_INTENT and assessment.needs_intent):
         return None  # their patch compares the object: see `patch_if_fresh`
-    return await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=True)
+    return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
 
 
-async def before_output(ctx: Assessment, kube: KubePort, deadline: Deadline) -> Doubt:
+async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
     """Checks a call before anything confidential is read, or a Secret written. Any status may give a value."""
-    checks = [_check_namespace(name, used, kube, deadline) for name, used in ctx.namespaces_used]
-    used = ctx.kind.output.references if ctx.kind.output else ()
-    checks += [_check_whole(other, kube, deadline) for other in ctx.references.objects if other.field in used]
-    for doubt in await kube.together(checks):
-        if doubt is not None:
-            return doubt
-    return await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=True)
+    checks = [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
+    used = assessment.kind.output.references if assessment.kind.output else ()
+    checks += [
+        _check_spec_and_status(other, kube, deadline) for other in assessment.references.objects if other.field in used
+    ]
+    for stale in await kube.gather(checks):
+        if stale is not None:
+            return stale
+    return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
 
 
-async def _check_whole(other: OtherObject, kube: KubePort, deadline: Deadline) -> Doubt:
+async def _check_spec_and_status(other: OtherObject, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
     raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
@@ -74,22 +84,26 @@ async def _check_whole(other: OtherObject, kube: KubePort, deadline: Deadline) -
     return None if same else Stale(f"{other} has changed since")
 
 
-def _follows_policies(step: Step, ctx: Assessment) -> bool:
+def _depends_on_policies(step: Step, assessment: Assessment) -> bool:
     """Whether the step changes the cloud, or which resource the object has. A deletion has read its policies live."""
-    forgets_resource = step is Step.RECORD_INTENT and bool(ctx.previous.resource_id)
-    return ctx.goal is Goal.KEEP and (step in (Step.CREATE, Step.UPDATE, Step.RETIRE, Step.ADOPT) or forgets_resource)
+    forgets_resource = step is Step.RECORD_INTENT and bool(assessment.previous.resource_id)
+    return assessment.goal is Goal.KEEP and (
+        step in (Step.CREATE, Step.UPDATE, Step.RETIRE, Step.ADOPT) or forgets_resource
+    )
 
 
-def _references_in_use(step: Step, ctx: Assessment) -> list[OtherObject]:
+def _references_in_use(step: Step, assessment: Assessment) -> list[OtherObject]:
     """Returns the referenced objects whose IDs or tenant the request contains."""
-    existing = [reference for reference in ctx.references.objects if reference.raw is not None]
+    existing = [reference for reference in assessment.references.objects if reference.raw is not None]
     if step is Step.UPDATE:
-        in_path = [ctx.kind.parent_field(name).name for name in ctx.kind.collection.placeholders]
-        return [reference for reference in existing if reference.field in (*in_path, *ctx.diff.changes[0].fields)]
+        in_path = [assessment.kind.parent_field(name).name for name in assessment.kind.collection.placeholders]
+        return [
+            reference for reference in existing if reference.field in (*in_path, *assessment.diff.changes[0].fields)
+        ]
     return existing if step in (Step.CREATE, Step.ADOPT) else []
 
 
-async def _check_reference(reference: OtherObject, kube: KubePort, deadline: Deadline) -> Doubt:
+async def _check_reference(reference: OtherObject, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
     raw = await kube.get_shared(reference.kind.names.plural, reference.namespace, reference.name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
@@ -105,17 +119,19 @@ def _used_values(reference: OtherObject) -> Raw:
     return {**ids, **inherited, "uid": reference.uid, "deleting": reference.deleting}
 
 
-async def _check_namespace(name: str, used: Mapping[str, object] | None, kube: KubePort, deadline: Deadline) -> Doubt:
+async def _check_namespace(
+    name: str, used: Mapping[str, object] | None, kube: KubePort, deadline: Deadline
+) -> FreshnessFailure:
     raw = await kube.get_namespace(name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
-    return None if same_policies(raw, used) else Stale(f"the Namespace {name} has changed since")
+    return None if have_same_policies(raw, used) else Stale(f"the Namespace {name} has changed since")
 
 
-def same_policies(one: Mapping[str, object] | None, other: Mapping[str, object] | None) -> bool:
+def have_same_policies(first: Mapping[str, object] | None, second: Mapping[str, object] | None) -> bool:
     """Whether two readings of a Namespace lead to the same decisions."""
-    return _policies(one) == _policies(other)
+    return _policy_annotations(first) == _policy_annotations(second)
 
 
-def _policies(namespace: Mapping[str, object] | None) -> dict[str, str]:
+def _policy_annotations(namespace: Mapping[str, object] | None) -> dict[str, str]:
     return {key: value for key, value in namespace_annotations(namespace).items() if key.startswith(f"{GROUP}/")}

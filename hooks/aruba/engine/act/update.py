@@ -6,15 +6,15 @@ from collections.abc import Mapping
 from datetime import timedelta
 
 from hooks.aruba.engine.act import confidential, requests
-from hooks.aruba.engine.act.attach import attach
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.act.attach import send_attachment
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import PendingChange, compare
-from hooks.aruba.engine.observe.made import announce
+from hooks.aruba.engine.observe.diff import PendingChange, compute_diff
+from hooks.aruba.engine.observe.made import announce_items
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
-from hooks.aruba.engine.observe.preflight import held_by_other
-from hooks.aruba.engine.observe.resource_owner import Whose, claimed_by_other, whose
-from hooks.aruba.engine.observe.rotation import in_every_put, settled
+from hooks.aruba.engine.observe.preflight import check_exclusive_use
+from hooks.aruba.engine.observe.resource_owner import Ownership, check_sole_owner, ownership_of
+from hooks.aruba.engine.observe.rotation import current_fingerprint, sends_secret_in_every_put
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import SECRET_REPLACED
 from hooks.aruba.model.failure import Cause, Failure
@@ -27,92 +27,110 @@ from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import Patched, Stale
 
 
-async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def update(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Sends the first pending change.
 
     It needs a recent reading, because the resource may be another object's by now. Only an action accepts one that
     is not new, and not on a new server, which may have shown Active too early, or if only the server's next change of
     state can tell its result. A PUT also contains values that others set.
     """
-    shown, pending = ctx.observation.live, ctx.diff.changes[0]
-    assert shown is not None, "decide changes only a resource that is ready"
-    path, _, resource_id = ctx.resource_path.rpartition("/")
-    new = not isinstance(pending.change, Action) or not ctx.previous.was_active or pending.fields[0] in shown.assumed
-    since = ports.clock.now() - (timedelta() if new else MaxAge.BEFORE_ACTION)
-    now = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=new)
-    if isinstance(now, Failure):
-        return now
-    if now.live is None and (ctx.kind.collection.by_name or ctx.kind.keyed):
+    observed, pending = assessment.observation.live, assessment.diff.changes[0]
+    assert observed is not None, "decide changes only a resource that is ready"
+    path, _, resource_id = assessment.resource_path.rpartition("/")
+    needs_get = (
+        not isinstance(pending.change, Action)
+        or not assessment.previous.was_active
+        or pending.fields[0] in observed.assumed
+    )
+    since = ports.clock.now() - (timedelta() if needs_get else MaxAge.BEFORE_ACTION)
+    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, deadline, proof=needs_get)
+    if isinstance(reading, Failure):
+        return reading
+    if reading.live is None and (assessment.kind.collection.by_name or assessment.kind.keyed):
         # The request would reach a successor with the same name, or have the items of an old reading.
         return Stale("the resource has just been deleted")
-    live = now.live or shown
-    if whose(ctx, live) is Whose.OTHERS:
+    live = reading.live or observed
+    if ownership_of(assessment, live) is Ownership.OTHERS:
         return Stale("the resource has the tag of another object now")
-    if state_of(ctx, live) is not StateClass.READY:
+    if state_of(assessment, live) is not StateClass.READY:
         return Failure(Cause.NOT_READY, f"the cloud reports {live.state or 'no state'}", sent=False)
-    held = await claimed_by_other(ctx, live, ports.kube, deadline)
-    held = held or await held_by_other(ctx, pending.add, ports, deadline)
-    if held is not None:
-        return held
-    return await _send(ctx, pending, live, ports, deadline)
+    conflict = await check_sole_owner(assessment, live, ports.kube, deadline)
+    conflict = conflict or await check_exclusive_use(assessment, pending.add, ports, deadline)
+    if conflict is not None:
+        return conflict
+    return await _send_change(assessment, pending, live, ports, deadline)
 
 
-async def _send(ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
+async def _send_change(
+    assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
+) -> Outcome:
     if isinstance(pending.change, Action):
-        return await attach(ctx, pending, live, ports, deadline)
-    if isinstance(pending.change, Rotate) or in_every_put(ctx):
-        return await _with_secret(ctx, pending, live, ports, deadline)
-    if isinstance(pending.change, Put) and ctx.kind.patience:
-        return await _slow_put(ctx, pending, live, ports, deadline)
-    response = await ports.cloud.write(ctx.tenant, requests.change_request(ctx, pending, live), deadline)
+        return await send_attachment(assessment, pending, live, ports, deadline)
+    if isinstance(pending.change, Rotate) or sends_secret_in_every_put(assessment):
+        return await _send_with_secret(assessment, pending, live, ports, deadline)
+    if isinstance(pending.change, Put) and assessment.kind.patience:
+        return await _rediff_and_put(assessment, pending, live, ports, deadline)
+    response = await ports.cloud.write(assessment.tenant, requests.change_request(assessment, pending, live), deadline)
     return response if isinstance(response, Failure) else Done(response)
 
 
-async def _with_secret(
-    ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
+async def _send_with_secret(
+    assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
 ) -> Outcome:
     """Sends a request with the value of a Secret.
 
     An annotation first says that the recorded value is about to be replaced. Otherwise, after a lost reply, a Secret
     that returns to the recorded value would look like no change.
     """
-    values = await confidential.read_values(ctx, ports.kube, deadline)
+    values = await confidential.read_values(assessment, ports.kube, deadline)
     if isinstance(values, Failure):
         return values
-    call = requests.confidential_request(ctx, pending, live, values.by_path)
-    known, version = settled(ctx), values.rotated.present.version if values.rotated else ""
-    replaces = known.digest and version not in ("", known.version)
-    announced = {SECRET_REPLACED: f"{known.digest} {ctx.parent.metadata.uid}"} if replaces else {}
-    outcome = await _write_announced(ctx, call, announced, ports, deadline)
+    call = requests.confidential_request(assessment, pending, live, values.by_path)
+    current, version = current_fingerprint(assessment), values.rotated.fingerprint.version if values.rotated else ""
+    replaces = current.digest and version not in ("", current.version)
+    annotations = {SECRET_REPLACED: f"{current.digest} {assessment.parent.metadata.uid}"} if replaces else {}
+    outcome = await _annotate_and_send(assessment, call, annotations, ports, deadline)
     if isinstance(outcome, Failure):
-        return confidential.without_quotes(outcome, values.by_path.values())
-    return Done(secret=values.fingerprint(ctx)) if isinstance(outcome, Done) else outcome
+        return confidential.redact_quotes(outcome, values.by_path.values())
+    return Done(secret=values.fingerprint(assessment)) if isinstance(outcome, Done) else outcome
 
 
-async def _slow_put(ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
+async def _rediff_and_put(
+    assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
+) -> Outcome:
     """Sends a PUT that starts a long job, on a resource that the cloud changes too. So only the new reading counts."""
-    still = next((one for one in compare(ctx, live).changes if one.change == pending.change), None)
-    if still is None:
+    remaining = next(
+        (change for change in compute_diff(assessment, live).changes if change.change == pending.change), None
+    )
+    if remaining is None:
         return Done()
-    for field in ctx.kind.keyed:
-        if keyed.rows(field, ctx.kind.translated(live)) is None:
+    for field in assessment.kind.keyed:
+        if keyed.rows(field, assessment.kind.translated(live)) is None:
             text = f"the cloud does not show all of spec.{field.name}, and a request would remove what it hides"
             return Failure(Cause.NOT_READY, text, sent=False)
-    announced = announce(ctx, live) if any(field.name in still.fields for field in ctx.kind.keyed) else {}
-    return await _write_announced(ctx, requests.change_request(ctx, still, live), announced, ports, deadline)
+    annotations = (
+        announce_items(assessment, live)
+        if any(field.name in remaining.fields for field in assessment.kind.keyed)
+        else {}
+    )
+    return await _annotate_and_send(
+        assessment, requests.change_request(assessment, remaining, live), annotations, ports, deadline
+    )
 
 
-async def _write_announced(
-    ctx: Assessment, call: Call, announced: Mapping[str, str | None], ports: Ports, deadline: Deadline
+async def _annotate_and_send(
+    assessment: Assessment, call: Call, annotations: Mapping[str, str | None], ports: Ports, deadline: Deadline
 ) -> Outcome:
     """Writes the annotations, then sends the request. A clear refusal restores the annotations."""
-    fence = await patch(ctx, ports, deadline, announced) if announced else None
+    fence = await patch_self(assessment, ports, deadline, annotations) if annotations else None
     if fence is not None and not isinstance(fence, Patched):
         return fence
-    response = await ports.cloud.write(ctx.tenant, call, deadline)
+    response = await ports.cloud.write(assessment.tenant, call, deadline)
     if not isinstance(response, Failure):
         return Done(response)
     if fence is not None and not response.sent and not response.unexplained:
-        before = {name: ctx.parent.metadata.annotations.get(name) for name in announced}
-        await patch(ctx, ports, deadline, before, str(fence.raw.get("metadata", {}).get("resourceVersion", "")))
+        before = {name: assessment.parent.metadata.annotations.get(name) for name in annotations}
+        await patch_self(
+            assessment, ports, deadline, before, str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
+        )
     return response

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from hooks.aruba.engine.decide.destruction import Objection, objections
-from hooks.aruba.engine.decide.step import Situation, Step, classify, decide, find_violations
-from hooks.aruba.engine.observe.deletion_facts import Deletion, DeletionFacts
+from hooks.aruba.engine.decide.destruction import Objection, find_objections
+from hooks.aruba.engine.decide.step import Situation, Step, classify_situation, decide, find_violations
+from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionObservation
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation
@@ -43,15 +43,15 @@ class Assessment(Context):
         return self.owners.get(self.observation.live.id.lower(), "") if self.observation.live is not None else ""
 
     @property
-    def namesakes(self) -> tuple[str, ...]:
+    def name_conflicts(self) -> tuple[str, ...]:
         """Other resources of the same name, each with its object; those of the status if no lookup showed them."""
-        recorded = self.previous.namesakes
-        if self.observation.namesakes is None:
+        recorded = self.previous.name_conflicts
+        if self.observation.name_conflicts is None:
             return recorded
-        rows = sorted(self.observation.namesakes, key=lambda row: row.id)
-        return tuple(self._describe(row, recorded) for row in rows)
+        rows = sorted(self.observation.name_conflicts, key=lambda row: row.id)
+        return tuple(self._describe_conflict(row, recorded) for row in rows)
 
-    def _describe(self, row: Live, recorded: tuple[str, ...]) -> str:
+    def _describe_conflict(self, row: Live, recorded: tuple[str, ...]) -> str:
         before = next((text for text in recorded if text.partition(" ")[0] == row.id), "")
         owner = self.owners.get(row.id.lower())
         return f"{row.id} ({owner})" if owner else before or row.id
@@ -62,7 +62,7 @@ class Assessment(Context):
         return bool(self.previous.resource_id or self.diff.replaced) or self.mark is CreateMark.MISSING
 
     @property
-    def resending(self) -> bool:
+    def is_resend(self) -> bool:
         """Whether the next change is one that the cloud already accepted but does not show."""
         previous, digest = self.previous, self.diff.changes[0].digest if self.diff.changes else None
         if digest in previous.waiting_changes:
@@ -70,7 +70,7 @@ class Assessment(Context):
         return previous.change_accepted and digest == previous.last_change
 
     @property
-    def waits_to_attach(self) -> tuple[str, ...]:
+    def attach_blockers(self) -> tuple[str, ...]:
         """Why referenced objects cannot be attached to the existing resource yet, one clause each."""
         references = self.references
         return tuple(dict.fromkeys((*references.update_waits, *self.diff.waits)))
@@ -78,18 +78,18 @@ class Assessment(Context):
     @property
     def resource_path(self) -> str:
         """The cloud path of the resource that was seen, or else recorded. Raises ValueError for an invalid ID."""
-        seen = self.observation.live.id if self.observation.live is not None else ""
-        return f"{self.path}/{segment(seen or self.previous.resource_id)}"
+        observed_id = self.observation.live.id if self.observation.live is not None else ""
+        return f"{self.path}/{segment(observed_id or self.previous.resource_id)}"
 
 
 def assess(
-    ctx: Context, observation: Observation, diff: Diff, deletion: Deletion, owners: Mapping[str, str]
+    ctx: Context, observation: Observation, diff: Diff, deletion: DeletionObservation, owners: Mapping[str, str]
 ) -> Assessment:
     """Decides the next step."""
     violations = find_violations(ctx, observation, diff)
     dependents, facts = deletion
-    objected = objections(ctx, facts) if facts is not None else ()
-    situation = classify(ctx, observation, diff, violations, dependents, objected)
+    found = find_objections(ctx, facts) if facts is not None else ()
+    situation = classify_situation(ctx, observation, diff, violations, dependents, found)
     return Assessment(
         **vars(ctx),
         observation=observation,
@@ -100,5 +100,5 @@ def assess(
         decided_step=decide(situation),
         owners=owners,
         deletion_facts=facts,
-        objections=objected,
+        objections=found,
     )

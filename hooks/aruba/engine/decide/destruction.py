@@ -1,6 +1,6 @@
 """Decides whether a deletion may destroy anything (docs/design.md#deletion).
 
-`objections` is the only place for that decision. It looks at the object, at the owners above it, at the descendants
+`find_objections` is the only place for that decision. It looks at the object, at the owners above it, at the descendants
 below it, and at other objects that ask for the same resource. `act.delete` deletes a resource or a child only if the
 facts were read and no rule objects.
 """
@@ -12,26 +12,26 @@ from datetime import datetime
 from enum import IntEnum, auto
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.claims import Basis, ResourceClaim
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, requested_at
-from hooks.aruba.engine.observe.other_policies import UNPROTECT
-from hooks.aruba.engine.observe.unmanaged import Unmanaged
+from hooks.aruba.engine.observe.claims import ClaimBasis, ResourceClaim
+from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
+from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE
+from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.others import OtherObject
-from hooks.aruba.engine.read.owners import Owner
+from hooks.aruba.engine.read.owners import Ancestor
 from hooks.aruba.engine.read.policies import own_deletion_policy
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, MOVED_FROM, PROTECTION
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
-from hooks.meta.text import NAMED, some_of
+from hooks.meta.text import MAX_LISTED, list_first
 
 BLOCKED, DELAYED = "DeletionBlocked", "DeletionDelayed"
-DELAYS_BELOW_A_KEPT_OWNER = 6
+KEPT_OWNER_DELAY_FACTOR = 6
 """How many times longer a deletion waits for that of a protected or orphaned owner. A prune deletes owners last."""
 
 
-class Effect(IntEnum):
+class ObjectionEffect(IntEnum):
     """What an objection does to the deletion. If there are several, the lowest value decides."""
 
     ORPHAN = auto()
@@ -46,7 +46,7 @@ class Objection(NamedTuple):
     """Why the deletion does not destroy anything now. `text` is a clause with the cause and the next step."""
 
     text: str
-    effect: Effect = Effect.BLOCK
+    effect: ObjectionEffect = ObjectionEffect.BLOCK
     reason: str = BLOCKED
     """The reason of the condition Ready."""
     until: datetime | None = None
@@ -54,48 +54,48 @@ class Objection(NamedTuple):
     """The failed read, if the objection is that something is unknown."""
 
 
-def objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
+def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
     """Returns the objections with the strongest effect, or nothing if the deletion may continue."""
-    found = [objection for rule in RULES for objection in rule(ctx, facts)]
+    found = [objection for guard in GUARDS for objection in guard(ctx, facts)]
     strongest = min((objection.effect for objection in found), default=None)
-    return tuple(dict.fromkeys(objection for objection in found if objection.effect is strongest))[:NAMED]
+    return tuple(dict.fromkeys(objection for objection in found if objection.effect is strongest))[:MAX_LISTED]
 
 
-def _destroys(ctx: Context, facts: DeletionFacts) -> bool:
+def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:
     """Whether the deletion would destroy anything that it can still be kept from. An accepted DELETE is final."""
     return not ctx.previous.delete_accepted and (facts.deletes_resource or facts.deletes_children)
 
 
-def tenant_not_allowed(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_tenant(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """The Namespace may not use the credentials that the DELETE would need."""
     if ctx.goal is Goal.DELETE and facts.may_exist:
         yield from (Objection(violation.text) for violation in ctx.tenant_violations)
 
 
-def own_protection(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    if ctx.policies.protected and _destroys(ctx, facts):
-        yield Objection(f"this object is protected: {UNPROTECT}")
+def check_own_protection(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    if ctx.policies.protected and _would_destroy(ctx, facts):
+        yield Objection(f"this object is protected: {UNPROTECT_ADVICE}")
 
 
-def rest_of_the_commit(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_deletion_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Some tools prune before they apply, so the new object of a rename may be a moment away."""
-    until = requested_at(ctx) + ctx.settings.deletion_delay
+    until = deletion_requested_at(ctx) + ctx.settings.deletion_delay
     if facts.may_exist and not ctx.previous.delete_accepted and ctx.now < until:
-        yield Objection("a new object may still take over the resource", Effect.DELAY, DELAYED, until)
+        yield Objection("a new object may still take over the resource", ObjectionEffect.DELAY, DELAYED, until)
 
 
-def contents_of_a_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_data_of_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """A database or a key is the data of its server, so the server's policy covers it in any order of deletion.
 
     While such a deletion waits, the objects inside it wait too, such as the grants of a database.
     """
-    chain = [*(owner.object for owner in ctx.ancestors), ctx.itself]
+    chain = [*(owner.object for owner in ctx.ancestors), ctx.as_object]
     for owner, inner in zip(ctx.ancestors, chain[1:], strict=True):
-        if owner.keeps_resource and inner.deleting and _is_content(inner, owner) and _owners_count(ctx, facts):
-            yield _following(ctx, owner, inner)
+        if owner.keeps_resource and inner.deleting and _is_data_of(inner, owner) and _owner_policies_apply(ctx, facts):
+            yield _inherit_owner_policy(ctx, owner, inner)
 
 
-def contents_of_an_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_data_of_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """An owner may have been protected before somebody removed its finalizer, or edited the reference to it.
 
     The deletion of a database or key is therefore blocked. Any other deletion stays blocked only if it was waiting for
@@ -104,195 +104,205 @@ def contents_of_an_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator
     ready = ctx.previous.condition("Ready")
     was_blocked = ready.get("reason") == BLOCKED and f" {ALLOW_DELETE}=" in str(ready.get("message"))
     for owner in ctx.ancestors:
-        if not owner.known and (was_blocked or _is_content(ctx.itself, owner)) and _owners_count(ctx, facts):
+        if (
+            not owner.verified
+            and (was_blocked or _is_data_of(ctx.as_object, owner))
+            and _owner_policies_apply(ctx, facts)
+        ):
             cause = f"no object has the {owner.object.kind} that contains it, which may have been protected"
-            yield Objection(f"{cause}. {_on_purpose(ctx.itself)}")
+            yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}")
 
 
-def deleted_with_a_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_deleted_with_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Whatever is deleted together with a protected or orphaned owner shares that owner's outcome."""
     for owner in ctx.ancestors:
-        if owner.keeps_resource and owner.deleted_at is not None and _owners_count(ctx, facts):
-            yield _following(ctx, owner, ctx.itself)
+        if owner.keeps_resource and owner.deleted_at is not None and _owner_policies_apply(ctx, facts):
+            yield _inherit_owner_policy(ctx, owner, ctx.as_object)
 
 
-def kept_owner_may_follow(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_kept_owner_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Only time tells the removal of a single object from the start of a prune that will reach the owner too."""
-    until = requested_at(ctx) + DELAYS_BELOW_A_KEPT_OWNER * ctx.settings.deletion_delay
+    until = deletion_requested_at(ctx) + KEPT_OWNER_DELAY_FACTOR * ctx.settings.deletion_delay
     for owner in ctx.ancestors:
-        if owner.keeps_resource and ctx.now < until and _owners_count(ctx, facts):
+        if owner.keeps_resource and ctx.now < until and _owner_policies_apply(ctx, facts):
             text = f"{owner.object} keeps its contents if it is deleted too"
-            yield Objection(text, Effect.DELAY, DELAYED, until)
+            yield Objection(text, ObjectionEffect.DELAY, DELAYED, until)
 
 
-def _owners_count(ctx: Context, facts: DeletionFacts) -> bool:
-    return facts.may_exist and _destroys(ctx, facts) and not ctx.itself.allows_deletion
+def _owner_policies_apply(ctx: Context, facts: DeletionFacts) -> bool:
+    return facts.may_exist and _would_destroy(ctx, facts) and not ctx.as_object.allows_deletion
 
 
-def _is_content(inner: OtherObject, owner: Owner) -> bool:
+def _is_data_of(inner: OtherObject, owner: Ancestor) -> bool:
     return inner.kind.holds_data and owner.object.kind.holds_data and not inner.allows_deletion
 
 
-def _following(ctx: Context, owner: Owner, inner: OtherObject) -> Objection:
+def _inherit_owner_policy(ctx: Context, owner: Ancestor, inner: OtherObject) -> Objection:
     if owner.orphans:
-        cause = f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{owner.policies.fault_of(DELETE_POLICY)}"
-        before = f"set the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name} before you delete its object"
-        return Objection(f"{cause}. To delete such a resource on purpose, {before}", Effect.ORPHAN)
-    cause = f"it is inside {owner.object}, which is protected{owner.policies.fault_of(PROTECTION)}"
-    return Objection(f"{cause}. {_on_purpose(inner)}")
+        cause = f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{owner.policies.invalid_remark(DELETE_POLICY)}"
+        advice = f"set the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name} before you delete its object"
+        return Objection(f"{cause}. To delete such a resource on purpose, {advice}", ObjectionEffect.ORPHAN)
+    cause = f"it is inside {owner.object}, which is protected{owner.policies.invalid_remark(PROTECTION)}"
+    return Objection(f"{cause}. {_allow_delete_advice(inner)}")
 
 
-def _on_purpose(target: OtherObject) -> str:
-    place = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
+def _allow_delete_advice(target: OtherObject) -> str:
+    arguments = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
     data = " and its data" if target.kind.may_contain_data else ""
-    return (
-        f"To delete {target}{data} on purpose, run: kubectl annotate --overwrite {place} {ALLOW_DELETE}={target.name}"
-    )
+    return f"To delete {target}{data} on purpose, run: kubectl annotate --overwrite {arguments} {ALLOW_DELETE}={target.name}"
 
 
-def being_moved(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """A new object is about to take over the resource, or one around it. `orphan` waits only until the timeout."""
     if ctx.policies.deletion == "orphan" and ctx.overdue:
         return
     for claim in facts.claims:
-        if claim.basis is Basis.MOVE and not claim.target.allows_deletion:
+        if claim.basis is ClaimBasis.MOVE and not claim.target.allows_deletion:
             cause = f"{claim.claimant} is taking over the resource of {claim.target}"
             yield Objection(f"{cause}: if that does not end, follow its message, or remove {MOVED_FROM} from it")
 
 
-def asked_for_by_another(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_other_claimants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Data is not deleted while another object wants it, because that object would get an empty resource instead."""
-    for claim in facts.claims if _destroys(ctx, facts) else ():
-        consent = claim.target.allows_deletion or ctx.itself.allows_deletion
-        if claim.basis is not Basis.MOVE and claim.target.kind.may_contain_data and not consent:
-            yield Objection(f"{_explain_claim(claim)}. {_on_purpose(claim.target)}")
+    for claim in facts.claims if _would_destroy(ctx, facts) else ():
+        consent = claim.target.allows_deletion or ctx.as_object.allows_deletion
+        if claim.basis is not ClaimBasis.MOVE and claim.target.kind.may_contain_data and not consent:
+            yield Objection(f"{_explain_claim_basis(claim)}. {_allow_delete_advice(claim.target)}")
 
 
-def _explain_claim(claim: ResourceClaim) -> str:
+def _explain_claim_basis(claim: ResourceClaim) -> str:
     target, other = claim.target, claim.claimant
-    move = f"{MOVED_FROM}: {target.name if other.namespace == target.namespace else target.named}"
-    if claim.basis is Basis.PREDECESSOR:
+    move = f"{MOVED_FROM}: {target.name if other.namespace == target.namespace else target.key}"
+    if claim.basis is ClaimBasis.PREDECESSOR:
         return (
             f"{other}, from which {target} took the resource, still exists: to give the resource back, set "
             f"{DELETE_POLICY}: orphan on {target}, and then follow the message of the old object"
         )
-    if claim.basis is Basis.LATE_MOVE:
+    if claim.basis is ClaimBasis.LATE_MOVE:
         return (
             f"{other} names {target} in {MOVED_FROM}, but had created a resource of its own before: "
             f"to keep the older data, first set {PROTECTION}: 'true' on {target}, "
             f"then delete {other} and create it again"
         )
-    if claim.basis is Basis.UNRESOLVED_MOVE:
+    if claim.basis is ClaimBasis.UNRESOLVED_MOVE:
         return f"{MOVED_FROM} of {other} names no object: if it is the new name of {target}, set {move} on it"
-    how = "by its ID" if claim.basis is Basis.ID else "by its name"
-    return f"{other} asks for the resource of {target} {how}: to keep the data, set the annotation {move} on {other}"
+    basis = "by its ID" if claim.basis is ClaimBasis.ID else "by its name"
+    return f"{other} asks for the resource of {target} {basis}: to keep the data, set the annotation {move} on {other}"
 
 
-def protected_descendant(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    for below in facts.descendants:
-        if below.policies.protected:
-            yield Objection(f"{below.object} is protected{below.policies.fault_of(PROTECTION)}: {UNPROTECT}")
+def check_protected_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    for descendant in facts.descendants:
+        if descendant.policies.protected:
+            yield Objection(
+                f"{descendant.object} is protected{descendant.policies.invalid_remark(PROTECTION)}: {UNPROTECT_ADVICE}"
+            )
 
 
-def kept_descendant(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_kept_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """A resource that must stay cannot outlast the one that contains it."""
-    for below in facts.descendants:
-        if below.has_resource and below.keeps_resource and facts.deletes_resource and not below.policies.protected:
-            why = f"{DELETE_POLICY} is orphan" if below.policies.deletion == "orphan" else "it was adopted"
-            why += below.policies.fault_of(DELETE_POLICY)
-            step = f"set {DELETE_POLICY}: delete on it to delete it too"
-            yield Objection(f"the resource of {below.object} must stay, because {why}: {step}")
+    for descendant in facts.descendants:
+        if (
+            descendant.has_resource
+            and descendant.keeps_resource
+            and facts.deletes_resource
+            and not descendant.policies.protected
+        ):
+            cause = f"{DELETE_POLICY} is orphan" if descendant.policies.deletion == "orphan" else "it was adopted"
+            cause += descendant.policies.invalid_remark(DELETE_POLICY)
+            advice = f"set {DELETE_POLICY}: delete on it to delete it too"
+            yield Objection(f"the resource of {descendant.object} must stay, because {cause}: {advice}")
 
 
-def copy_of_another_team(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    for below in filter(_is_deleted, facts.descendants):
-        other = below.object
+def check_foreign_copies(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    for descendant in filter(_loses_resource, facts.descendants):
+        other = descendant.object
         if other.kind.source is not None and other.namespace != ctx.parent.metadata.namespace and not other.deleting:
             yield Objection(f"{other} is a copy in another Namespace: delete it first, if you no longer need its data")
 
 
-def descendant_would_wait(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_blocked_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """A deletion that would stop at one descendant does not begin with the others."""
-    for below in filter(_is_deleted, facts.descendants):
-        if below.outside_users:
-            users = some_of([str(user) for user in below.outside_users])
-            yield Objection(f"{below.object} is still used by {users}: delete that first, or remove the reference")
-        if below.managed_elsewhere:
-            yield Objection(f"another installation manages {below.object}: follow the message of that object")
-        elif below.policies.suspended or (below.policies.observing and not ctx.policies.observing):
-            state = "suspended" if below.policies.suspended else "only observed"
-            yield Objection(f"{below.object} is {state}: remove that annotation from it or its Namespace")
+    for descendant in filter(_loses_resource, facts.descendants):
+        if descendant.outside_users:
+            users = list_first([str(user) for user in descendant.outside_users])
+            yield Objection(f"{descendant.object} is still used by {users}: delete that first, or remove the reference")
+        if descendant.managed_elsewhere:
+            yield Objection(f"another installation manages {descendant.object}: follow the message of that object")
+        elif descendant.policies.suspended or (descendant.policies.observing and not ctx.policies.observing):
+            state = "suspended" if descendant.policies.suspended else "only observed"
+            yield Objection(f"{descendant.object} is {state}: remove that annotation from it or its Namespace")
 
 
-def _is_deleted(below: Descendant) -> bool:
-    return below.has_resource and not below.keeps_resource
+def _loses_resource(descendant: Descendant) -> bool:
+    return descendant.has_resource and not descendant.keeps_resource
 
 
-def unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """The cloud would delete databases without an object together with their server.
 
     It is said to refuse while keys exist. But that rests on one report, so no annotation skips the check for them.
     """
     for found in filter(_is_data, facts.unmanaged):
         assert found.kind is not None, "the inventory of a project is no data"
-        word, own = found.kind.collection.name, found.container.uid == ctx.parent.metadata.uid
-        subject, target = ("it", "this object") if own else (str(found.container), str(found.container))
-        step = f"set the annotation {DELETE_POLICY}: delete on {target} to delete all data in it"
+        collection, is_self = found.kind.collection.name, found.container.uid == ctx.parent.metadata.uid
+        subject, target = ("it", "this object") if is_self else (str(found.container), str(found.container))
+        advice = f"set the annotation {DELETE_POLICY}: delete on {target} to delete all data in it"
         if found.kind.collection.tag_in_name:
-            step = f"set the annotation {DELETE_POLICY}: orphan on this object to keep them"
+            advice = f"set the annotation {DELETE_POLICY}: orphan on this object to keep them"
         elif own_deletion_policy(found.container.meta) == "delete":
             continue
         if found.rows:
-            names = some_of([repr(row.get("name")) for row in found.rows])
+            names = list_first([repr(row.get("name")) for row in found.rows])
             yield Objection(
-                f"{subject} has {word} without an object ({names}): {step}", reason=f"{word.capitalize()}Exist"
+                f"{subject} has {collection} without an object ({names}): {advice}",
+                reason=f"{collection.capitalize()}Exist",
             )
         elif found.failure is not None:
             yield Objection(
-                f"cannot list the {word} of {target}: {found.failure.text}. Or {step}", failure=found.failure
+                f"cannot list the {collection} of {target}: {found.failure.text}. Or {advice}", failure=found.failure
             )
 
 
-def cloud_would_refuse(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """The cloud deletes no resource that still contains others, so the deletion would end half done.
 
     This is a prediction, so `allow-delete` skips it. A list that cannot be read counts only if data is at stake.
     """
-    if not facts.deletes_children or ctx.itself.allows_deletion:
+    if not facts.deletes_children or ctx.as_object.allows_deletion:
         return
-    anyway = f"or delete the rest now, with the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name}"
-    has_data = any(below.object.kind.holds_data for below in filter(_is_deleted, facts.descendants))
+    advice = f"or delete the rest now, with the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name}"
+    has_data = any(descendant.object.kind.holds_data for descendant in filter(_loses_resource, facts.descendants))
     for found in (found for found in facts.unmanaged if not _is_data(found)):
         if found.rows:
-            names = some_of([_describe(found, row) for row in found.rows])
-            yield Objection(f"{found.container} contains {names} without an object: delete that in the cloud, {anyway}")
+            names = list_first([_describe_row(found, row) for row in found.rows])
+            yield Objection(f"{found.container} contains {names} without an object: delete that in the cloud, {advice}")
         elif found.failure is not None and has_data:
             text = f"it is unknown what {found.container} contains: {found.failure.text}. Wait for the next attempt"
-            yield Objection(f"{text}, {anyway}", failure=found.failure)
+            yield Objection(f"{text}, {advice}", failure=found.failure)
 
 
-def _is_data(found: Unmanaged) -> bool:
+def _is_data(found: UnmanagedContents) -> bool:
     return found.kind is not None and found.kind.holds_data and found.container.kind.holds_data
 
 
-def _describe(found: Unmanaged, row: Live) -> str:
+def _describe_row(found: UnmanagedContents, row: Live) -> str:
     return f"{found.kind or row.meta('category.typology.name') or 'resource'} {row.name!r} ({unstamped(row.id)})"
 
 
-RULES = (
-    tenant_not_allowed,
-    own_protection,
-    rest_of_the_commit,
-    contents_of_a_kept_owner,
-    contents_of_an_unknown_owner,
-    deleted_with_a_kept_owner,
-    kept_owner_may_follow,
-    being_moved,
-    asked_for_by_another,
-    protected_descendant,
-    kept_descendant,
-    copy_of_another_team,
-    descendant_would_wait,
-    unmanaged_data,
-    cloud_would_refuse,
+GUARDS = (
+    check_tenant,
+    check_own_protection,
+    check_deletion_delay,
+    check_data_of_kept_owner,
+    check_data_of_unknown_owner,
+    check_deleted_with_kept_owner,
+    check_kept_owner_delay,
+    check_pending_move,
+    check_other_claimants,
+    check_protected_descendants,
+    check_kept_descendants,
+    check_foreign_copies,
+    check_blocked_descendants,
+    check_unmanaged_data,
+    check_unmanaged_contents,
 )

@@ -23,12 +23,12 @@ class FailureRule(NamedTuple):
     stalled: bool = False
     """A person must act."""
 
-    def after(self, text: str) -> str:
+    def append_advice(self, text: str) -> str:
         """Returns the text of a failure, followed by the advice."""
         return f"{text}. {self.advice}" if self.advice else text
 
 
-def in_words(seconds: float) -> str:
+def describe_duration(seconds: float) -> str:
     """Returns a rounded duration such as `5 minutes`."""
     for unit, length in (("hour", HOUR), ("minute", MINUTE), ("second", 1.0)):
         if seconds >= length:
@@ -37,7 +37,7 @@ def in_words(seconds: float) -> str:
     return "a second"
 
 
-CREATING = {
+WRITE_RULES = {
     Cause.SEMANTIC: FailureRule("ValidationFailed", HOUR, "Correct the spec", stalled=True),
     Cause.NOT_READY: FailureRule("DependencyNotReady", 5 * MINUTE),
     Cause.GONE: FailureRule("DependencyNotReady", 5 * MINUTE),
@@ -52,8 +52,8 @@ CREATING = {
     Cause.TECHNICAL: FailureRule("ApiUnreachable", 25.0),
     Cause.BUSY: FailureRule("Throttled", 10.0),
 }
-DELETING = {
-    **CREATING,
+DELETE_RULES = {
+    **WRITE_RULES,
     Cause.SEMANTIC: FailureRule("DeleteRefused", 5 * MINUTE, stalled=True),
     Cause.NOT_READY: FailureRule("DeleteRefused", 5 * MINUTE),
     Cause.CONFLICT: FailureRule("DeleteRefused", 5 * MINUTE),
@@ -61,14 +61,14 @@ DELETING = {
     Cause.HELD: FailureRule("InUse", 5 * MINUTE, "Delete these first", stalled=True),
 }
 
-LONGEST_BACKOFFS = MappingProxyType(
-    {row.reason: row.max_backoff for cause, row in CREATING.items() if cause is not Cause.BLIND}
+MAX_BACKOFF_BY_REASON = MappingProxyType(
+    {row.reason: row.max_backoff for cause, row in WRITE_RULES.items() if cause is not Cause.BLIND}
 )
 """The longest backoff that a reason in the status explains, after a failed create or change."""
 
 
 def rule_for(failure: Failure, deleting: bool) -> FailureRule:
-    rule = (DELETING if deleting else CREATING)[failure.cause]
+    rule = (DELETE_RULES if deleting else WRITE_RULES)[failure.cause]
     return rule._replace(reason=failure.reason or rule.reason, advice=failure.advice or rule.advice)
 
 
@@ -79,5 +79,5 @@ def backoff(failure: Failure, rule: FailureRule, elapsed: float, uid: str, flat:
     """
     if flat and failure.cause is Cause.SEMANTIC:
         return rule.max_backoff
-    own = requeue.backoff(elapsed, uid, rule.max_backoff)
-    return max(own, failure.retry_after) if failure.retry_after else own
+    delay = requeue.backoff(elapsed, uid, rule.max_backoff)
+    return max(delay, failure.retry_after) if failure.retry_after else delay

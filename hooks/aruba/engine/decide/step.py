@@ -10,11 +10,11 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide import failures
-from hooks.aruba.engine.decide.destruction import Effect, Objection
+from hooks.aruba.engine.decide.destruction import Objection, ObjectionEffect
 from hooks.aruba.engine.observe.dependents import Dependents, DependentState
 from hooks.aruba.engine.observe.diff import Diff, DiffKind, PendingChange
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.rotation import unconfirmed_secret
+from hooks.aruba.engine.observe.rotation import check_secret_confirmed
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import Violation, check_create, check_values
@@ -98,7 +98,7 @@ class Situation(NamedTuple):
     replacement: Replacement = Replacement.NONE
 
 
-PRESENT = frozenset(
+PRESENT_STATES = frozenset(
     {
         ResourceState.IN_PROGRESS,
         ResourceState.READY,
@@ -110,124 +110,131 @@ PRESENT = frozenset(
 """The resource exists and is this object's."""
 
 
-def decide(s: Situation) -> Step:
+def decide(state: Situation) -> Step:
     """Returns the next step."""
-    if s.goal is Goal.RELEASE:
+    if state.goal is Goal.RELEASE:
         return Step.RELEASE
-    if s.goal is Goal.KEEP:
-        return _keep(s)
-    return _delete(s) if s.goal is Goal.DELETE else _orphan(s)
+    if state.goal is Goal.KEEP:
+        return _decide_keep(state)
+    return _decide_delete(state) if state.goal is Goal.DELETE else _decide_orphan(state)
 
 
-def _keep(s: Situation) -> Step:
-    if not s.claimed:
+def _decide_keep(state: Situation) -> Step:
+    if not state.claimed:
         return Step.CLAIM
-    if s.references is ReferenceState.INVALID or s.resource in (ResourceState.NOT_OURS, ResourceState.AMBIGUOUS):
+    if state.references is ReferenceState.INVALID or state.resource in (
+        ResourceState.NOT_OURS,
+        ResourceState.AMBIGUOUS,
+    ):
         return Step.BLOCKED
-    if s.resource is ResourceState.ADOPTABLE:
-        return Step.ADOPT if s.references is ReferenceState.READY else Step.WAIT
-    if s.resource in PRESENT:
-        return _keep_existing(s)
-    if s.resource is ResourceState.GONE:
-        return _keep_missing(s)
-    if s.history is History.NEW and s.references is ReferenceState.READY and s.mark is not CreateMark.RECENT:
+    if state.resource is ResourceState.ADOPTABLE:
+        return Step.ADOPT if state.references is ReferenceState.READY else Step.WAIT
+    if state.resource in PRESENT_STATES:
+        return _decide_existing(state)
+    if state.resource is ResourceState.GONE:
+        return _decide_missing(state)
+    if (
+        state.history is History.NEW
+        and state.references is ReferenceState.READY
+        and state.mark is not CreateMark.RECENT
+    ):
         return Step.RECORD_INTENT
-    return Step.RESTORE_MARK if _mark_lost(s) and s.resource is ResourceState.NOT_FOUND else Step.WAIT
+    return Step.RESTORE_MARK if _is_mark_lost(state) and state.resource is ResourceState.NOT_FOUND else Step.WAIT
 
 
-def _keep_existing(s: Situation) -> Step:
+def _decide_existing(state: Situation) -> Step:
     """Only a resource that is ready can be changed."""
-    if s.resource is not ResourceState.READY:
+    if state.resource is not ResourceState.READY:
         return Step.WAIT
-    if s.replacement is Replacement.DUE:
+    if state.replacement is Replacement.DUE:
         return Step.RECORD_INTENT
-    if s.replacement is Replacement.LEFT_OVER:
-        return Step.RETIRE if s.due else Step.WAIT
-    if s.diff not in (DiffKind.PENDING, DiffKind.BOTH):
+    if state.replacement is Replacement.LEFT_OVER:
+        return Step.RETIRE if state.due else Step.WAIT
+    if state.diff not in (DiffKind.PENDING, DiffKind.BOTH):
         return Step.DONE
-    return Step.UPDATE if s.due else Step.WAIT
+    return Step.UPDATE if state.due else Step.WAIT
 
 
-def _keep_missing(s: Situation) -> Step:
+def _decide_missing(state: Situation) -> Step:
     """Creates the resource once no earlier request can still be in flight."""
-    if s.history in (History.ADOPTED, History.DELETED):
+    if state.history in (History.ADOPTED, History.DELETED):
         return Step.RECORD_INTENT
-    if s.history in (History.CREATED, History.CONFIRMED):
-        if not _absence_counts(s):
+    if state.history in (History.CREATED, History.CONFIRMED):
+        if not _is_absence_trusted(state):
             return Step.WAIT
-        return Step.RECORD_INTENT if s.recreates_lost else Step.BLOCKED
-    if _mark_lost(s):
+        return Step.RECORD_INTENT if state.recreates_lost else Step.BLOCKED
+    if _is_mark_lost(state):
         return Step.RESTORE_MARK
-    if s.history is History.INVALID:
+    if state.history is History.INVALID:
         return Step.BLOCKED
-    if s.references is ReferenceState.WAITING:
+    if state.references is ReferenceState.WAITING:
         return Step.WAIT
-    if s.history is History.NEW and s.mark is not CreateMark.RECENT:
+    if state.history is History.NEW and state.mark is not CreateMark.RECENT:
         return Step.RECORD_INTENT
-    return Step.CREATE if s.mark is not CreateMark.RECENT and s.due else Step.WAIT
+    return Step.CREATE if state.mark is not CreateMark.RECENT and state.due else Step.WAIT
 
 
-def _delete(s: Situation) -> Step:
+def _decide_delete(state: Situation) -> Step:
     """The order of a deletion: no users outside, children, the resource, the proof that it is gone, the finalizer."""
-    if s.history is History.DELETED:
+    if state.history is History.DELETED:
         return Step.RELEASE
-    if s.dependents in (DependentState.UNKNOWN, DependentState.PROTECTED):
+    if state.dependents in (DependentState.UNKNOWN, DependentState.PROTECTED):
         return Step.WAIT
-    if s.dependents is DependentState.ORPHANED:
+    if state.dependents is DependentState.ORPHANED:
         return Step.ORPHAN
-    if s.dependents is DependentState.CHILDREN:
-        return Step.WAIT if s.resource is ResourceState.AMBIGUOUS else Step.DELETE_CHILDREN
-    if s.replacement is Replacement.LEFT_OVER:
-        return Step.RETIRE if s.due else Step.WAIT
-    return _delete_resource(s)
+    if state.dependents is DependentState.CHILDREN:
+        return Step.WAIT if state.resource is ResourceState.AMBIGUOUS else Step.DELETE_CHILDREN
+    if state.replacement is Replacement.LEFT_OVER:
+        return Step.RETIRE if state.due else Step.WAIT
+    return _decide_resource_delete(state)
 
 
-def _delete_resource(s: Situation) -> Step:
-    if s.resource is ResourceState.ADOPTABLE:
+def _decide_resource_delete(state: Situation) -> Step:
+    if state.resource is ResourceState.ADOPTABLE:
         return Step.ADOPT
-    if s.resource is ResourceState.NOT_OURS:
+    if state.resource is ResourceState.NOT_OURS:
         return Step.RELEASE
-    if s.resource is ResourceState.GONE:
-        return _confirm_deleted(s)
-    exists = s.resource in (ResourceState.READY, ResourceState.FAILED, ResourceState.UNKNOWN)
-    stuck = s.resource is ResourceState.IN_PROGRESS and s.overdue
-    if (exists or stuck) and s.dependents is DependentState.NONE and s.due:
+    if state.resource is ResourceState.GONE:
+        return _decide_gone(state)
+    exists = state.resource in (ResourceState.READY, ResourceState.FAILED, ResourceState.UNKNOWN)
+    stuck = state.resource is ResourceState.IN_PROGRESS and state.overdue
+    if (exists or stuck) and state.dependents is DependentState.NONE and state.due:
         return Step.DELETE
-    return Step.RESTORE_MARK if _mark_lost(s) and s.resource is ResourceState.NOT_FOUND else Step.WAIT
+    return Step.RESTORE_MARK if _is_mark_lost(state) and state.resource is ResourceState.NOT_FOUND else Step.WAIT
 
 
-def _orphan(s: Situation) -> Step:
+def _decide_orphan(state: Situation) -> Step:
     """Deletes the children in Kubernetes and releases the object. The cloud is not needed."""
-    if s.dependents in (DependentState.UNKNOWN, DependentState.PROTECTED):
+    if state.dependents in (DependentState.UNKNOWN, DependentState.PROTECTED):
         return Step.WAIT
-    if s.dependents is DependentState.ORPHANED:
+    if state.dependents is DependentState.ORPHANED:
         return Step.ORPHAN
-    return Step.DELETE_CHILDREN if s.dependents is DependentState.CHILDREN else Step.RELEASE
+    return Step.DELETE_CHILDREN if state.dependents is DependentState.CHILDREN else Step.RELEASE
 
 
-def _confirm_deleted(s: Situation) -> Step:
-    if s.history in (History.CREATED, History.ADOPTED, History.CONFIRMED):
-        return Step.DONE if _absence_counts(s) else Step.WAIT
-    if _mark_lost(s):
+def _decide_gone(state: Situation) -> Step:
+    if state.history in (History.CREATED, History.ADOPTED, History.CONFIRMED):
+        return Step.DONE if _is_absence_trusted(state) else Step.WAIT
+    if _is_mark_lost(state):
         return Step.RESTORE_MARK
-    return Step.WAIT if s.mark is CreateMark.RECENT else Step.DONE
+    return Step.WAIT if state.mark is CreateMark.RECENT else Step.DONE
 
 
-def _mark_lost(s: Situation) -> bool:
+def _is_mark_lost(state: Situation) -> bool:
     """Whether the mark is missing although an intent was recorded: somebody replaced the metadata."""
-    return s.mark is CreateMark.MISSING and s.history is not History.NEW
+    return state.mark is CreateMark.MISSING and state.history is not History.NEW
 
 
-def _absence_counts(s: Situation) -> bool:
+def _is_absence_trusted(state: Situation) -> bool:
     """Whether a lookup that does not find the recorded resource counts.
 
     The cloud may show a new resource late, or not everywhere yet. If no lookup has shown it, the operator looks for it
     until the timeout of the phase, because the cloud gave its ID.
     """
-    return s.overdue if s.history is History.CREATED else s.mark is not CreateMark.RECENT
+    return state.overdue if state.history is History.CREATED else state.mark is not CreateMark.RECENT
 
 
-REACHES_CLOUD = frozenset(
+CLOUD_CHANGING_STEPS = frozenset(
     {Step.RECORD_INTENT, Step.CREATE, Step.UPDATE, Step.RETIRE, Step.DELETE, Step.DELETE_CHILDREN, Step.RESTORE_MARK}
 )
 """Steps that change the cloud, or that lead to a change: deleted children have resources too."""
@@ -248,27 +255,27 @@ def apply_mode(step: Step, ctx: Context) -> Step:
     if ctx.policies.suspended:
         return Step.SUSPEND
     adopts_by_name = step is Step.ADOPT and not ctx.named_id
-    held_back = step in REACHES_CLOUD or step is Step.ORPHAN or adopts_by_name
-    return Step.DRY_RUN if ctx.policies.observing and held_back else step
+    forbidden = step in CLOUD_CHANGING_STEPS or step is Step.ORPHAN or adopts_by_name
+    return Step.DRY_RUN if ctx.policies.observing and forbidden else step
 
 
 def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple[Violation, ...]:
     """Returns the rules that forbid the next step. Rules about values count only if the next request contains them."""
     found = ctx.violations
-    if ctx.create_violations and observation.state not in (*PRESENT, ResourceState.ADOPTABLE):
+    if ctx.create_violations and observation.state not in (*PRESENT_STATES, ResourceState.ADOPTABLE):
         found += ctx.create_violations
     if diff.replaced:
-        found += check_create(ctx.kind, ctx.parent, ctx.references) + ctx.ended
+        found += check_create(ctx.kind, ctx.parent, ctx.references) + ctx.expiry_violations
     elif diff.changes:
-        found += check_values(ctx.kind, ctx.references, diff.changes[0].fields) + unconfirmed_secret(ctx)
+        found += check_values(ctx.kind, ctx.references, diff.changes[0].fields) + check_secret_confirmed(ctx)
     return found
 
 
-LONGEST_BACKOFF = 300.0
+MAX_RESEND_BACKOFF = 300.0
 """Seconds after which the operator, at the latest, repeats an accepted request that had no effect."""
 
 
-def _due(ctx: Context, observation: Observation, changes: tuple[PendingChange, ...]) -> bool:
+def _is_request_due(ctx: Context, observation: Observation, changes: tuple[PendingChange, ...]) -> bool:
     """Whether the next request may be sent.
 
     A backoff applies to the change that caused it; another change is sent at once. After an edit a rejected change is
@@ -284,19 +291,19 @@ def _due(ctx: Context, observation: Observation, changes: tuple[PendingChange, .
     if first.digest != ctx.previous.last_change:
         return True
     ignored = isinstance(first.change, Put) and set(first.fields) <= set(first.change.doubtful)
-    return not (ignored and ctx.previous.change_accepted) and (ctx.backoff_over or not _still_reported(ctx))
+    return not (ignored and ctx.previous.change_accepted) and (ctx.backoff_over or not _is_backoff_current(ctx))
 
 
-def _still_reported(ctx: Context) -> bool:
+def _is_backoff_current(ctx: Context) -> bool:
     """Whether the reason in the status allows a backoff this long. If not, it belongs to an earlier failure."""
     reason = str(ctx.previous.condition("Ready").get("reason"))
     changing = reason in (Phase.UPDATING, Phase.WAITING, "Timeout")
-    longest = failures.LONGEST_BACKOFFS.get(reason, LONGEST_BACKOFF if changing else 0.0)
-    left = (ctx.previous.next_attempt or ctx.now) - ctx.now
-    return left.total_seconds() <= 1.2 * longest + 1
+    max_backoff = failures.MAX_BACKOFF_BY_REASON.get(reason, MAX_RESEND_BACKOFF if changing else 0.0)
+    remaining = (ctx.previous.next_attempt or ctx.now) - ctx.now
+    return remaining.total_seconds() <= 1.2 * max_backoff + 1
 
 
-def classify(
+def classify_situation(
     ctx: Context,
     observation: Observation,
     diff: Diff,
@@ -308,27 +315,27 @@ def classify(
     waits = ReferenceState.WAITING if ctx.references.waits else ReferenceState.READY
     return Situation(
         goal=ctx.goal,
-        claimed=ctx.claim.complete,
+        claimed=ctx.metadata_patch.is_empty,
         references=ReferenceState.INVALID if violations or diff.wrong_parents else waits,
         resource=observation.state,
         mark=ctx.mark,
         diff=diff.kind,
         dependents=_dependent_state(dependents, objections),
         history=ctx.history,
-        due=ctx.retry_due if ctx.left_over else _due(ctx, observation, diff.changes),
+        due=ctx.retry_due if ctx.pending_replaced else _is_request_due(ctx, observation, diff.changes),
         overdue=ctx.overdue,
         recreates_lost=ctx.recreates_lost,
-        replacement=_replacement(ctx, diff),
+        replacement=_replacement_state(ctx, diff),
     )
 
 
 def _dependent_state(dependents: Dependents, objections: tuple[Objection, ...]) -> DependentState:
     if not objections:
         return dependents.state
-    return DependentState.ORPHANED if objections[0].effect is Effect.ORPHAN else DependentState.PROTECTED
+    return DependentState.ORPHANED if objections[0].effect is ObjectionEffect.ORPHAN else DependentState.PROTECTED
 
 
-def _replacement(ctx: Context, diff: Diff) -> Replacement:
+def _replacement_state(ctx: Context, diff: Diff) -> Replacement:
     if diff.replaced and ctx.goal is Goal.KEEP:
         return Replacement.DUE
-    return Replacement.LEFT_OVER if ctx.left_over else Replacement.NONE
+    return Replacement.LEFT_OVER if ctx.pending_replaced else Replacement.NONE

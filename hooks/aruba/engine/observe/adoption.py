@@ -5,10 +5,10 @@ The operator adopts nothing on its own: an annotation names the ID, or a policy 
 
 from __future__ import annotations
 
-from hooks.aruba.engine.observe.adoption_scope import may_adopt, not_allowed
+from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
-from hooks.aruba.engine.observe.resource_owner import of_another_source, others_tag
+from hooks.aruba.engine.observe.resource_owner import foreign_tag, has_other_source
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark, is_owner_tag
@@ -27,7 +27,9 @@ def _may_have_owner(live: Live) -> bool:
     return not live.tags or any(map(is_owner_tag, live.tags))
 
 
-async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def find_by_annotation(
+    ctx: Context, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline
+) -> Observation:
     """Looks up the resource that the annotation resource-id names.
 
     A new reading must confirm that the resource is missing, or that it carries an owner tag.
@@ -35,27 +37,27 @@ async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort
     if not is_id(resource_id):
         return _no_such_resource(ctx, resource_id, path)
     since = ctx.now - MaxAge.TO_ADOPT
-    seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
-    if not isinstance(seen, Failure) and (seen.live is None or _may_have_owner(seen.live)):
+    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    if not isinstance(reading, Failure) and (reading.live is None or _may_have_owner(reading.live)):
         since = ctx.now - MaxAge.TO_CONFIRM
-        seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
-    if isinstance(seen, Failure):
-        return Observation(ResourceState.UNREACHABLE, failure=seen)
-    if seen.live is not None and seen.live.is_mirror:
+        reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
+    if isinstance(reading, Failure):
+        return Observation(ResourceState.UNREACHABLE, failure=reading)
+    if reading.live is not None and reading.live.is_mirror:
         text = f"the annotation {RESOURCE_ID} names the mirror of a {ctx.kind}: adopt the original, in the other VPC"
         refused = Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))
-        return refused if may_adopt(ctx, resource_id) else not_allowed(ctx)
-    if seen.live is None or state_of(ctx, seen.live) is StateClass.GONE:
-        doubt = await confirm_not_found(ctx, cloud, resource_id, seen.started, deadline)
-        if doubt is not None:
-            return Observation(ResourceState.UNREACHABLE, failure=doubt)
+        return refused if may_adopt(ctx, resource_id) else refuse_adoption(ctx)
+    if reading.live is None or state_of(ctx, reading.live) is StateClass.GONE:
+        failure = await confirm_not_found(ctx, cloud, resource_id, reading.started, deadline)
+        if failure is not None:
+            return Observation(ResourceState.UNREACHABLE, failure=failure)
         return _no_such_resource(ctx, resource_id, path)
-    if state_of(ctx, seen.live) is StateClass.DELETING:
+    if state_of(ctx, reading.live) is StateClass.DELETING:
         return Observation(ResourceState.DELETING)
-    return Observation(ResourceState.ADOPTABLE, seen.live)
+    return Observation(ResourceState.ADOPTABLE, reading.live)
 
 
-def may_adopt_instead(ctx: Context) -> bool:
+def may_only_adopt(ctx: Context) -> bool:
     """Whether a spec that no create would accept may still adopt by name. A user needs no password for that."""
     unsent = not ctx.previous.resource_id and ctx.mark in (CreateMark.MISSING, CreateMark.INTENT)
     only_create = bool(ctx.create_violations) and not (ctx.violations or ctx.references.waits)
@@ -63,47 +65,47 @@ def may_adopt_instead(ctx: Context) -> bool:
     return only_create and unsent and allowed and ctx.goal is Goal.KEEP and ctx.move.predecessor is None
 
 
-async def find_namesake(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
     """Looks for a resource to adopt by name. Without one, the rules for a create are reported."""
     listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_ADOPT, deadline, proof=False)
-    rows = () if isinstance(listing, Failure) else listing.about(ctx.name)
+    rows = () if isinstance(listing, Failure) else listing.matching(ctx.name)
     named = [row for row in rows if row.name == ctx.name and not ctx.previous.is_replaced(row.id)]
-    found = judge_namesakes(ctx, [row for row in named if state_of(ctx, row) is not StateClass.GONE])
+    found = resolve_name_conflicts(ctx, [row for row in named if state_of(ctx, row) is not StateClass.GONE])
     return found if found.state is ResourceState.ADOPTABLE else Observation(ResourceState.NOT_CHECKED)
 
 
 def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
     if not may_adopt(ctx, resource_id):  # the same answer as for an ID that exists
-        return not_allowed(ctx)
+        return refuse_adoption(ctx)
     text = (
         f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: correct or remove the annotation {RESOURCE_ID}"
     )
     return Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))
 
 
-def judge_namesakes(ctx: Context, rows: list[Live], by_go_operator: bool = False) -> Observation:
+def resolve_name_conflicts(ctx: Context, rows: list[Live], by_go_operator: bool = False) -> Observation:
     """Decides what resources of the same name mean for an object that has none yet.
 
     They belong to somebody else unless a policy allows adoption. `by_go_operator`: the Go operator requested a resource
     and was stopped before it recorded the ID, so an untagged one is adopted. One that is being deleted is waited for.
     """
-    staying = [row for row in rows if state_of(ctx, row) is not StateClass.DELETING]
-    if not staying:
+    active = [row for row in rows if state_of(ctx, row) is not StateClass.DELETING]
+    if not active:
         return Observation(ResourceState.DELETING)
-    if all(of_another_source(ctx, row) for row in staying):
-        return Observation(ResourceState.NOT_OURS, staying[0])
-    staying = [row for row in staying if not of_another_source(ctx, row)]
+    if all(has_other_source(ctx, row) for row in active):
+        return Observation(ResourceState.NOT_OURS, active[0])
+    active = [row for row in active if not has_other_source(ctx, row)]
     policy = "if-unowned" if by_go_operator else ctx.policies.adoption
-    free = [row for row in staying if policy == "always" or not others_tag(ctx, row)]
-    if policy not in ("if-unowned", "always") or not free:
-        return Observation(ResourceState.NOT_OURS, staying[0])
-    if len(staying) > 1:  # a deletion cannot ask which one is meant: it leaves them all
-        several = ResourceState.AMBIGUOUS if ctx.goal is Goal.KEEP else ResourceState.NOT_OURS
-        return Observation(several, staying[0], candidates=tuple(row.id for row in staying))
-    return Observation(ResourceState.ADOPTABLE, staying[0])
+    unowned = [row for row in active if policy == "always" or not foreign_tag(ctx, row)]
+    if policy not in ("if-unowned", "always") or not unowned:
+        return Observation(ResourceState.NOT_OURS, active[0])
+    if len(active) > 1:  # a deletion cannot ask which one is meant: it leaves them all
+        state = ResourceState.AMBIGUOUS if ctx.goal is Goal.KEEP else ResourceState.NOT_OURS
+        return Observation(state, active[0], candidates=tuple(row.id for row in active))
+    return Observation(ResourceState.ADOPTABLE, active[0])
 
 
-def missing_in_restore(ctx: Context) -> Observation | None:
+def refuse_empty_restore(ctx: Context) -> Observation | None:
     """Before a create: refuses to make an empty resource during a restore. It would hide that the data is elsewhere."""
     if not ctx.policies.restoring or not ctx.kind.may_contain_data:
         return None

@@ -7,7 +7,7 @@ lookup is checked, with the two proofs that the author cannot write: the ID in t
 from __future__ import annotations
 
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.resource_owner import from_lost_request
+from hooks.aruba.engine.observe.resource_owner import is_from_lost_request
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED
@@ -16,7 +16,7 @@ from hooks.aruba.model.annotations import CREATED_ID, DELETE_POLICY, MOVED_FROM,
 from hooks.aruba.model.live import Live
 
 
-def within_scope(ctx: Context, found: Observation) -> Observation:
+def restrict_to_scope(ctx: Context, found: Observation) -> Observation:
     """Removes the resources that the object may not have, so that no step uses them and no message has their IDs."""
     live = found.live
     if live is None:
@@ -28,11 +28,12 @@ def within_scope(ctx: Context, found: Observation) -> Observation:
         or may_adopt(ctx, live.id)
     ):
         return found._replace(
-            candidates=tuple(one for one in found.candidates if one == live.id or may_adopt(ctx, one)),
-            namesakes=found.namesakes and tuple(row for row in found.namesakes if may_adopt(ctx, row.id)),
+            candidates=tuple(item for item in found.candidates if item == live.id or may_adopt(ctx, item)),
+            name_conflicts=found.name_conflicts
+            and tuple(row for row in found.name_conflicts if may_adopt(ctx, row.id)),
         )
     if found.violation is None:
-        return not_allowed(ctx)
+        return refuse_adoption(ctx)
     text = found.violation.text.replace(live.id, "ID not shown")
     return Observation(found.state, violation=found.violation._replace(text=text))
 
@@ -59,26 +60,29 @@ def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
     """Without tags, the proof is the right to refer to the parent. Only then does the status get the parent's ID."""
     if ctx.kind.collection.by_name is None:
         return False
-    adopts = found.state is ResourceState.ADOPTABLE and not from_lost_request(ctx, live)
+    adopts = found.state is ResourceState.ADOPTABLE and not is_from_lost_request(ctx, live)
     refused = any(violation.reason == NOT_PERMITTED for violation in ctx.violations)
     return not adopts and (not refused or recorded_parents(ctx.kind, ctx.previous) is not None)
 
 
-def not_allowed(ctx: Context) -> Observation:
+def refuse_adoption(ctx: Context) -> Observation:
     """Returns the refusal, which says nothing about the resource."""
     namespace = ctx.parent.metadata.namespace
     if ctx.previous.resource_id not in ("", ctx.previous.id_of("resourceID")):
-        what, step = f"the annotation {CREATED_ID} names a resource without this object's tag", "remove the annotation"
+        cause, advice = (
+            f"the annotation {CREATED_ID} names a resource without this object's tag",
+            "remove the annotation",
+        )
     elif ctx.named_id or ctx.move.offered_id:
         annotation = MOVED_FROM if ctx.move.offered_id else RESOURCE_ID
-        what, step = f"the annotation {annotation} asks for an existing resource", "remove the annotation"
+        cause, advice = f"the annotation {annotation} asks for an existing resource", "remove the annotation"
     elif ctx.kind.collection.cloud_names:
-        what = "a resource without tags may be this object's"
-        step = f"set {DELETE_POLICY}: orphan and delete the object"
+        cause = "a resource without tags may be this object's"
+        advice = f"set {DELETE_POLICY}: orphan and delete the object"
     else:
-        what = "a resource with this name already exists"
-        step = f"choose another metadata.name or set the annotation {RESOURCE_NAME}"
-        step = f"change spec.{by_name.field}" if (by_name := ctx.kind.collection.by_name) else step
+        cause = "a resource with this name already exists"
+        advice = f"choose another metadata.name or set the annotation {RESOURCE_NAME}"
+        advice = f"change spec.{by_name.field}" if (by_name := ctx.kind.collection.by_name) else advice
     project = ctx.kind.collection.ids(ctx.path or "").get("project", "PROJECT_ID")
     allow = (
         f"add the ID of the project to the annotation {ADOPTION_GRANTS} of the Namespace "
@@ -90,7 +94,7 @@ def not_allowed(ctx: Context) -> Observation:
         not ctx.move.predecessor
     )
     text = (
-        f"{what}, and Namespace {namespace} may not adopt it. {rename}To adopt it, ask a cluster administrator to "
-        f"{allow}. Only for a new, empty resource, {step}"
+        f"{cause}, and Namespace {namespace} may not adopt it. {rename}To adopt it, ask a cluster administrator to "
+        f"{allow}. Only for a new, empty resource, {advice}"
     )
     return Observation(ResourceState.NOT_OURS, violation=Violation("AdoptionMustBeAllowed", text, "AdoptionNotAllowed"))

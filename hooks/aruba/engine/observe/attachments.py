@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.diff import own_ids
+from hooks.aruba.engine.observe.diff import managed_ids
 from hooks.aruba.engine.observe.observation import Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.context import Context, Goal
@@ -20,128 +20,133 @@ from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Ids, Live, in_use, users
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
-from hooks.aruba.model.sent import read_sent
+from hooks.aruba.model.sent import read_attachments
 from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
 
 
-class Attached(NamedTuple):
+class AttachedIds(NamedTuple):
     """The IDs of one field; `assumed` if the cloud did not confirm them."""
 
     ids: Ids
     assumed: bool = True
 
 
-async def with_attachments(ctx: Context, seen: Observation, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def observe_attachments(
+    ctx: Context, observation: Observation, cloud: CloudPort, deadline: Deadline
+) -> Observation:
     """Adds to the resource the attachments that its response does not show."""
-    live = seen.live
+    live = observation.live
     if live is None or not ctx.kind.attachments:
-        return seen
+        return observation
     hidden = [field for field in ctx.kind.attachments if field.read(live) is None]
-    found = {field.name: Attached(_last_seen(ctx, field, live)) for field in hidden}
-    for field in hidden if seen.state is ResourceState.READY and ctx.goal is Goal.KEEP else ():
-        attached = await _attached(ctx, field, live, cloud, deadline)
+    found = {field.name: AttachedIds(_recorded_ids(ctx, field, live)) for field in hidden}
+    for field in hidden if observation.state is ResourceState.READY and ctx.goal is Goal.KEEP else ():
+        attached = await _find_attached(ctx, field, live, cloud, deadline)
         if isinstance(attached, Failure):
             return Observation(ResourceState.UNREACHABLE, failure=attached)
         found[field.name] = attached
-    known = {name: one.ids for name, one in found.items()}
-    assumed = frozenset(name for name, one in found.items() if one.assumed)
-    return seen._replace(live=live._replace(known={**live.known, **known}, assumed=assumed))
+    ids = {name: item.ids for name, item in found.items()}
+    assumed = frozenset(name for name, item in found.items() if item.assumed)
+    return observation._replace(live=live._replace(known={**live.known, **ids}, assumed=assumed))
 
 
 def collection_of(ctx: Context, field: FieldSpec) -> str:
     """Returns the path of the collection that has the resources of a field. Raises ValueError for an unknown parent."""
     assert field.to is not None, "only references are attached"
     parents = {
-        one.to.kind.lower(): ctx.previous.id_of(one.id_field) or next(iter(as_set(ctx.references.ids(one))), "")
-        for one in ctx.kind.references
-        if one.to is not None and not one.many
+        parent.to.kind.lower(): ctx.previous.id_of(parent.id_field)
+        or next(iter(as_set(ctx.references.ids(parent))), "")
+        for parent in ctx.kind.references
+        if parent.to is not None and not parent.many
     }
     return ctx.catalog[field.to.kind].collection.at(parents)
 
 
-def _last_seen(ctx: Context, field: FieldSpec, live: Live) -> Ids:
+def _recorded_ids(ctx: Context, field: FieldSpec, live: Live) -> Ids:
     """Returns the IDs for a resource that is changing: the status keeps what it has."""
     recorded = ctx.previous.ids_of(field.id_field)
-    return recorded if recorded or (field.optional and ctx.previous.confirmed) else _last_sent(ctx, field, live)
+    return recorded if recorded or (field.optional and ctx.previous.confirmed) else _requested_ids(ctx, field, live)
 
 
-def _last_sent(ctx: Context, field: FieldSpec, live: Live) -> Ids:
+def _requested_ids(ctx: Context, field: FieldSpec, live: Live) -> Ids:
     """Returns the IDs that follow from the operator's requests.
 
     A request with an unknown result counts as lost while the spec still asks for it, so that it is repeated. Without a
     record the status counts, and without that the first spec that the operator sees.
     """
-    sent, wanted = read_sent(ctx.parent.metadata).get(field.name), as_set(ctx.references.ids(field))
+    sent, wanted = read_attachments(ctx.parent.metadata).get(field.name), as_set(ctx.references.ids(field))
     if sent is not None:
         return sent.after if wanted != sent.after and sent.may_have_run(live) else sent.before
     return ctx.previous.ids_of(field.id_field) or (frozenset() if field.optional else wanted)
 
 
-async def _attached(
+async def _find_attached(
     ctx: Context, field: FieldSpec, live: Live, cloud: CloudPort, deadline: Deadline
-) -> Attached | Failure:
+) -> AttachedIds | Failure:
     """Asks the other resources. An older reading is enough only if it shows that nothing is to do."""
     wanted, recorded = as_set(ctx.references.ids(field)), ctx.previous.ids_of(field.id_field)
-    ours, sent = wanted | own_ids(ctx, field), read_sent(ctx.parent.metadata).get(field.name)
+    managed, sent = wanted | managed_ids(ctx, field), read_attachments(ctx.parent.metadata).get(field.name)
     unsure = sent is not None and sent.unsure
-    quiet = wanted == (recorded or _last_sent(ctx, field, live)) and not unsure and not ctx.reconcile_requested
-    quiet = quiet and (sent is None or sent.after <= wanted or not ctx.edited) and not ctx.previous.attaching - recorded
-    ask = _ask_each if field.exclusive else _ask_collection
+    settled = wanted == (recorded or _requested_ids(ctx, field, live)) and not unsure and not ctx.reconcile_requested
+    settled = (
+        settled and (sent is None or sent.after <= wanted or not ctx.edited) and not ctx.previous.attaching - recorded
+    )
+    infer = _infer_from_gets if field.exclusive else _infer_from_listing
     try:
-        found = await ask(ctx, field, live, ctx.now - ctx.settings.listing_age, cloud, deadline) if quiet else None
-        if found is None or (isinstance(found, Attached) and found.ids & ours != wanted):
-            found = await ask(ctx, field, live, ctx.now, cloud, deadline)
+        found = await infer(ctx, field, live, ctx.now - ctx.settings.listing_age, cloud, deadline) if settled else None
+        if found is None or (isinstance(found, AttachedIds) and found.ids & managed != wanted):
+            found = await infer(ctx, field, live, ctx.now, cloud, deadline)
     except ValueError:  # no path is known, so no action can be sent either
-        return Attached(_last_sent(ctx, field, live))
-    if isinstance(found, Failure) and (quiet or found.cause is Cause.FORBIDDEN):
-        return Attached(wanted if quiet else _last_sent(ctx, field, live))
+        return AttachedIds(_requested_ids(ctx, field, live))
+    if isinstance(found, Failure) and (settled or found.cause is Cause.FORBIDDEN):
+        return AttachedIds(wanted if settled else _requested_ids(ctx, field, live))
     return found
 
 
-async def _ask_collection(
+async def _infer_from_listing(
     ctx: Context, field: FieldSpec, live: Live, since: datetime, cloud: CloudPort, deadline: Deadline
-) -> Attached | Failure:
+) -> AttachedIds | Failure:
     """A server has at least one subnet and one group. If none of them names it, they do not show their servers."""
     listing = await cloud.list_resources(ctx.tenant, collection_of(ctx, field), since, deadline, proof=False)
     if isinstance(listing, Failure):
         return listing
-    sent, named = _last_sent(ctx, field, live), naming(live, listing.rows)
+    sent, linked = _requested_ids(ctx, field, live), ids_linked_to(live, listing.rows)
     listed = {row.id.lower() for row in listing.rows if row.state.lower() != "deleted"}
-    if named:
+    if linked:
         unlisted = (sent - listed) & as_set(ctx.references.ids(field))  # a list may lag behind a new resource
-        return Attached(named | unlisted, assumed=False)
+        return AttachedIds(linked | unlisted, assumed=False)
     deleted = sent - listed - as_set(ctx.references.ids(field)) if listing.complete and listed else frozenset()
-    return Attached(sent - deleted)
+    return AttachedIds(sent - deleted)
 
 
-def naming(user: Live, rows: Iterable[Live]) -> Ids:
+def ids_linked_to(user: Live, rows: Iterable[Live]) -> Ids:
     """Returns the IDs of the resources that name this user."""
     return frozenset(row.id.lower() for row in rows if user.id.lower() in users(row))
 
 
-async def _ask_each(
+async def _infer_from_gets(
     ctx: Context, field: FieldSpec, live: Live, since: datetime, cloud: CloudPort, deadline: Deadline
-) -> Attached | Failure:
+) -> AttachedIds | Failure:
     """Reads each volume or address that the spec names or that the operator attached."""
-    wanted, own = as_set(ctx.references.ids(field)), own_ids(ctx, field)
+    wanted, own = as_set(ctx.references.ids(field)), managed_ids(ctx, field)
     first_sight = ctx.origin is not Origin.CREATED and not ctx.previous.was_active
     attached, assumed = set(), False
-    for one in sorted(filter(is_id, wanted | own)):
-        read = await cloud.get_resource(ctx.tenant, collection_of(ctx, field), one, since, deadline, proof=False)
+    for item_id in sorted(filter(is_id, wanted | own)):
+        read = await cloud.get_resource(ctx.tenant, collection_of(ctx, field), item_id, since, deadline, proof=False)
         if not isinstance(read, Failure) and read.live is None:
-            read = await cloud.get_resource(ctx.tenant, collection_of(ctx, field), one, since, deadline, proof=True)
+            read = await cloud.get_resource(ctx.tenant, collection_of(ctx, field), item_id, since, deadline, proof=True)
         if isinstance(read, Failure):
             return read
         if read.live is None:
             continue
-        if named := users(read.live):
-            has = live.id.lower() in named
+        if user_ids := users(read.live):
+            is_attached = live.id.lower() in user_ids
         elif state_of(ctx, read.live) is StateClass.FAILED:
-            has = False  # nothing confirms it, so the server waits for it
+            is_attached = False  # nothing confirms it, so the server waits for it
         elif (used := in_use(read.live)) is None:
-            has, assumed = one in _last_sent(ctx, field, live), True
+            is_attached, assumed = item_id in _requested_ids(ctx, field, live), True
         else:
-            has = used and (one in own or first_sight)
-        attached |= {one} if has else set()
-    return Attached(frozenset(attached), assumed)
+            is_attached = used and (item_id in own or first_sight)
+        attached |= {item_id} if is_attached else set()
+    return AttachedIds(frozenset(attached), assumed)

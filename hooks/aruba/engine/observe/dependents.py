@@ -7,12 +7,12 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.others import OtherObject, other_object
+from hooks.aruba.engine.read.others import OtherObject, wrap_object
 from hooks.aruba.engine.read.users import objects_of
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.catalog import refers
 from hooks.aruba.model.phases import GROUP
-from hooks.contract.controller import our_finalizer
+from hooks.contract.controller import finalizer_name
 from hooks.contract.requests import Related
 from hooks.meta.conditions import condition_of
 from hooks.meta.deadline import Deadline
@@ -60,7 +60,7 @@ class Dependents(NamedTuple):
             return DependentState.CHILDREN
         return DependentState.IN_USE if self.users else DependentState.NONE
 
-    def next_children(self) -> tuple[OtherObject, ...]:
+    def deletable_children(self) -> tuple[OtherObject, ...]:
         """Returns the children to delete now: a child waits while a sibling of another kind may use it.
 
         Copies wait for the servers too: if one of them cannot be deleted, its volumes stay, and need their copies.
@@ -81,15 +81,15 @@ def _has_finalizer(child: OtherObject) -> bool:
     `kubectl replace` removes the finalizer until the next pass.
     """
     finalizers = child.metadata.get("finalizers") or ()
-    return not child.id or our_finalizer(child.kind.names.plural, GROUP) in finalizers
+    return not child.id or finalizer_name(child.kind.names.plural, GROUP) in finalizers
 
 
-def cascade_started(status: Raw) -> bool:
+def has_cascade_started(status: Raw) -> bool:
     """Whether the object with this status has begun to delete its children."""
     return bool(condition_of(status, "Ready").get("reason") == "ChildrenExist")
 
 
-def just_deleted(ctx: Context) -> bool:
+def was_just_deleted(ctx: Context) -> bool:
     """Whether a deletion that only waits may leave it to a later pass to notice that the CRD is being deleted too."""
     began = ctx.parent.metadata.deletionTimestamp or ctx.now
     return (ctx.now - began).total_seconds() < MAX_WAIT
@@ -105,16 +105,16 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
     )
     if ctx.goal is not Goal.DELETE or ctx.previous.deletion_sent or unusual:
         return None
-    shown = _shown_dependents(ctx, related)
-    under_way = shown.children and cascade_started(ctx.previous.raw) and not shown.next_children()
-    return shown if shown.outside_users or under_way else None
+    cached = _cached_dependents(ctx, related)
+    under_way = cached.children and has_cascade_started(ctx.previous.raw) and not cached.deletable_children()
+    return cached if cached.outside_users or under_way else None
 
 
-def _shown_dependents(ctx: Context, related: Related) -> Dependents:
+def _cached_dependents(ctx: Context, related: Related) -> Dependents:
     """Returns the dependents in the hook call, which may show an older state."""
     children = [other for child in ctx.catalog.children(ctx.kind) for other in objects_of(child, related)]
     users = [other for user in ctx.catalog.users(ctx.kind) for other in objects_of(user, related)]
-    return _confirmed(ctx, children, users)
+    return _verify_dependents(ctx, children, users)
 
 
 async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> Dependents:
@@ -123,21 +123,23 @@ async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> D
     owned, using = f"{OWNER_LABEL}{kind.names.singular}={uid}", f"{user_label(uid)}=true"
     children: list[OtherObject] = []
     users: list[OtherObject] = []
-    first = [(child, owned, children) for child in catalog.children(kind)]
-    first += [(user, using, users) for user in catalog.outside_users(kind)]
-    below = [(user, using, users) for user in catalog.users(kind) if user not in catalog.outside_users(kind)]
-    for lists in (first, below):
-        answers = await kube.together(kube.list_objects(other.names.plural, by, deadline) for other, by, _ in lists)
-        for (other, _, into), found in zip(lists, answers, strict=True):
+    direct = [(child, owned, children) for child in catalog.children(kind)]
+    direct += [(user, using, users) for user in catalog.outside_users(kind)]
+    nested = [(user, using, users) for user in catalog.users(kind) if user not in catalog.outside_users(kind)]
+    for queries in (direct, nested):
+        results = await kube.gather(
+            kube.list_objects(other.names.plural, selector, deadline) for other, selector, _ in queries
+        )
+        for (other, _, into), found in zip(queries, results, strict=True):
             if isinstance(found, KubeFailure):
                 return Dependents(failure=found)
-            into += [other_object(other, raw) for raw in found]
-        if any(ctx.relatives.is_child(child) and ctx.relatives.holds(child) for child in children):
+            into += [wrap_object(other, raw) for raw in found]
+        if any(ctx.relatives.is_child(child) and ctx.relatives.may_block(child) for child in children):
             break  # users further down in the family matter only when the children are gone
-    return _confirmed(ctx, children, users)
+    return _verify_dependents(ctx, children, users)
 
 
-def _confirmed(ctx: Context, children: list[OtherObject], users: list[OtherObject]) -> Dependents:
+def _verify_dependents(ctx: Context, children: list[OtherObject], users: list[OtherObject]) -> Dependents:
     """Keeps the objects that really depend on this one, because anybody can set a label."""
     owned = sorted(filter(ctx.relatives.is_child, children), key=str)
     using = sorted(filter(ctx.relatives.is_user, users), key=str)
@@ -150,31 +152,33 @@ async def list_descendants(
 ) -> list[OtherObject] | KubeFailure:
     """Lists the whole subtree live, as far as its objects may hold the deletion."""
     found: list[OtherObject] = []
-    level = list(filter(ctx.relatives.holds, children))
+    level = list(filter(ctx.relatives.may_block, children))
     while level:
         found += level
-        below = await _children_of(ctx, level, kube, deadline)
+        below = await _list_children(ctx, level, kube, deadline)
         if isinstance(below, KubeFailure):
             return below
         level = below
     return found
 
 
-async def _children_of(
+async def _list_children(
     ctx: Context, level: list[OtherObject], kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
     """Lists the children of these objects that may hold their deletion."""
-    below: list[OtherObject] = []
+    children: list[OtherObject] = []
     for kind in {other.kind.names.kind: other.kind for other in level}.values():
         owners = {other.uid: other for other in level if other.kind is kind}
         for child in ctx.catalog.children(kind):
             for start in range(0, len(owners), OWNERS_PER_LIST):
-                some = list(owners.values())[start : start + OWNERS_PER_LIST]
-                selector = f"{OWNER_LABEL}{kind.names.singular} in ({','.join(owner.uid for owner in some)})"
+                batch = list(owners.values())[start : start + OWNERS_PER_LIST]
+                selector = f"{OWNER_LABEL}{kind.names.singular} in ({','.join(owner.uid for owner in batch)})"
                 listed = await kube.list_objects(child.names.plural, selector, deadline)
                 if isinstance(listed, KubeFailure):
                     return listed
-                found = [other_object(child, raw) for raw in listed]
-                families = [ctx.relatives.of(owner) for owner in some]
-                below += [o for o in found if any(family.is_child(o) and family.holds(o) for family in families)]
-    return below
+                found = [wrap_object(child, raw) for raw in listed]
+                filters = [ctx.relatives.for_target(owner) for owner in batch]
+                children += [
+                    o for o in found if any(relatives.is_child(o) and relatives.may_block(o) for relatives in filters)
+                ]
+    return children

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
-from hooks.aruba.engine.observe.other_policies import UNPROTECT, namespaces_of, policies_of
+from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE, policies_of, read_namespace_annotations
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.others import OtherObject, other_object
+from hooks.aruba.engine.read.others import OtherObject, wrap_object
 from hooks.aruba.model.annotations import OWNER_LABEL, PROTECTION
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
@@ -15,7 +15,7 @@ from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.ports import KubePort
 
 
-async def keep_protected(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:
+async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:
     """Takes out of the pending changes what would detach a protected resource, and says why.
 
     The objects are read live: the spec no longer names them, and a protection may be a moment old.
@@ -24,19 +24,19 @@ async def keep_protected(ctx: Context, diff: Diff, kube: KubePort, deadline: Dea
     protected: list[str] = []
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
-        leaving = await _objects(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
-        if isinstance(leaving, KubeFailure):
-            return diff._replace(failure=leaving)
-        found = await _protected(ctx, leaving, kube, deadline)
+        detached = await _list_by_ids(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
+        if isinstance(detached, KubeFailure):
+            return diff._replace(failure=detached)
+        found = await _find_protected(ctx, detached, kube, deadline)
         if isinstance(found, KubeFailure):
             return diff._replace(failure=found)
-        again = f"{UNPROTECT}, or add it to spec.{field.name} again"
-        protected += [f"{text}, so it stays attached: {again}" for text in found.values()]
-        changes += _without(pending._replace(leaving=tuple(leaving)), field, frozenset(found))
+        advice = f"{UNPROTECT_ADVICE}, or add it to spec.{field.name} again"
+        protected += [f"{text}, so it stays attached: {advice}" for text in found.values()]
+        changes += _exclude_ids(pending._replace(detached=tuple(detached)), field, frozenset(found))
     return diff._replace(changes=tuple(changes), protected=tuple(protected))
 
 
-async def _objects(
+async def _list_by_ids(
     ctx: Context, field: FieldSpec, ids: frozenset[str], kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
     """Returns the objects of these resources."""
@@ -48,19 +48,19 @@ async def _objects(
     listed = await kube.list_objects(kind.names.plural, selector, deadline)
     if isinstance(listed, KubeFailure):
         return listed
-    found = [other for other in (other_object(kind, raw) for raw in listed) if other.id.lower() in ids]
-    return found if owner is None else list(filter(ctx.relatives.of(owner).is_child, found))
+    found = [other for other in (wrap_object(kind, raw) for raw in listed) if other.id.lower() in ids]
+    return found if owner is None else list(filter(ctx.relatives.for_target(owner).is_child, found))
 
 
-async def _protected(
+async def _find_protected(
     ctx: Context, found: list[OtherObject], kube: KubePort, deadline: Deadline
 ) -> dict[str, str] | KubeFailure:
     """Says which of the objects protect their resources, by ID."""
-    namespaces = await namespaces_of(found, kube, deadline)
+    namespaces = await read_namespace_annotations(found, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     return {
-        other.id.lower(): f"{other} is protected{policies.fault_of(PROTECTION)}"
+        other.id.lower(): f"{other} is protected{policies.invalid_remark(PROTECTION)}"
         for other in found
         if (policies := policies_of(ctx, other, namespaces)).protected
     }
@@ -69,10 +69,10 @@ async def _protected(
 def _shared_owner(ctx: Context, kind: Kind) -> OtherObject | None:
     """Returns the referenced object that owns the objects of this kind, such as the Project."""
     owner = kind.owner.to.kind if kind.owner is not None and kind.owner.to is not None else ""
-    return next((one for one in ctx.references.objects if str(one.kind) == owner and one.uid), None)
+    return next((other for other in ctx.references.objects if str(other.kind) == owner and other.uid), None)
 
 
-def _without(pending: PendingChange, field: FieldSpec, kept: frozenset[str]) -> list[PendingChange]:
+def _exclude_ids(pending: PendingChange, field: FieldSpec, kept: frozenset[str]) -> list[PendingChange]:
     """Returns what is left of a change; a single reference is replaced completely or not at all."""
     if not kept:
         return [pending]

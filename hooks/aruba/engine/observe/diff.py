@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.observe.made import own_keys
+from hooks.aruba.engine.observe.made import owned_keys
 from hooks.aruba.engine.observe.values import (
-    Values,
+    FieldValues,
     actual_values,
     as_set,
     desired_values,
@@ -19,7 +19,7 @@ from hooks.aruba.engine.observe.values import (
     digest,
     spec_digest,
 )
-from hooks.aruba.engine.read.bindings import recorded_bindings, redirected
+from hooks.aruba.engine.read.bindings import recorded_bindings, redirected_references
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.status import Origin
@@ -29,7 +29,7 @@ from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Action, Change, Kind, Put
 from hooks.aruba.model.live import Live, last_segment
-from hooks.aruba.model.sent import read_sent
+from hooks.aruba.model.sent import read_attachments
 from hooks.meta.outcomes import KubeFailure
 
 
@@ -67,7 +67,7 @@ class PendingChange(NamedTuple):
     digest: str
     add: frozenset[str] = frozenset()
     remove: frozenset[str] = frozenset()
-    leaving: tuple[OtherObject, ...] = ()
+    detached: tuple[OtherObject, ...] = ()
     """The objects of what is removed, as far as they were looked up."""
 
 
@@ -100,7 +100,7 @@ class Diff(NamedTuple):
     """Why it gets none, although its kind would allow that."""
 
     @property
-    def lasting(self) -> list[str]:
+    def unresolved_fields(self) -> list[str]:
         """The fields whose difference stays until a person acts."""
         reported = (name for change in self.drift for name in change.fields)
         return sorted({*(field.field for field in self.immutable), *reported, *self.defaulted})
@@ -112,16 +112,16 @@ class Diff(NamedTuple):
         return DiffKind.IMMUTABLE if self.immutable else DiffKind.NONE
 
 
-def compare(ctx: Context, live: Live | None) -> Diff:
+def compute_diff(ctx: Context, live: Live | None) -> Diff:
     """Compares the spec with a resource that is ready. Without a resource or a valid spec there is no difference."""
     if live is None or ctx.references.spec is None:
         return Diff()
-    return _with_redirected(ctx, _compare_values(ctx, live), live)
+    return _refuse_redirected(ctx, _compare_values(ctx, live), live)
 
 
-def _with_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
+def _refuse_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
     """Refuses references that were edited to lead to another resource, also if no value in the cloud contradicts."""
-    references = redirected(ctx.kind, ctx.references, ctx.previous)
+    references = redirected_references(ctx.kind, ctx.references, ctx.previous)
     if not references:
         return diff
     recorded, reported = recorded_bindings(ctx.previous), {field.field for field in diff.immutable}
@@ -140,74 +140,78 @@ def _compare_values(ctx: Context, live: Live) -> Diff:
     desired, actual = compared_values(ctx, live)
     foreign = tuple(_foreign_items(kind, live, actual))
     differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]
-    known = all(reference.id for reference in references.objects) and not references.update_waits
-    asked = spec_digest(kind, desired) if known else ""
-    differing += _unconfirmed(ctx, desired, actual, asked)
-    differing = [f for f in differing if f.name in kind.ends or not ctx.ended]
+    ids_known = all(reference.id for reference in references.objects) and not references.update_waits
+    desired_digest = spec_digest(kind, desired) if ids_known else ""
+    differing += _unconfirmed_fields(ctx, desired, actual, desired_digest)
+    differing = [f for f in differing if f.name in kind.ends or not ctx.expiry_violations]
     moved, wrong_parents = tuple(_moved_references(ctx)), tuple(_wrong_parents(ctx, live))
     if not differing:
-        return Diff(immutable=moved, unmanaged=foreign, wrong_parents=wrong_parents, digest=asked)
+        return Diff(immutable=moved, unmanaged=foreign, wrong_parents=wrong_parents, digest=desired_digest)
     unwritten = ctx.defaulted_fields
     defaulted = tuple(f.name for f in differing if f.name in unwritten)
-    differing = [f for f in differing if f.name not in defaulted and not _made_from(ctx, f)]
+    differing = [f for f in differing if f.name not in defaulted and not _is_verified_source(ctx, f)]
     changes = tuple(
-        pending for change in kind.changes for pending in _pending(ctx, change, differing, (desired, actual))
+        pending for change in kind.changes for pending in _plan_change(ctx, change, differing, (desired, actual))
     )
-    drifted = _has_drifted(ctx, changes, asked)
+    drifted = _has_drifted(ctx, changes, desired_digest)
     reported = drifted and not ctx.corrects_drift
     return Diff(
         changes=() if reported else changes,
         drift=changes if reported else (),
         drifted=drifted,
-        immutable=(*moved, *_immutable(kind, differing, desired, actual)),
+        immutable=(*moved, *_immutable_fields(kind, differing, desired, actual)),
         defaulted=defaulted,
-        unmanaged=(*_unmanaged(ctx, differing, desired, actual), *foreign),
+        unmanaged=(*_unmanaged_links(ctx, differing, desired, actual), *foreign),
         wrong_parents=wrong_parents,
-        waits=tuple(_waits(ctx, differing, actual)),
-        digest=asked,
+        waits=tuple(_attach_blockers(ctx, differing, actual)),
+        digest=desired_digest,
     )
 
 
-def compared_values(ctx: Context, live: Live) -> tuple[Values, Values]:
+def compared_values(ctx: Context, live: Live) -> tuple[FieldValues, FieldValues]:
     """Returns the desired and the actual values. The latter lack the items of a list that are somebody else's."""
     desired, actual = desired_values(ctx.kind, ctx.references), dict(actual_values(ctx.kind, live))
     for field in ctx.kind.keyed:
         if (items := actual[field.name]) is not None:
-            counting = {*desired[field.name], *own_keys(ctx, field, live)}
-            actual[field.name] = {key: item for key, item in items.items() if key in counting}
+            managed = {*desired[field.name], *owned_keys(ctx, field, live)}
+            actual[field.name] = {key: item for key, item in items.items() if key in managed}
     return desired, actual
 
 
-def _foreign_items(kind: Kind, live: Live, actual: Values) -> Iterator[UnmanagedLink]:
+def _foreign_items(kind: Kind, live: Live, actual: FieldValues) -> Iterator[UnmanagedLink]:
     for field in kind.keyed:
         if others := frozenset(keyed.rows(field, kind.translated(live)) or ()) - set(actual[field.name] or ()):
             yield UnmanagedLink(field.name, others)
 
 
-def _unconfirmed(ctx: Context, desired: Values, actual: Values, asked: str) -> Iterator[FieldSpec]:
+def _unconfirmed_fields(
+    ctx: Context, desired: FieldValues, actual: FieldValues, desired_digest: str
+) -> Iterator[FieldSpec]:
     """Finds the values that the cloud does not show and that may have been edited since they were last sent."""
     previous = ctx.previous
     if previous.applied_spec:
-        edited = asked != previous.applied_spec if asked else ctx.edited
+        edited = desired_digest != previous.applied_spec if desired_digest else ctx.edited
     else:
         edited = ctx.origin is Origin.CREATED and ctx.parent.metadata.generation > 1
     for put in ctx.kind.changes if edited or previous.last_change else ():
-        if isinstance(put, Put) and not (previous.change_accepted and previous.last_change == _of(put, desired)):
+        if isinstance(put, Put) and not (
+            previous.change_accepted and previous.last_change == _change_digest(put, desired)
+        ):
             names = [name for name in put.fields if actual[name] is None and desired[name] is not None]
             yield from (ctx.kind.by_name[name] for name in names)
 
 
-def _of(change: Change, desired: Values) -> str:
+def _change_digest(change: Change, desired: FieldValues) -> str:
     """Returns the digest of a request that sets values."""
     return digest({name: desired[name] for name in change.fields})
 
 
-def _made_from(ctx: Context, field: FieldSpec) -> bool:
+def _is_verified_source(ctx: Context, field: FieldSpec) -> bool:
     """Whether the field names the source of a copy that matched it once. The source may have a new resource by now."""
     return field.source and bool(ctx.previous.applied_spec)
 
 
-def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], asked: str) -> bool:
+def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], desired_digest: str) -> bool:
     """Tells drift from an edit: the spec is still the one that the cloud was last seen to match.
 
     While the ID of a reference is unknown, a difference counts as drift. So does what the Go operator left different,
@@ -216,12 +220,14 @@ def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], asked: str) -
     applied = ctx.previous.applied_spec
     if not changes:
         return False
-    return asked in ("", applied) if applied else ctx.origin is Origin.GO_OPERATOR
+    return desired_digest in ("", applied) if applied else ctx.origin is Origin.GO_OPERATOR
 
 
-def _immutable(kind: Kind, differing: list[FieldSpec], desired: Values, actual: Values) -> Iterator[ImmutableField]:
+def _immutable_fields(
+    kind: Kind, differing: list[FieldSpec], desired: FieldValues, actual: FieldValues
+) -> Iterator[ImmutableField]:
     for field in differing:
-        if not _changeable(kind, field, desired, actual):
+        if not _is_changeable(kind, field, desired, actual):
             yield ImmutableField(field.name, desired[field.name], actual[field.name])
 
 
@@ -232,7 +238,7 @@ def _moved_references(ctx: Context) -> Iterator[ImmutableField]:
         desired = ctx.references.ids(field)
         if isinstance(desired, str) and unstamped(desired) != unstamped(created_in).lower():
             yield ImmutableField(field.name, desired, created_in)
-    by_name, wanted = ctx.kind.collection.by_name, ctx.references.name(ctx.kind)
+    by_name, wanted = ctx.kind.collection.by_name, ctx.references.resource_name(ctx.kind)
     if by_name and not ctx.kind.by_name[by_name.field].compared and wanted not in ("", ctx.name):
         yield ImmutableField(by_name.field, wanted, ctx.name)
 
@@ -243,23 +249,23 @@ def _wrong_parents(ctx: Context, live: Live) -> Iterator[Violation]:
     A parent that the cloud does not show is no contradiction.
     """
     for name, created_in in ctx.kind.collection.ids(ctx.path or "").items():
-        shown = live.meta("project.id") if name == "project" else last_segment(live.get(f"{name}.uri"))
-        if isinstance(shown, str) and shown and shown.lower() != created_in.lower():
+        actual = live.meta("project.id") if name == "project" else last_segment(live.get(f"{name}.uri"))
+        if isinstance(actual, str) and actual and actual.lower() != created_in.lower():
             field = ctx.kind.parent_field(name)
             parent = field.to.kind if field.to is not None else name
-            text = f"the cloud shows it in {parent} {shown}, but spec.{field.name} refers to {created_in}"
+            text = f"the cloud shows it in {parent} {actual}, but spec.{field.name} refers to {created_in}"
             yield Violation(f"{parent}MustMatchCloud", text)
 
 
-def _changeable(kind: Kind, field: FieldSpec, desired: Values, actual: Values) -> bool:
+def _is_changeable(kind: Kind, field: FieldSpec, desired: FieldValues, actual: FieldValues) -> bool:
     """Whether a request can settle the difference in this field."""
     if field.name not in kind.mutable:
         return False
     return not (field.grows and field.exceeds(actual[field.name] or 0, desired[field.name]))
 
 
-def _pending(
-    ctx: Context, change: Change, differing: list[FieldSpec], values: tuple[Values, Values]
+def _plan_change(
+    ctx: Context, change: Change, differing: list[FieldSpec], values: tuple[FieldValues, FieldValues]
 ) -> Iterator[PendingChange]:
     """The request for this change, if one is needed.
 
@@ -267,46 +273,48 @@ def _pending(
     an object that is missing for a moment must not detach anything.
     """
     desired, actual = values
-    fields = [f for f in differing if f.name in change.fields and _changeable(ctx.kind, f, desired, actual)]
+    fields = [f for f in differing if f.name in change.fields and _is_changeable(ctx.kind, f, desired, actual)]
     if not fields:
         return
     names = tuple(f.name for f in fields)
     if not isinstance(change, Action):
-        yield PendingChange(change, names, _of(change, desired))
+        yield PendingChange(change, names, _change_digest(change, desired))
         return
     field = fields[0]
-    references = ctx.references.of(field.name)
+    references = ctx.references.for_field(field.name)
     wanted, attached = as_set(desired[field.name]), as_set(actual[field.name])
-    known = all(reference.id for reference in references)
-    ours = own_ids(ctx, field) if known else frozenset()
+    ids_known = all(reference.id for reference in references)
+    managed = managed_ids(ctx, field) if ids_known else frozenset()
     ready = frozenset(reference.id.lower() for reference in references if reference.ready)
-    add, remove = (wanted - attached) & ready, (attached & ours) - wanted
+    add, remove = (wanted - attached) & ready, (attached & managed) - wanted
     if not field.many and not wanted <= attached | add:
         return  # the server keeps its address until the new one is ready
     if add or remove:
         yield PendingChange(change, names, digest([change.name, add, remove]), add, remove)
 
 
-def own_ids(ctx: Context, field: FieldSpec) -> frozenset[str]:
+def managed_ids(ctx: Context, field: FieldSpec) -> frozenset[str]:
     """Returns the IDs that the operator attached for this field, or may have."""
-    sent = read_sent(ctx.parent.metadata).get(field.name)
+    sent = read_attachments(ctx.parent.metadata).get(field.name)
     ids = ctx.previous.ids_of(field.id_field)
     return ids | (ctx.previous.attaching if sent is None else sent.before | sent.after)
 
 
-def _waits(ctx: Context, differing: list[FieldSpec], actual: Values) -> Iterator[str]:
+def _attach_blockers(ctx: Context, differing: list[FieldSpec], actual: FieldValues) -> Iterator[str]:
     """Why a reference is not attached although its ID is known, for example because its resource is lost."""
     for field in differing:
         if field.name in ctx.kind.mutable and field.to is not None:
             attached = as_set(actual[field.name])
-            references = [r for r in ctx.references.of(field.name) if r.id and r.id.lower() not in attached]
+            references = [r for r in ctx.references.for_field(field.name) if r.id and r.id.lower() not in attached]
             yield from (reference.problem for reference in references if reference.problem)
 
 
-def _unmanaged(ctx: Context, differing: list[FieldSpec], desired: Values, actual: Values) -> Iterator[UnmanagedLink]:
+def _unmanaged_links(
+    ctx: Context, differing: list[FieldSpec], desired: FieldValues, actual: FieldValues
+) -> Iterator[UnmanagedLink]:
     """Finds what somebody else attached: it is reported and left alone."""
     for field in differing:
         if field in ctx.kind.attachments:
-            ours = as_set(desired[field.name]) | own_ids(ctx, field)
-            if more := as_set(actual[field.name]) - ours:
-                yield UnmanagedLink(field.name, more)
+            managed = as_set(desired[field.name]) | managed_ids(ctx, field)
+            if extra := as_set(actual[field.name]) - managed:
+                yield UnmanagedLink(field.name, extra)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from hooks.aruba.engine.observe.diff import compare
+from hooks.aruba.engine.observe.diff import compute_diff
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.read.bindings import lost_references
 from hooks.aruba.engine.read.context import Context, Goal
@@ -20,16 +20,16 @@ from hooks.aruba.model.wire import Reading
 from hooks.meta.times import parse_time
 from hooks.runtime import requeue
 
-TOGETHER = timedelta(seconds=0.3)
+SHARING_WINDOW = timedelta(seconds=0.3)
 """Lookups that are due within this time of each other share one reading."""
 
 
 def fresh_since_by_id(ctx: Context) -> datetime | None:
     """Returns the time since which a cached response is recent enough, or None if no lookup is due."""
-    return max(filter(None, (_by_own_state(ctx), _since_loss(ctx))), default=None)
+    return max(filter(None, (_since_for_phase(ctx), _since_reference_lost(ctx))), default=None)
 
 
-def _since_loss(ctx: Context) -> datetime | None:
+def _since_reference_lost(ctx: Context) -> datetime | None:
     """Rejects readings from before a referenced resource was lost or replaced, since this one may be gone with it.
 
     The time of a condition has whole seconds.
@@ -40,7 +40,7 @@ def _since_loss(ctx: Context) -> datetime | None:
     return last and min(max(last + timedelta(seconds=1), ctx.previous.phase_start or last), ctx.now)
 
 
-def _by_own_state(ctx: Context) -> datetime | None:
+def _since_for_phase(ctx: Context) -> datetime | None:
     if ctx.reconcile_requested:
         return ctx.now
     if ctx.previous.phase == Phase.CREATING and not ctx.previous.id_of("resourceID"):
@@ -55,13 +55,13 @@ def _by_own_state(ctx: Context) -> datetime | None:
         start = ctx.previous.phase_start
         if start is None:
             return ctx.now
-        return _shared_time(start, poll_times(ctx, start)[0])
+        return _relax_for_sharing(start, poll_times(ctx, start)[0])
     moved = ctx.previous.condition(Phase.FAILED).get("reason") == Reason.POST_FAILED
     if not _was_ready(ctx) or (moved and ctx.previous.phase == Phase.FAILED):
         return ctx.now - timedelta(seconds=requeue.POLL_INTERVAL)
     age = ctx.settings.listing_age
     due = requeue.resync_times(age, ctx.path or "", ctx.parent.metadata.uid, ctx.now)[0]
-    return _not_before_active(ctx, due - age * requeue.SHARED)
+    return _not_before_active(ctx, due - age * requeue.GROUP_WINDOW)
 
 
 def _not_before_active(ctx: Context, since: datetime) -> datetime:
@@ -70,22 +70,22 @@ def _not_before_active(ctx: Context, since: datetime) -> datetime:
     The same holds for the server that uses a volume or an address: an older reading does not show that it is attached.
     """
     active = ctx.previous.condition(Phase.ACTIVE)
-    became = parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
+    active_at = parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
     users = (user.active_since for user in ctx.users)
-    return max(time for time in (since, became, *users) if time is not None)
+    return max(time for time in (since, active_at, *users) if time is not None)
 
 
 def may_predate_active(ctx: Context, reading: Reading) -> bool:
     """Whether a reading contradicts the phase Active and may be older: the time of a condition has whole seconds."""
-    became = parse_time(ctx.previous.condition(Phase.ACTIVE).get("lastTransitionTime"))
-    if ctx.previous.phase != Phase.ACTIVE or became is None or reading.live is None or ctx.goal is not Goal.KEEP:
+    active_at = parse_time(ctx.previous.condition(Phase.ACTIVE).get("lastTransitionTime"))
+    if ctx.previous.phase != Phase.ACTIVE or active_at is None or reading.live is None or ctx.goal is not Goal.KEEP:
         return False
     attached = (user.active_since for user in ctx.users if is_attached(ctx.kind, user, reading.live.id))
     if not in_use(reading.live) and any(at and reading.started < at + timedelta(seconds=1) for at in attached):
         return True  # its server read it just before the attach
-    if reading.started >= became + timedelta(seconds=1):
+    if reading.started >= active_at + timedelta(seconds=1):
         return False
-    return state_of(ctx, reading.live) is not StateClass.READY or compare(ctx, reading.live).drifted
+    return state_of(ctx, reading.live) is not StateClass.READY or compute_diff(ctx, reading.live).drifted
 
 
 def _was_ready(ctx: Context) -> bool:
@@ -104,11 +104,11 @@ def fresh_since_by_tag(ctx: Context) -> datetime | None:
         return ctx.now
     recent = ctx.now - MaxAge.BEFORE_FIRST_ATTEMPT
     if ctx.mark is CreateMark.INTENT:
-        return max((ctx.previous.phase_start or ctx.now) - TOGETHER, recent)
+        return max((ctx.previous.phase_start or ctx.now) - SHARING_WINDOW, recent)
     if ctx.mark is CreateMark.MISSING or ctx.attempt.at is None:
         return ctx.now
     if ctx.mark is CreateMark.RECENT:
-        return _shared_time(ctx.attempt.at, requeue.poll_times(ctx.attempt.at, ctx.now)[0])
+        return _relax_for_sharing(ctx.attempt.at, requeue.poll_times(ctx.attempt.at, ctx.now)[0])
     if ctx.mark is CreateMark.REFUSED:  # during the backoff, as seldom as at rest
         return max(ctx.attempt.at, recent if ctx.retry_due else ctx.now - ctx.settings.listing_age)
     # The phase may have begun long after the attempt, when a resource that existed was lost. Earlier listings may
@@ -121,6 +121,6 @@ def poll_times(ctx: Context, start: datetime) -> tuple[datetime | None, datetime
     return requeue.poll_times(start, ctx.now, ctx.kind.states is States.EXISTS, ctx.first_poll)
 
 
-def _shared_time(start: datetime, due: datetime | None) -> datetime | None:
+def _relax_for_sharing(start: datetime, due: datetime | None) -> datetime | None:
     """Accepts a slightly earlier reading, so that objects created together share one; never that of the last lookup."""
-    return None if due is None else due - min(TOGETHER, (due - start) / 7)
+    return None if due is None else due - min(SHARING_WINDOW, (due - start) / 7)

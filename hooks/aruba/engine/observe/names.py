@@ -17,30 +17,32 @@ from hooks.meta.outcomes import KubeFailure, Stale
 from hooks.meta.times import format_time
 
 
-async def name_taken(ctx: Context, path: str, ports: Ports, deadline: Deadline) -> Failure | KubeFailure | None:
+async def check_name_free(ctx: Context, path: str, ports: Ports, deadline: Deadline) -> Failure | KubeFailure | None:
     """Before a create: checks that no other object has a better claim to the name, and that it is free right now."""
     if ctx.kind.collection.by_name is None:
         return None
-    others, name = await list_others(ctx, ports.kube, deadline), ctx.references.name(ctx.kind)
+    others, name = await list_others(ctx, ports.kube, deadline), ctx.references.resource_name(ctx.kind)
     if isinstance(others, KubeFailure):
         return others
-    step = f"change spec.{ctx.kind.collection.by_name.field}"
-    if rival := next((other for other in others if _goes_first(other, ctx, path, name)), None):
-        return _held(f"{rival} has asked for the name {name!r} first: {step}, or delete one of the two", "NameTaken")
-    seen = await ports.cloud.get_resource(ctx.tenant, path, name, ports.clock.now(), deadline, proof=True)
-    if isinstance(seen, Failure):
-        return seen._replace(sent=False)
-    return _held(f"{name!r} has just appeared in the cloud", "AlreadyExists") if seen.live else None
+    advice = f"change spec.{ctx.kind.collection.by_name.field}"
+    if rival := next((other for other in others if _has_priority(other, ctx, path, name)), None):
+        return _held_failure(
+            f"{rival} has asked for the name {name!r} first: {advice}, or delete one of the two", "NameTaken"
+        )
+    reading = await ports.cloud.get_resource(ctx.tenant, path, name, ports.clock.now(), deadline, proof=True)
+    if isinstance(reading, Failure):
+        return reading._replace(sent=False)
+    return _held_failure(f"{name!r} has just appeared in the cloud", "AlreadyExists") if reading.live else None
 
 
-def _goes_first(other: OtherObject, ctx: Context, path: str, name: str) -> bool:
+def _has_priority(other: OtherObject, ctx: Context, path: str, name: str) -> bool:
     """An object that has sent its request comes first, then the older one. Only the operator writes a status."""
     kind, meta = ctx.kind, ctx.parent.metadata
     assert kind.collection.by_name is not None, "the caller has checked that"
     parents = {key: other.status.get(kind.parent_field(key).id_field) for key in kind.collection.placeholders}
     if parents != kind.collection.ids(path):
         return False
-    if (unstamped(other.id) or other.recorded(REQUESTED)) == name:
+    if (unstamped(other.id) or other.recorded_value(REQUESTED)) == name:
         return bool(other.id) or not other.annotation(CREATE_PENDING).startswith("none")
     field = kind.collection.by_name.field
     same = raw_at(other.spec, field) == raw_at(long_form(kind, ctx.parent.spec, meta.namespace), field)
@@ -48,15 +50,17 @@ def _goes_first(other: OtherObject, ctx: Context, path: str, name: str) -> bool:
     return same and not other.deleting and (str(other.metadata.get("creationTimestamp")), other.uid) < own_age
 
 
-async def still_the_same(ctx: Context, live: Live, ports: Ports, deadline: Deadline) -> Failure | Stale | None:
+async def check_name_not_reused(ctx: Context, live: Live, ports: Ports, deadline: Deadline) -> Failure | Stale | None:
     """Before a DELETE: checks that nobody has deleted the resource and used its name again."""
     if ctx.kind.collection.by_name is None:
         return None
-    seen = await ports.cloud.get_resource(ctx.tenant, ctx.path or "", live.id, ports.clock.now(), deadline, proof=True)
-    if isinstance(seen, Failure):
-        return seen._replace(sent=False)
-    return None if seen.live else Stale("the resource has just been deleted")
+    reading = await ports.cloud.get_resource(
+        ctx.tenant, ctx.path or "", live.id, ports.clock.now(), deadline, proof=True
+    )
+    if isinstance(reading, Failure):
+        return reading._replace(sent=False)
+    return None if reading.live else Stale("the resource has just been deleted")
 
 
-def _held(text: str, reason: str) -> Failure:
+def _held_failure(text: str, reason: str) -> Failure:
     return Failure(Cause.HELD, text, title="In the way", detail=text, sent=False, reason=reason)

@@ -14,11 +14,11 @@ from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.wire import ProjectVisibility
 from hooks.meta.deadline import Deadline
 
-WINDOWS = 2
+CONFIRMATION_WINDOWS = 2
 """How many create windows a deletion waits before it accepts that the whole project is gone."""
 
 
-def deletion_accepted(ctx: Context) -> bool:
+def is_deletion_accepted(ctx: Context) -> bool:
     """Whether the cloud accepted our DELETE, so that a 404 is expected."""
     return ctx.goal is Goal.DELETE and ctx.previous.delete_accepted and ctx.previous.next_attempt is None
 
@@ -33,22 +33,24 @@ async def confirm_not_found(
     """
     account = await cloud.account(ctx.tenant, deadline)
     same_key = _recorded_account(ctx) in ("", account)
-    if deletion_accepted(ctx) and (same_key or not _project_id(ctx)) and not ctx.kind.precious:
+    if is_deletion_accepted(ctx) and (same_key or not _project_id(ctx)) and not ctx.kind.precious:
         return None  # in other cases, a wrong 404 could hide a deletion that the cloud has accepted and then dropped
-    seen = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at, deadline)
-    if isinstance(seen, Failure):
-        return seen
-    if seen is ProjectVisibility.PROJECT_ANSWERS and _project_id(ctx):
+    visibility = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at, deadline)
+    if isinstance(visibility, Failure):
+        return visibility
+    if visibility is ProjectVisibility.PROJECT_ANSWERS and _project_id(ctx):
         return None
     if isinstance(account, Failure):
         return account
     if not same_key:
-        return _other_account(ctx)
-    if seen is ProjectVisibility.PROJECT_ANSWERS or _accepted(ctx, seen, resource_id, sent):
+        return _other_account_failure(ctx)
+    if visibility is ProjectVisibility.PROJECT_ANSWERS or _is_project_loss_expected(ctx, visibility, resource_id, sent):
         return None
-    if _confirmed_later(ctx):
+    if _is_missing_long_enough(ctx):
         return None
-    return _project_missing(ctx) if seen is ProjectVisibility.PROJECT_GONE else _nothing_visible(ctx)
+    return (
+        _project_missing_failure(ctx) if visibility is ProjectVisibility.PROJECT_GONE else _nothing_visible_failure(ctx)
+    )
 
 
 def _recorded_account(ctx: Context) -> str:
@@ -59,7 +61,7 @@ def _recorded_account(ctx: Context) -> str:
     return (recorded_value(ctx.parent.metadata, RESOURCE_ACCOUNT) or ctx.previous.account) if sent else ""
 
 
-def _accepted(ctx: Context, seen: ProjectVisibility, resource_id: str, sent: bool) -> bool:
+def _is_project_loss_expected(ctx: Context, visibility: ProjectVisibility, resource_id: str, sent: bool) -> bool:
     """Whether the loss of the project is accepted at once.
 
     If the resource is wanted, that needs another sign: the Project has a new ID, or it was the last one. A deletion
@@ -67,45 +69,47 @@ def _accepted(ctx: Context, seen: ProjectVisibility, resource_id: str, sent: boo
     """
     if ctx.goal is Goal.DELETE:
         expected = sent or ctx.previous.delete_accepted or not resource_id
-        return seen is ProjectVisibility.LAST_PROJECT_GONE and expected
+        return visibility is ProjectVisibility.LAST_PROJECT_GONE and expected
     parents = ctx.references.parent_ids(ctx.kind) or {}
     replaced = parents.get("project", _project_id(ctx)).lower() != _project_id(ctx).lower()
-    return seen is ProjectVisibility.LAST_PROJECT_GONE or (seen is ProjectVisibility.PROJECT_GONE and replaced)
+    return visibility is ProjectVisibility.LAST_PROJECT_GONE or (
+        visibility is ProjectVisibility.PROJECT_GONE and replaced
+    )
 
 
-def _confirmed_later(ctx: Context) -> bool:
+def _is_missing_long_enough(ctx: Context) -> bool:
     """Whether a deletion has seen the same for long enough."""
     since = ctx.previous.missing_since
     if ctx.goal is not Goal.DELETE or since is None:
         return False
-    return ctx.now - since >= WINDOWS * ctx.settings.create_window
+    return ctx.now - since >= CONFIRMATION_WINDOWS * ctx.settings.create_window
 
 
-def _nothing_visible(ctx: Context) -> Failure:
+def _nothing_visible_failure(ctx: Context) -> Failure:
     text = (
-        f"the API shows neither {_project(ctx)} nor any other project, which may be an error: the operator creates and "
+        f"the API shows neither {_describe_project(ctx)} nor any other project, which may be an error: the operator creates and "
         f"deletes nothing"
     )
     return Failure(Cause.BLIND, text, title="Nothing is visible")
 
 
-def _project_missing(ctx: Context) -> Failure:
+def _project_missing_failure(ctx: Context) -> Failure:
     text = (
-        f"the API shows other projects, but not {_project(ctx)}: the operator checks again before it treats the "
+        f"the API shows other projects, but not {_describe_project(ctx)}: the operator checks again before it treats the "
         f"project as deleted"
     )
     return Failure(Cause.BLIND, text, title="The project is not found")
 
 
-def _other_account(ctx: Context) -> Failure:
+def _other_account_failure(ctx: Context) -> Failure:
     text = (
-        f"the API does not show {_project(ctx)}, and the API key is not the one that the resource was created with: "
+        f"the API does not show {_describe_project(ctx)}, and the API key is not the one that the resource was created with: "
         f"the operator creates and deletes nothing until it has that API key again"
     )
     return Failure(Cause.BLIND, text, title="Another API key")
 
 
-def _project(ctx: Context) -> str:
+def _describe_project(ctx: Context) -> str:
     return f"project {_project_id(ctx) or ctx.previous.resource_id or ctx.parent.metadata.name}"
 
 

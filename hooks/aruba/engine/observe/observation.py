@@ -59,7 +59,7 @@ class ResourceState(Enum):
     """A resource is there that the object may adopt, unless another object claims it."""
 
 
-OTHERS = frozenset({ResourceState.NOT_OURS, ResourceState.AMBIGUOUS, ResourceState.ADOPTABLE})
+FOREIGN_STATES = frozenset({ResourceState.NOT_OURS, ResourceState.AMBIGUOUS, ResourceState.ADOPTABLE})
 """States in which the resource that was seen is not this object's, so the status records nothing of it."""
 
 
@@ -75,7 +75,7 @@ class Observation(NamedTuple):
     """Why nothing can be created although no resource of this name exists."""
     candidates: tuple[str, ...] = ()
     """The IDs of the resources that may be this object's."""
-    namesakes: tuple[Live, ...] | None = None
+    name_conflicts: tuple[Live, ...] | None = None
     """Resources with the same name that other objects created; None if the lookup did not show them."""
     account: str = ""
     """The account that showed the resource."""

@@ -16,15 +16,15 @@ from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.ports import KubePort
 
-UNPROTECT = f"remove {PROTECTION} from it, its Namespace or the settings"
+UNPROTECT_ADVICE = f"remove {PROTECTION} from it, its Namespace or the settings"
 
 
-async def namespaces_of(
-    found: Sequence[OtherObject], kube: KubePort, deadline: Deadline
+async def read_namespace_annotations(
+    objects: Sequence[OtherObject], kube: KubePort, deadline: Deadline
 ) -> dict[str, Mapping[str, str]] | KubeFailure:
     """Returns the annotations of the Namespaces that these objects are in."""
     annotations: dict[str, Mapping[str, str]] = {}
-    for name in sorted({other.namespace for other in found}):
+    for name in sorted({other.namespace for other in objects}):
         raw = await kube.get_namespace(name, deadline)
         if isinstance(raw, KubeFailure):
             return raw
@@ -39,12 +39,14 @@ def policies_of(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mappi
 
 def as_parent(other: OtherObject) -> Parent:
     """Returns the object in the form of a hook call."""
-    named = {"apiVersion": API_VERSION, "kind": other.kind.names.kind}  # objects in a list may lack both
-    return Parent.model_validate((other.raw or {}) | named)
+    type_meta = {"apiVersion": API_VERSION, "kind": other.kind.names.kind}  # objects in a list may lack both
+    return Parent.model_validate((other.raw or {}) | type_meta)
 
 
-def was_found(other: OtherObject) -> bool:
+def was_recovered(other: OtherObject) -> bool:
     """Whether it was adopted after its own request, whose answer was lost. Its resource goes with its owner's."""
     attempt = create_attempt(other.meta)
-    requested = attempt.at is not None and not attempt.refused and other.recorded(REQUESTED) == unstamped(other.id)
+    requested = (
+        attempt.at is not None and not attempt.refused and other.recorded_value(REQUESTED) == unstamped(other.id)
+    )
     return bool(other.kind.collection.by_name) and requested and other.status.get("origin") == ADOPTED

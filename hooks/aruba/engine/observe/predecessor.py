@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.observe.adoption import find_named
-from hooks.aruba.engine.observe.adoption_scope import may_adopt, not_allowed
+from hooks.aruba.engine.observe.adoption import find_by_annotation
+from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject
@@ -15,45 +15,45 @@ from hooks.meta.deadline import Deadline
 CANNOT_MOVE = "CannotMove"
 
 
-async def find_offered(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
     """Looks up the old object's resource, at the place that this object's references lead to."""
     old, path = ctx.move.predecessor, ctx.path
     assert old is not None, "only a predecessor offers a resource"
     if not ctx.move.consented:
-        return _unavailable(ctx, old)
+        return _refuse_unavailable(ctx, old)
     if path is None:
         return Observation(ResourceState.NOT_CHECKED)
     if old.namespace != ctx.parent.metadata.namespace and not may_adopt(ctx, old.id):
-        return not_allowed(ctx)
+        return refuse_adoption(ctx)
     if ctx.installation.other_manager(old.annotation(INSTALLATION), old.uid, str(old.status.get("installation") or "")):
-        return _refusal(f"Another installation manages {old}: follow the message of that object first")
-    found = await find_named(ctx, path, old.id, cloud, deadline)
+        return _refuse_move(f"Another installation manages {old}: follow the message of that object first")
+    found = await find_by_annotation(ctx, path, old.id, cloud, deadline)
     if found.violation is None:
         return found
-    return _refusal(
+    return _refuse_move(
         f"The cloud does not have the resource {old.id} of {old} at {path}, because a resource cannot change its "
         f"parent: correct the references in the spec. If the resource is lost, remove the annotation {MOVED_FROM}"
     )
 
 
-def missing_predecessor(ctx: Context) -> Observation | None:
+def refuse_empty_move(ctx: Context) -> Observation | None:
     """Before a create: refuses to make an empty resource for an object that was meant to take over another one."""
     old = ctx.move.predecessor
-    return None if old is None or (old.raw is None and not ctx.kind.may_contain_data) else _unavailable(ctx, old)
+    return None if old is None or (old.raw is None and not ctx.kind.may_contain_data) else _refuse_unavailable(ctx, old)
 
 
-def _unavailable(ctx: Context, old: OtherObject) -> Observation:
+def _refuse_unavailable(ctx: Context, old: OtherObject) -> Observation:
     """The text is the same whether an object in another Namespace is missing or has not agreed."""
     meta = ctx.parent.metadata
     if old.namespace != meta.namespace:
         cause = f"does not exist, or has not agreed: delete that object, or set {MOVED_TO}: {meta.path} on it"
     else:
         cause = "does not exist: correct the name" if old.raw is None else "has no resource yet: check that object"
-    return _refusal(
+    return _refuse_move(
         f"The annotation {MOVED_FROM} names {old}, which {cause}. Nothing was created. If you want a new, empty "
         "resource, remove the annotation"
     )
 
 
-def _refusal(text: str) -> Observation:
+def _refuse_move(text: str) -> Observation:
     return Observation(ResourceState.NOT_OURS, violation=Violation(CANNOT_MOVE, text, CANNOT_MOVE))

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 
-from hooks.aruba.engine.observe.consent import target_of, why_not
+from hooks.aruba.engine.observe.consent import check_consent, overwrite_target
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.others import OtherObject
@@ -21,7 +21,7 @@ from hooks.aruba.model.live import Live, in_use, last_segment, linked
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.meta.deadline import Deadline
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 LOST_COPY = (
     "The annotations of this manifest show an earlier resource, which the cloud no longer has. The operator does not "
@@ -30,12 +30,12 @@ LOST_COPY = (
 )
 
 
-async def check_neighbours(
+async def check_before_create(
     ctx: Context, path: str, rows: Sequence[Live], cloud: CloudPort, deadline: Deadline
 ) -> Observation | None:
     """Before the first create: checks the other resources of the collection, and resources that the spec names."""
-    target = target_of(ctx) if ctx.goal is Goal.KEEP else None
-    if target and (target.ready or ctx.mark is CreateMark.EXPIRED) and (refusal := why_not(ctx, target)):
+    target = overwrite_target(ctx) if ctx.goal is Goal.KEEP else None
+    if target and (target.ready or ctx.mark is CreateMark.EXPIRED) and (refusal := check_consent(ctx, target)):
         return Observation(ResourceState.NOT_OURS, violation=refusal)
     if not ctx.may_create or ctx.references.spec is None:
         return None
@@ -66,16 +66,16 @@ async def _check_pointer(
         text = f"spec.{pointer.field} {uri!r} is not of the form {within}/<id>"
         return Observation(ResourceState.NOT_OURS, violation=Violation(name, text))
     since = ctx.now - MaxAge.OF_NAMED_RESOURCE
-    seen = await cloud.get_resource(ctx.tenant, within, resource_id, since, deadline, proof=True)
-    if isinstance(seen, Failure):
-        return Observation(ResourceState.UNREACHABLE, failure=seen)
-    if seen.live is None:
+    reading = await cloud.get_resource(ctx.tenant, within, resource_id, since, deadline, proof=True)
+    if isinstance(reading, Failure):
+        return Observation(ResourceState.UNREACHABLE, failure=reading)
+    if reading.live is None:
         text = f"spec.{pointer.field} {uri!r} does not exist in the cloud"
         return Observation(ResourceState.NOT_OURS, violation=Violation(name, text))
     return None
 
 
-async def held_by_other(ctx: Context, ids: Iterable[str], ports: Ports, deadline: Deadline) -> Failure | None:
+async def check_exclusive_use(ctx: Context, ids: Iterable[str], ports: Ports, deadline: Deadline) -> Failure | None:
     """Checks whether another resource uses one of these, which serve only one user at a time."""
     needed = frozenset(ids)
     exclusive = {field.name for field in ctx.kind.references if field.exclusive}
@@ -87,23 +87,25 @@ async def held_by_other(ctx: Context, ids: Iterable[str], ports: Ports, deadline
     return None
 
 
-async def missing_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) -> Failure | None:
+async def check_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) -> Failure | None:
     """Before a create: checks that the referenced resources contain what the kind declares as prerequisites.
 
     It reads the cloud rather than the objects, because a resource that was made in the console counts too.
     """
     missing: dict[str, list[str]] = {}
     since = ports.clock.now() - MaxAge.OF_HOLDERS_AFTER_REFUSAL
-    for needed in ctx.kind.prerequisites:
-        kind = ctx.catalog[needed.kind]
-        for reference in ctx.references.of(needed.reference):
+    for prerequisite in ctx.kind.prerequisites:
+        kind = ctx.catalog[prerequisite.kind]
+        for reference in ctx.references.for_field(prerequisite.reference):
             path = f"{reference_uri(reference)}/{kind.collection.name}"
             listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
             if isinstance(listing, Failure):
                 return listing._replace(sent=False)
             ready = (row for row in listing.rows if classify_state(kind.states, row.state) is StateClass.READY)
-            if not any(map(needed.test, ready)):
-                missing.setdefault(f"{reference} of spec.{needed.reference}", []).append(f"no {kind} {needed.text}")
+            if not any(map(prerequisite.test, ready)):
+                missing.setdefault(f"{reference} of spec.{prerequisite.reference}", []).append(
+                    f"no {kind} {prerequisite.text}"
+                )
     if not missing:
         return None
     text = "; ".join(f"in the cloud, {place} has {' and '.join(texts)}" for place, texts in missing.items())
@@ -116,20 +118,22 @@ async def missing_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) 
 async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, deadline: Deadline) -> Failure | None:
     path, _, resource_id = reference_uri(reference).rpartition("/")
     age = MaxAge.OF_HOLDERS if ctx.previous.next_attempt is None else MaxAge.OF_HOLDERS_AFTER_REFUSAL
-    once = ctx.kind.by_name[reference.field].overwrites  # an unclear refusal would end all attempts
-    since = ports.clock.now() - (timedelta() if once else age)
-    seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=once)
-    if once and isinstance(seen, Failure):
-        return seen._replace(sent=False)
-    if isinstance(seen, Failure) or (seen.live is None and not once):
+    overwrites = ctx.kind.by_name[reference.field].overwrites  # an unclear refusal would end all attempts
+    since = ports.clock.now() - (timedelta() if overwrites else age)
+    reading = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=overwrites)
+    if overwrites and isinstance(reading, Failure):
+        return reading._replace(sent=False)
+    if isinstance(reading, Failure) or (reading.live is None and not overwrites):
         return None  # the request itself will show what is wrong
-    if seen.live is None or (once and classify_state(reference.kind.states, seen.live.state) is not StateClass.READY):
+    if reading.live is None or (
+        overwrites and classify_state(reference.kind.states, reading.live.state) is not StateClass.READY
+    ):
         return Failure(Cause.NOT_READY, f"{reference} is not ready in the cloud", sent=False)
-    for holder in linked(seen.live):
+    for holder in linked(reading.live):
         if last_segment(holder) != ctx.previous.resource_id.lower():
             text = f"{reference} is in use by {await _describe_holder(ctx, holder, ports, deadline)}"
             return Failure(Cause.HELD, text, title="In use", detail=text, sent=False)
-    if in_use(seen.live) and not linked(seen.live):
+    if in_use(reading.live) and not linked(reading.live):
         text = f"{reference} is in use by a resource that the cloud does not name"
         return Failure(Cause.HELD, text, title="In use", detail=text, sent=False)
     return None
@@ -139,12 +143,12 @@ async def _describe_holder(ctx: Context, holder: str, ports: Ports, deadline: De
     """Returns the collection, name and ID of a resource, without the name if the resource cannot be read."""
     path, _, resource_id = holder.rstrip("/").rpartition("/")
     since = ports.clock.now() - MaxAge.OF_NAMED_RESOURCE
-    seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
-    name = "" if isinstance(seen, Failure) or seen.live is None else f"{seen.live.name!r} "
+    reading = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    name = "" if isinstance(reading, Failure) or reading.live is None else f"{reading.live.name!r} "
     return f"{path.rpartition('/')[2]} {name}({last_segment(holder)})"
 
 
-async def blocked_by(ctx: Context, item: str, ports: Ports, deadline: Deadline) -> Failure | None:
+async def check_delete_blockers(ctx: Context, item: str, ports: Ports, deadline: Deadline) -> Failure | None:
     """Before a DELETE: checks for resources that need the one at `item`, such as snapshots of a volume."""
     for holder in ctx.kind.held_by:
         project = ctx.kind.collection.ids(ctx.path or "").get("project", "")
@@ -153,9 +157,9 @@ async def blocked_by(ctx: Context, item: str, ports: Ports, deadline: Deadline) 
         listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
         if isinstance(listing, Failure):
             return listing._replace(sent=False)
-        needing = [row for row in listing.rows if _needs(row, holder, item)]
-        if needing:
-            return _still_needed(needing, holder)
+        blockers = [row for row in listing.rows if _depends_on(row, holder, item)]
+        if blockers:
+            return _still_needed_failure(blockers, holder)
         if not listing.complete:
             return Failure(
                 Cause.TECHNICAL, f"the list at {path} is incomplete, so the operator deletes nothing", sent=False
@@ -163,11 +167,13 @@ async def blocked_by(ctx: Context, item: str, ports: Ports, deadline: Deadline) 
     return None
 
 
-def _needs(row: Live, holder: Holder, item: str) -> bool:
+def _depends_on(row: Live, holder: Holder, item: str) -> bool:
     return last_segment(row.get(f"{holder.by}.uri")) == last_segment(item) and row.state.lower() != "deleted"
 
 
-def _still_needed(needing: list[Live], holder: Holder) -> Failure:
-    word = holder.collection.rpartition("/")[2]
-    text = f"it still has {word}: {some_of([f'{row.name!r} ({row.id})' for row in needing])}"
-    return Failure(Cause.HELD, text, title="Still needed", detail=text, sent=False, reason=f"{word.capitalize()}Exist")
+def _still_needed_failure(blockers: list[Live], holder: Holder) -> Failure:
+    collection = holder.collection.rpartition("/")[2]
+    text = f"it still has {collection}: {list_first([f'{row.name!r} ({row.id})' for row in blockers])}"
+    return Failure(
+        Cause.HELD, text, title="Still needed", detail=text, sent=False, reason=f"{collection.capitalize()}Exist"
+    )

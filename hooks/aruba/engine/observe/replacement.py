@@ -11,7 +11,7 @@ from hooks.aruba.model.annotations import DELETE_POLICY, REQUESTED, recorded_val
 from hooks.aruba.model.live import Live
 
 
-def requested(ctx: Context) -> str:
+def create_only_digest(ctx: Context) -> str:
     """Returns the digest of the values that only a create can send."""
     desired = desired_values(ctx.kind, ctx.references)
     return digest({name: desired[name] for name in ctx.kind.replace.fields if name in desired})
@@ -22,8 +22,8 @@ def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
     fields = ctx.kind.replace.fields
     if not fields or live is None or ctx.references.spec is None:
         return diff
-    others = tuple(one for one in diff.immutable if one.field not in fields)
-    references, edited = ctx.references, _edited(ctx, diff, live)
+    others = tuple(item for item in diff.immutable if item.field not in fields)
+    references, edited = ctx.references, _edited_fields(ctx, diff, live)
     if references.update_waits or (edited and references.waits):
         return diff._replace(immutable=others, waits=(*diff.waits, *references.waits))
     if not edited or others:
@@ -34,23 +34,25 @@ def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
     return diff._replace(irreplaceable=obstacle) if obstacle else diff._replace(immutable=(), replaced=edited)
 
 
-def _edited(ctx: Context, diff: Diff, live: Live) -> tuple[str, ...]:
+def _edited_fields(ctx: Context, diff: Diff, live: Live) -> tuple[str, ...]:
     """Returns the fields that need a new resource.
 
     If the cloud shows other values than it was sent, a successor would too. And what was different before the last
     edit, or since the time of the Go operator, is only reported.
     """
     fields = ctx.kind.replace.fields
-    differing = tuple(one.field for one in diff.immutable if one.field in fields)
+    differing = tuple(item.field for item in diff.immutable if item.field in fields)
     sent = recorded_value(ctx.parent.metadata, REQUESTED) if ctx.origin is Origin.CREATED else None
     if sent is None:
         applied = ctx.previous.applied_spec
         return () if (applied == diff.digest if applied else ctx.origin is Origin.GO_OPERATOR) else differing
-    if sent == requested(ctx):  # the spec may have followed a change in the cloud, and now returns to what was sent
-        known, edited = (
+    if sent == create_only_digest(
+        ctx
+    ):  # the spec may have followed a change in the cloud, and now returns to what was sent
+        reported, edited = (
             ctx.previous.raw.get("differingFields") or (),
             ctx.previous.applied_spec not in ("", diff.digest),
         )
-        return tuple(name for name in differing if edited and name not in known)
+        return tuple(name for name in differing if edited and name not in reported)
     desired, actual = desired_values(ctx.kind, ctx.references), actual_values(ctx.kind, live)
     return differing or tuple(name for name in fields if desired.get(name) is not None and actual.get(name) is None)

@@ -30,20 +30,20 @@ def keeps_own_value(ctx: Context) -> bool:
 def with_rotation(ctx: Context, diff: Diff, ready: Live | None) -> Diff:
     """Adds the change for a value that the cloud does not have. To repeat it does no harm."""
     rotation = ctx.kind.rotation
-    if rotation is None or ready is None or ctx.goal is not Goal.KEEP or ctx.secret.fault or not _is_due(ctx):
+    if rotation is None or ready is None or ctx.goal is not Goal.KEEP or ctx.secret.error or not _needs_rotation(ctx):
         return diff
-    change = PendingChange(rotation, rotation.fields, digest(ctx.secret.present.version))
+    change = PendingChange(rotation, rotation.fields, digest(ctx.secret.fingerprint.version))
     return diff._replace(changes=(*diff.changes, change))
 
 
-def secret_fault(ctx: Context) -> str:
+def secret_error(ctx: Context) -> str:
     """Returns why the resource cannot follow its Secret. The rules for a value apply only if it must be sent."""
-    return ctx.secret.fault if not ctx.secret.present.version or _is_due(ctx) else ""
+    return ctx.secret.error if not ctx.secret.fingerprint.version or _needs_rotation(ctx) else ""
 
 
-def settled(ctx: Context) -> Fingerprint:
+def current_fingerprint(ctx: Context) -> Fingerprint:
     """Returns the value that needs no request: the recorded one, with the present version if that still has it."""
-    recorded, present = Fingerprint.recorded(ctx.previous.raw), ctx.secret.present
+    recorded, present = Fingerprint.from_status(ctx.previous.raw), ctx.secret.fingerprint
     if ctx.kind.rotation and recorded in (Fingerprint(), NOT_SEEN) and keeps_own_value(ctx):
         # An earlier release recorded nothing without a Secret. With one, the object was never Ready without a record.
         had_none = not recorded.version and ctx.previous.condition("Ready").get("status") == "True"
@@ -52,10 +52,10 @@ def settled(ctx: Context) -> Fingerprint:
         return present._replace(unsent=True) if present.version else NOT_SEEN
     if not present.version or recorded == NO_SECRET or _may_be_replaced(ctx, recorded):
         return recorded
-    return recorded if _asks_for_request(recorded, present) else present._replace(unsent=recorded.unsent)
+    return recorded if _has_new_value(recorded, present) else present._replace(unsent=recorded.unsent)
 
 
-def _asks_for_request(recorded: Fingerprint, present: Fingerprint) -> bool:
+def _has_new_value(recorded: Fingerprint, present: Fingerprint) -> bool:
     """Whether the Secret has a new value, or a new confirmation of one that was never sent.
 
     Without a recorded digest, a new version may have either value. It must not replace that of an adopted resource.
@@ -71,30 +71,32 @@ def _may_be_replaced(ctx: Context, recorded: Fingerprint) -> bool:
     return recorded.digest == recorded_value(ctx.parent.metadata, SECRET_REPLACED)
 
 
-def _is_due(ctx: Context) -> bool:
+def _needs_rotation(ctx: Context) -> bool:
     """A plan that may not read the Secret has no version. It still knows that a newly named Secret is sent."""
-    known, version = settled(ctx), ctx.secret.present.version
-    if known == NO_SECRET:
+    current, version = current_fingerprint(ctx), ctx.secret.fingerprint.version
+    if current == NO_SECRET:
         return rotated_key(ctx.kind, ctx.parent.spec) is not None
-    return bool(version) and (version != known.version or _may_be_replaced(ctx, known))
+    return bool(version) and (version != current.version or _may_be_replaced(ctx, current))
 
 
 def secret_status(ctx: Context) -> Raw:
     """Returns the status fields of a resource for which this pass has sent no value."""
-    return settled(ctx).status() | {"pendingSecret": ctx.secret.present.version if _is_due(ctx) else ""}
+    return current_fingerprint(ctx).to_status() | {
+        "pendingSecret": ctx.secret.fingerprint.version if _needs_rotation(ctx) else ""
+    }
 
 
-def in_every_put(ctx: Context) -> bool:
+def sends_secret_in_every_put(ctx: Context) -> bool:
     return ctx.kind.rotation is not None and not ctx.kind.rotation.name
 
 
-def unconfirmed_secret(ctx: Context) -> tuple[Violation, ...]:
+def check_secret_confirmed(ctx: Context) -> tuple[Violation, ...]:
     """Forbids a PUT that would replace the value of an adopted resource, which may differ from the Secret's."""
-    named, known = rotated_key(ctx.kind, ctx.parent.spec), settled(ctx)
-    if named is None or not in_every_put(ctx) or not known.unsent or _is_due(ctx):
+    key_ref, current = rotated_key(ctx.kind, ctx.parent.spec), current_fingerprint(ctx)
+    if key_ref is None or not sends_secret_in_every_put(ctx) or not current.unsent or _needs_rotation(ctx):
         return ()
     text = (
-        f"every change also sends spec.{named[0].name}, which would replace the value of the adopted resource. "
-        f"To allow that, confirm the Secret: {confirm_command(ctx.parent.metadata.namespace or '', named[1])}"
+        f"every change also sends spec.{key_ref[0].name}, which would replace the value of the adopted resource. "
+        f"To allow that, confirm the Secret: {confirm_command(ctx.parent.metadata.namespace or '', key_ref[1])}"
     )
     return (Violation("SecretMustBeConfirmed", text),)

@@ -27,7 +27,7 @@ from hooks.meta.deadline import Deadline
 _SLASHES_OF_A_CHILD = "/projects/ID/providers/Aruba.Network/vpcs/ID".count("/")
 
 
-class Unmanaged(NamedTuple):
+class UnmanagedContents(NamedTuple):
     """What one collection inside the resource of `container` has without an object."""
 
     container: OtherObject
@@ -40,20 +40,20 @@ class Unmanaged(NamedTuple):
 
 async def find_unmanaged(
     ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort, deadline: Deadline
-) -> tuple[Unmanaged, ...]:
+) -> tuple[UnmanagedContents, ...]:
     """Lists the contents of each resource of the tree, which has the object itself first and then its descendants."""
-    search = _Search(ctx, tree, since, cloud, deadline)
+    finder = _UnmanagedFinder(ctx, tree, since, cloud, deadline)
     found = [
         failed
         for kind in {other.kind.names.kind: other.kind for other in tree if other.kind.parts}.values()
-        for failed in await search.learn_parts(kind)
+        for failed in await finder.register_parts(kind)
     ]
     for container in (other for other in tree if other.id):
-        found += await search.inside(container)
+        found += await finder.find_inside(container)
     return tuple(item for item in found if item.rows or item.failure)
 
 
-class _Search:
+class _UnmanagedFinder:
     def __init__(
         self, ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort, deadline: Deadline
     ) -> None:
@@ -61,20 +61,22 @@ class _Search:
         self._ids = {other.id.lower() for other in tree if other.id}
         # An object has no ID yet while its create is under way, and a replaced resource keeps the tag.
         self._tags = {tag_of(other.meta) for other in tree}
-        self._requested = {other.recorded(REQUESTED) for other in tree if unstamped(other.id) == other.id}
-        self._with_addresses = any(raw_at(o.spec, f.name) for o in tree for f in o.kind.fields if f.on_delete)
+        self._requested = {other.recorded_value(REQUESTED) for other in tree if unstamped(other.id) == other.id}
+        self._deletes_addresses = any(raw_at(o.spec, f.name) for o in tree for f in o.kind.fields if f.on_delete)
 
-    async def learn_parts(self, kind: Kind) -> list[Unmanaged]:
+    async def register_parts(self, kind: Kind) -> list[UnmanagedContents]:
         """Counts what the cloud has made for the resources of this kind as managed, such as the subnet of a cluster."""
         if kind is self._ctx.kind:
             return []
-        listed = await self._list(self._tree[0], kind, f"{_path_of(self._ctx, self._tree[0])}/{_below_project(kind)}")
+        listed = await self._list(
+            self._tree[0], kind, f"{_path_of(self._ctx, self._tree[0])}/{_project_relative_path(kind)}"
+        )
         for row in listed.rows:
             if self._is_managed(row, kind):
                 self._ids |= kind.part_ids(row)
         return [listed._replace(rows=())]
 
-    async def inside(self, container: OtherObject) -> list[Unmanaged]:
+    async def find_inside(self, container: OtherObject) -> list[UnmanagedContents]:
         path, kinds = _path_of(self._ctx, container), self._ctx.catalog.children(container.kind)
         if not path:
             return []
@@ -84,35 +86,37 @@ class _Search:
             if inventory.failure is None:
                 # The deletion of a volume depends on the list of snapshots itself, whatever the inventory shows.
                 holders = {holder.collection for other in self._tree for holder in other.kind.held_by}
-                kinds = tuple(kind for kind in kinds if _below_project(kind).removeprefix("providers/") in holders)
-                rows = self._of_project(inventory.rows, skipped={kind.collection.name.lower() for kind in kinds})
+                kinds = tuple(
+                    kind for kind in kinds if _project_relative_path(kind).removeprefix("providers/") in holders
+                )
+                rows = self._direct_contents(inventory.rows, skipped={kind.collection.name.lower() for kind in kinds})
                 found.append(self._without_managed(inventory._replace(rows=tuple(rows))))
         for kind in filter(_outlasts_or_holds_data, kinds):
-            below = _below_project(kind) if container.kind.inventory else kind.collection.name
-            found.append(self._without_managed(await self._list(container, kind, f"{path}/{below}")))
+            suffix = _project_relative_path(kind) if container.kind.inventory else kind.collection.name
+            found.append(self._without_managed(await self._list(container, kind, f"{path}/{suffix}")))
         return found
 
-    def _of_project(self, rows: Sequence[Live], skipped: set[str]) -> Iterator[Live]:
+    def _direct_contents(self, rows: Sequence[Live], skipped: set[str]) -> Iterator[Live]:
         """Yields the direct contents of a project. Deeper ones are found with the resource that contains them."""
-        if self._with_addresses:  # a cluster deletes the addresses of its load balancers
+        if self._deletes_addresses:  # a cluster deletes the addresses of its load balancers
             skipped = {*skipped, "elasticips"}
         for row in rows:
             uri = str(row.meta("uri") or "").rstrip("/")
             if uri.count("/") <= _SLASHES_OF_A_CHILD and last_segment(uri.rpartition("/")[0]) not in skipped:
                 yield row
 
-    async def _list(self, container: OtherObject, kind: Kind | None, path: str) -> Unmanaged:
+    async def _list(self, container: OtherObject, kind: Kind | None, path: str) -> UnmanagedContents:
         listing = await self._cloud.list_resources(self._ctx.tenant, path, self._since, self._deadline, proof=True)
         if isinstance(listing, Failure):
             # A descendant that is gone has no contents. For the object's own resource, its lookup decides that.
             gone = listing.cause is Cause.GONE and container is not self._tree[0]
-            return Unmanaged(container, kind, failure=None if gone else listing)
+            return UnmanagedContents(container, kind, failure=None if gone else listing)
         incomplete = Failure(Cause.TECHNICAL, f"the list at {path} is incomplete", sent=False)
-        return Unmanaged(container, kind, listing.rows, None if listing.complete else incomplete)
+        return UnmanagedContents(container, kind, listing.rows, None if listing.complete else incomplete)
 
-    def _without_managed(self, found: Unmanaged) -> Unmanaged:
-        staying = (row for row in found.rows if _stays(row, found.kind))
-        return found._replace(rows=tuple(row for row in staying if not self._is_managed(row, found.kind)))
+    def _without_managed(self, found: UnmanagedContents) -> UnmanagedContents:
+        remaining = (row for row in found.rows if _will_remain(row, found.kind))
+        return found._replace(rows=tuple(row for row in remaining if not self._is_managed(row, found.kind)))
 
     def _is_managed(self, row: Live, kind: Kind | None) -> bool:
         by_name = kind is not None and kind.collection.by_name is not None and row.name in self._requested
@@ -124,7 +128,7 @@ def _outlasts_or_holds_data(kind: Kind) -> bool:
     return kind.holds_data or not (kind.collection.by_name or kind.overwrites)
 
 
-def _stays(row: Live, kind: Kind | None) -> bool:
+def _will_remain(row: Live, kind: Kind | None) -> bool:
     """Whether the resource will still be there. A key that is being deleted is not gone yet, and may come back."""
     state = classify_state(States.SHOWN, row.state)
     leaving = state is StateClass.DELETING and not (kind is not None and kind.collection.flat)
@@ -140,5 +144,5 @@ def _path_of(ctx: Context, other: OtherObject) -> str:
     return ""
 
 
-def _below_project(kind: Kind) -> str:
+def _project_relative_path(kind: Kind) -> str:
     return kind.collection.path.removeprefix("/projects/{project}/")

@@ -21,18 +21,20 @@ from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.states import States
 from hooks.runtime import requeue
 
-JOBS = 5_000
-SAMPLES = 3
+MAX_JOBS = 5_000
+SAMPLE_COUNT = 3
 """The median of this many jobs counts, so that a single slow one delays no other."""
-EARLIER = 0.65
+FIRST_POLL_FRACTION = 0.65
 """Lookups start at this part of the usual time."""
 DECAY = 0.75
 """A job that was over at the first lookup counts as this part of the estimate, so that a quicker cloud is noticed."""
-LATEST = 15.0
+MAX_FIRST_POLL = 15.0
 """Seconds after which the lookups of every job start."""
-LONGEST_GUESS = 5.5
+MAX_GUESS = 5.5
 """Limit in seconds for an estimate that comes from other jobs."""
-_ANSWERS = frozenset({ResourceState.IN_PROGRESS, ResourceState.READY, ResourceState.DELETING, ResourceState.GONE})
+_CONCLUSIVE_STATES = frozenset(
+    {ResourceState.IN_PROGRESS, ResourceState.READY, ResourceState.DELETING, ResourceState.GONE}
+)
 
 
 @dataclass
@@ -46,12 +48,12 @@ class _Job:
     """The time of the lookup after the last one that found the job running."""
 
 
-class UsualTimes:
+class JobDurationEstimator:
     """The running jobs by the UID of their object, and the times of the last ones of each kind."""
 
     def __init__(self) -> None:
-        self._jobs: LRUCache[str, _Job] = LRUCache(JOBS)
-        self._samples: dict[tuple[str, str], deque[float]] = defaultdict(lambda: deque(maxlen=SAMPLES))
+        self._jobs: LRUCache[str, _Job] = LRUCache(MAX_JOBS)
+        self._samples: dict[tuple[str, str], deque[float]] = defaultdict(lambda: deque(maxlen=SAMPLE_COUNT))
 
     def first_poll(self, kind: Kind, uid: str, previous: PreviousStatus) -> float:
         """Returns the seconds after the last progress before which no lookup is due."""
@@ -59,33 +61,35 @@ class UsualTimes:
             return requeue.USUAL_FIRST_POLL
         job, start = self._jobs.get(uid), previous.phase_start
         if job is None or job.start != start:
-            work = _requested(previous)
-            if start is None or not work:
+            operation = _running_operation(previous)
+            if start is None or not operation:
                 return requeue.USUAL_FIRST_POLL
-            job = self._jobs[uid] = _Job((str(kind), work), start, self._estimate(str(kind), work))
-        return min(job.estimate * EARLIER, LATEST)
+            job = self._jobs[uid] = _Job((str(kind), operation), start, self._estimate(str(kind), operation))
+        return min(job.estimate * FIRST_POLL_FRACTION, MAX_FIRST_POLL)
 
-    def learn(self, ctx: Context, observation: Observation, done: bool) -> None:
+    def record_pass(self, ctx: Context, observation: Observation, done: bool) -> None:
         """Takes the result of a pass. `done`: the object no longer waits for the cloud."""
         uid = ctx.parent.metadata.uid
         job = self._jobs.get(uid)
-        if job is None or job.start != ctx.previous.phase_start or observation.state not in _ANSWERS:
+        if job is None or job.start != ctx.previous.phase_start or observation.state not in _CONCLUSIVE_STATES:
             return
         if done:
-            self._samples[job.key].append(min(job.at_least, LATEST / EARLIER) or job.estimate * DECAY)
+            self._samples[job.key].append(
+                min(job.at_least, MAX_FIRST_POLL / FIRST_POLL_FRACTION) or job.estimate * DECAY
+            )
             del self._jobs[uid]
         else:
             job.at_least = (requeue.poll_times(job.start, ctx.now, first=0.0)[1] - job.start).total_seconds()
 
-    def _estimate(self, kind: str, work: str) -> float:
+    def _estimate(self, kind: str, operation: str) -> float:
         """Returns the usual time. A first job is like most others."""
-        known = {key: median_low(times) for key, times in self._samples.items()}
-        if (kind, work) in known:
-            return known[kind, work]
-        return min(median_low(known.values()), LONGEST_GUESS) if known else 0.0
+        medians = {key: median_low(times) for key, times in self._samples.items()}
+        if (kind, operation) in medians:
+            return medians[kind, operation]
+        return min(median_low(medians.values()), MAX_GUESS) if medians else 0.0
 
 
-def _requested(previous: PreviousStatus) -> str:
+def _running_operation(previous: PreviousStatus) -> str:
     """Returns the job that the cloud accepted at the last progress; empty if there is none."""
     if previous.phase == Phase.DELETING:
         return "delete" if previous.delete_accepted and previous.next_attempt is None else ""

@@ -11,7 +11,7 @@ import json
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from hooks.aruba.engine.read.references import References
+from hooks.aruba.engine.read.references import ResolvedReferences
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.by_name import unstamped
@@ -19,20 +19,20 @@ from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 
-Values = Mapping[str, Any]
-_CANONICAL = json.JSONEncoder(sort_keys=True, default=lambda value: sorted(map(str, value)))
+FieldValues = Mapping[str, Any]
+_CANONICAL_JSON = json.JSONEncoder(sort_keys=True, default=lambda value: sorted(map(str, value)))
 
 
-def desired_values(kind: Kind, references: References) -> Values:
+def desired_values(kind: Kind, references: ResolvedReferences) -> FieldValues:
     """Returns what the spec asks for, in the form in which `actual_values` returns the cloud's side."""
-    values = {f.name: _desired(f, references) for f in kind.fields if f.compared}
+    values = {f.name: _desired_value(f, references) for f in kind.fields if f.compared}
     return kind.translation.plain(values) if kind.translation is not None else values
 
 
-def actual_values(kind: Kind, live: Live) -> Values:
+def actual_values(kind: Kind, live: Live) -> FieldValues:
     """Returns what the cloud has; None for a value that it does not return."""
     plain = kind.translated(live)
-    return {f.name: _actual(f, plain) for f in kind.fields if f.compared}
+    return {f.name: _actual_value(f, plain) for f in kind.fields if f.compared}
 
 
 def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
@@ -51,22 +51,22 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
         return any(keyed.differences(field, desired, actual))
     if field.name == "tags" and field.name not in kind.mutable:
         return not desired <= actual  # the API cannot remove additional tags of this kind, and they do no harm
-    return bool(_normalized(field, desired) != _normalized(field, actual))
+    return bool(_normalize(field, desired) != _normalize(field, actual))
 
 
-def value_pairs(field: FieldSpec, one: Any, other: Any) -> Iterable[tuple[str, Any, Any]]:
+def value_pairs(field: FieldSpec, left: Any, right: Any) -> Iterable[tuple[str, Any, Any]]:
     """Returns the name and two values of a field for people. Of a keyed list, it returns each part that differs."""
-    return [(field.name, one, other)] if field.keyed is None else keyed.differences(field, one or {}, other or {})
+    return [(field.name, left, right)] if field.keyed is None else keyed.differences(field, left or {}, right or {})
 
 
-def spec_digest(kind: Kind, desired: Values) -> str:
+def spec_digest(kind: Kind, desired: FieldValues) -> str:
     """Returns the digest for `status.appliedSpec`. A field that a release added counts only once it is set."""
     return digest({name: value for name, value in desired.items() if value is not None or not kind.by_name[name].added})
 
 
 def digest(values: Any) -> str:
     """Returns a short digest of values, the same in every process and replica."""
-    text = _CANONICAL.encode(values)
+    text = _CANONICAL_JSON.encode(values)
     return hashlib.sha256(text.encode()).hexdigest()[:12]
 
 
@@ -77,14 +77,14 @@ def as_set(value: Any) -> frozenset[str]:
     return value if isinstance(value, frozenset) else frozenset({value})
 
 
-def _normalized(field: FieldSpec, value: Any) -> Any:
+def _normalize(field: FieldSpec, value: Any) -> Any:
     """Ignores surrounding blanks, and the case of names that the platform defines."""
     if not isinstance(value, str):
         return value
     return value.strip().casefold() if field.word else value.strip()
 
 
-def _desired(field: FieldSpec, references: References) -> Any:
+def _desired_value(field: FieldSpec, references: ResolvedReferences) -> Any:
     """Returns None for an unset field: the cloud's value stays. An empty list removes everything."""
     if field.to is not None:
         return references.ids(field)
@@ -97,7 +97,7 @@ def _desired(field: FieldSpec, references: References) -> Any:
     return frozenset(value) if isinstance(value, tuple) else value
 
 
-def _actual(field: FieldSpec, live: Live) -> Any:
+def _actual_value(field: FieldSpec, live: Live) -> Any:
     if field.keyed is not None:
         return keyed.actual(field, live)
     value = field.read(live)

@@ -9,13 +9,13 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.others import OtherObject, ids_in
-from hooks.aruba.engine.read.references import References
+from hooks.aruba.engine.read.references import ResolvedReferences
 from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.model.kind import Kind
 from hooks.meta.objects import Raw
 
 
-class Binding(NamedTuple):
+class ReferenceBinding(NamedTuple):
     """One entry of `status.boundReferences`."""
 
     field: str
@@ -23,49 +23,53 @@ class Binding(NamedTuple):
     id: str
 
     @classmethod
-    def of(cls, reference: OtherObject) -> Binding:
+    def from_object(cls, reference: OtherObject) -> ReferenceBinding:
         return cls(reference.field, f"{reference.namespace}/{reference.name}", reference.id.lower())
 
 
-def recorded_bindings(previous: PreviousStatus) -> dict[str, Binding]:
+def recorded_bindings(previous: PreviousStatus) -> dict[str, ReferenceBinding]:
     """Returns the bindings of the present resource by field."""
     entries = previous.raw.get("boundReferences") if previous.resource_id else None
-    parts = [str(entry).split() for entry in entries] if isinstance(entries, list) else []
-    return {words[0]: Binding(*words) for words in parts if len(words) == len(Binding._fields)}
+    rows = [str(entry).split() for entry in entries] if isinstance(entries, list) else []
+    return {parts[0]: ReferenceBinding(*parts) for parts in rows if len(parts) == len(ReferenceBinding._fields)}
 
 
-def redirected(kind: Kind, references: References, previous: PreviousStatus) -> tuple[OtherObject, ...]:
+def redirected_references(
+    kind: Kind, references: ResolvedReferences, previous: PreviousStatus
+) -> tuple[OtherObject, ...]:
     """Returns the references with a new name that does not lead to the same resource, or to none yet."""
     recorded = recorded_bindings(previous)
 
-    def leads_elsewhere(new: Binding) -> bool:
+    def leads_elsewhere(new: ReferenceBinding) -> bool:
         old = recorded.get(new.field, new)
         return new.name != old.name and new.id not in {old.id, *previous.ids_of(kind.by_name[new.field].id_field)}
 
-    return tuple(reference for reference in references.objects if leads_elsewhere(Binding.of(reference)))
+    return tuple(
+        reference for reference in references.objects if leads_elsewhere(ReferenceBinding.from_object(reference))
+    )
 
 
-def lost_references(kind: Kind, references: References, previous: PreviousStatus) -> tuple[OtherObject, ...]:
+def lost_references(kind: Kind, references: ResolvedReferences, previous: PreviousStatus) -> tuple[OtherObject, ...]:
     """Returns the referenced objects that no longer have the resource with which this object's was last seen.
 
     Another ID in a field that actions change is only an edit that is not applied yet.
     """
 
     def is_lost(reference: OtherObject) -> bool:
-        known = previous.ids_of(kind.by_name[reference.field].id_field)
-        other = reference.id.lower() not in {"", *known} and kind.by_name[reference.field] not in kind.attachments
-        return bool(known) and (reference.lost or other)
+        recorded = previous.ids_of(kind.by_name[reference.field].id_field)
+        replaced = reference.id.lower() not in {"", *recorded} and kind.by_name[reference.field] not in kind.attachments
+        return bool(recorded) and (reference.lost or replaced)
 
     return tuple(filter(is_lost, references.objects))
 
 
-def next_bindings(kind: Kind, references: References, previous: PreviousStatus, status: Raw) -> list[str]:
+def next_bindings(kind: Kind, references: ResolvedReferences, previous: PreviousStatus, status: Raw) -> list[str]:
     """Returns the entries for the new `status`. A reference gets its first entry when it is known to be right."""
     if not status.get("resourceID"):
         return []
-    bindings, elsewhere = recorded_bindings(previous), redirected(kind, references, previous)
+    bindings, elsewhere = recorded_bindings(previous), redirected_references(kind, references, previous)
     for reference in references.objects:
-        field, new = kind.by_name[reference.field], Binding.of(reference)
+        field, new = kind.by_name[reference.field], ReferenceBinding.from_object(reference)
         matched = new.id in ids_in(status, field.id_field) or (field.source and previous.applied_spec)
         if kind.is_bound(field) and new.id and reference not in elsewhere and (matched or field.name in bindings):
             bindings[field.name] = new

@@ -10,14 +10,14 @@ from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.read.moves import Move, follow_references, merged, read_move
+from hooks.aruba.engine.read.moves import Move, follow_references, merge_related, read_move
 from hooks.aruba.engine.read.others import OtherObject
-from hooks.aruba.engine.read.owners import Owner, read_owners
+from hooks.aruba.engine.read.owners import Ancestor, read_ancestors
 from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.read.references import in_long_form, spec_tenant
-from hooks.aruba.engine.read.secrets import Given, read_rotating
+from hooks.aruba.engine.read.secrets import SecretRead, read_rotated_secret
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
-from hooks.aruba.engine.read.tenancy import Namespace, denied_references, permitted_objects, read_namespaces
+from hooks.aruba.engine.read.tenancy import NamespaceGrants, denied_references, permitted_objects, read_namespaces
 from hooks.aruba.model.annotations import RESOURCE_TENANT, create_attempt, recorded_path, recorded_value
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec
@@ -31,17 +31,17 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.ports import KubePort
 
-NOTHING: Mapping[str, Any] = MappingProxyType({})
+EMPTY: Mapping[str, Any] = MappingProxyType({})
 
 
-class Cluster(NamedTuple):
+class LiveState(NamedTuple):
     """What the pass read live."""
 
-    namespaces: Mapping[str, Namespace] = NOTHING
+    namespaces: Mapping[str, NamespaceGrants] = EMPTY
     """Namespaces whose annotations allow tenants and references; empty unless the settings ask for them."""
-    references: Mapping[str, Mapping[str, Raw]] = NOTHING
+    references: Mapping[str, Mapping[str, Raw]] = EMPTY
     """Referenced objects, as in `SyncCall.related`, if a deletion still needs them."""
-    inherited: Mapping[str, Mapping[str, Raw]] = NOTHING
+    inherited: Mapping[str, Mapping[str, Raw]] = EMPTY
     """Objects of inherited references. The call lacks them, because `customize` knows only the spec."""
     own_namespace: Raw | None = None
     """The object's Namespace, if a deletion depends on its policies."""
@@ -50,44 +50,46 @@ class Cluster(NamedTuple):
     """This installation of the operator."""
     failure: KubeFailure | None = None
     """Why the policies of a deletion are unknown: nothing may be deleted yet."""
-    secret: Given = Given()
+    secret: SecretRead = SecretRead()
     """The version of the Secret whose changes the resource follows."""
     move: Move = Move()
-    successors: Mapping[str, Mapping[str, Raw]] = NOTHING
+    successors: Mapping[str, Mapping[str, Raw]] = EMPTY
     """The new objects of referenced ones that were renamed, under their old names."""
-    owners: tuple[Owner, ...] = ()
+    owners: tuple[Ancestor, ...] = ()
     """The objects above this one, if it is being deleted."""
 
 
-NOT_READ = Cluster()
+NOT_READ = LiveState()
 
 
-async def read_cluster(
+async def read_live_state(
     kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, kube: KubePort, deadline: Deadline
-) -> Cluster | KubeFailure:
+) -> LiveState | KubeFailure:
     """Reads what this call needs. Returns a KubeFailure if a later attempt may succeed and nothing is known yet."""
     namespaces = await read_namespaces(kind, call, settings, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
-    cluster = await kube.cluster_id(deadline)
-    if isinstance(cluster, KubeFailure):
+    cluster_id = await kube.cluster_id(deadline)
+    if isinstance(cluster_id, KubeFailure):
         if own_deletion_policy(call.parent.metadata) != "orphan":
-            return cluster
-        cluster = ""
-    secret = await read_rotating(kind, call.parent, kube, deadline)
+            return cluster_id
+        cluster_id = ""
+    secret = await read_rotated_secret(kind, call.parent, kube, deadline)
     if secret.failure:
         return secret.failure
     move = await read_move(kind, call.parent, settings, kube, deadline)
     if isinstance(move, KubeFailure):
         return move
-    known = Cluster(namespaces, installation=Installation(settings.cluster_name, cluster), secret=secret, move=move)
+    state = LiveState(
+        namespaces, installation=Installation(settings.cluster_name, cluster_id), secret=secret, move=move
+    )
     if not (call.finalizing and call.parent.metadata.deleting):
-        return await _read_references(kind, catalog, call, settings, known, kube, deadline)
-    needed = set(_needed(kind, catalog, call.parent, settings))
+        return await _read_references(kind, catalog, call, settings, state, kube, deadline)
+    needed = set(_locating_fields(kind, catalog, call.parent, settings))
     if not needed:
-        return known
+        return state
     parent = in_long_form(kind, catalog, call.parent, permitted_objects(kind, call.parent, call.related, namespaces))
-    return known._replace(references=await _lost_references(kind, catalog, parent, needed, kube, deadline))
+    return state._replace(references=await _read_locating_references(kind, catalog, parent, needed, kube, deadline))
 
 
 async def _read_references(
@@ -95,52 +97,59 @@ async def _read_references(
     catalog: Catalog,
     call: SyncCall,
     settings: EngineSettings,
-    known: Cluster,
+    state: LiveState,
     kube: KubePort,
     deadline: Deadline,
-) -> Cluster | KubeFailure:
+) -> LiveState | KubeFailure:
     """Adds the referenced objects that the hook call lacks: those that were renamed, and the inherited ones."""
     status = call.parent.status or {}
     renamed = await follow_references(
-        _permitted(kind, catalog, call.parent, call.related, known), status, kube, deadline
+        _permitted_references(kind, catalog, call.parent, call.related, state), status, kube, deadline
     )
     if isinstance(renamed, KubeFailure):
         return renamed
     fields = omitted(kind, call.parent.spec)
     if not fields:
-        return known._replace(successors=renamed)
-    shown = permitted_objects(kind, call.parent, merged(call.related, renamed), known.namespaces)
-    parent = in_long_form(kind, catalog, call.parent, shown)
-    inherited = await _inherited(kind, catalog, parent, fields, kube, deadline)
+        return state._replace(successors=renamed)
+    visible = permitted_objects(kind, call.parent, merge_related(call.related, renamed), state.namespaces)
+    parent = in_long_form(kind, catalog, call.parent, visible)
+    inherited = await _read_inherited(kind, catalog, parent, fields, kube, deadline)
     if isinstance(inherited, KubeFailure):
         return inherited
     others = [
-        other for other in _permitted(kind, catalog, parent, inherited, known) if kind.by_name[other.field] in fields
+        other
+        for other in _permitted_references(kind, catalog, parent, inherited, state)
+        if kind.by_name[other.field] in fields
     ]
     more = await follow_references(others, status, kube, deadline)
     if isinstance(more, KubeFailure):
         return more
-    known = known._replace(inherited=inherited, successors=merged(renamed, more))
+    state = state._replace(inherited=inherited, successors=merge_related(renamed, more))
     if not (inherited and settings.requires_grants):
-        return known
+        return state
     # Inherited references may lead to yet another Namespace.
     namespaces = await read_namespaces(kind, call.model_copy(update={"parent": parent}), settings, kube, deadline)
-    return namespaces if isinstance(namespaces, KubeFailure) else known._replace(namespaces=namespaces)
+    return namespaces if isinstance(namespaces, KubeFailure) else state._replace(namespaces=namespaces)
 
 
-def _permitted(kind: Kind, catalog: Catalog, parent: Parent, shown: Related, known: Cluster) -> list[OtherObject]:
+def _permitted_references(
+    kind: Kind, catalog: Catalog, parent: Parent, visible: Related, state: LiveState
+) -> list[OtherObject]:
     """Returns the objects that the spec names and may refer to, also those that are missing."""
-    denied = set(denied_references(kind, parent, known.namespaces))
+    denied = set(denied_references(kind, parent, state.namespaces))
     return [
         OtherObject(
-            catalog[field.to.kind], *ref, shown.get(f"{field.to.kind}.{GROUP}/{VERSION}", {}).get(str(ref)), field.name
+            catalog[field.to.kind],
+            *ref,
+            visible.get(f"{field.to.kind}.{GROUP}/{VERSION}", {}).get(str(ref)),
+            field.name,
         )
         for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
         if field.to is not None and (field.to.kind, *ref) not in denied
     ]
 
 
-async def _inherited(
+async def _read_inherited(
     kind: Kind, catalog: Catalog, parent: Parent, fields: list[FieldSpec], kube: KubePort, deadline: Deadline
 ) -> Related | KubeFailure:
     found: Related = {}
@@ -153,40 +162,40 @@ async def _inherited(
     return found
 
 
-async def read_deletion(
-    kind: Kind, catalog: Catalog, parent: Parent, known: Cluster, kube: KubePort, deadline: Deadline
-) -> Cluster:
+async def read_deletion_state(
+    kind: Kind, catalog: Catalog, parent: Parent, state: LiveState, kube: KubePort, deadline: Deadline
+) -> LiveState:
     """Reads whether the CRD is being deleted too, and the policies of the Namespace and of the owners.
 
     `delete-policy: orphan` on the object is the way out of every failure, so it depends on as few reads as possible.
     """
-    known = await _read_policies(kind, parent, known, kube, deadline)
-    if known.failure or known.crd_deleting or known.move.handed_over:
-        return known
-    owners = await read_owners(kind, catalog, parent, known.own_namespace, kube, deadline)
+    state = await _read_policies(kind, parent, state, kube, deadline)
+    if state.failure or state.crd_deleting or state.move.handed_over:
+        return state
+    owners = await read_ancestors(kind, catalog, parent, state.own_namespace, kube, deadline)
     if not isinstance(owners, KubeFailure):
-        return known._replace(owners=owners)
-    return known if own_deletion_policy(parent.metadata) == "orphan" else known._replace(failure=owners)
+        return state._replace(owners=owners)
+    return state if own_deletion_policy(parent.metadata) == "orphan" else state._replace(failure=owners)
 
 
-async def _read_policies(kind: Kind, parent: Parent, known: Cluster, kube: KubePort, deadline: Deadline) -> Cluster:
-    own = own_deletion_policy(parent.metadata)
-    if own != "delete":
-        deleting = await kube.crd_deleting(kind.names.plural, deadline)
+async def _read_policies(kind: Kind, parent: Parent, state: LiveState, kube: KubePort, deadline: Deadline) -> LiveState:
+    own_policy = own_deletion_policy(parent.metadata)
+    if own_policy != "delete":
+        deleting = await kube.is_crd_deleting(kind.names.plural, deadline)
         if deleting is True:
-            return known._replace(crd_deleting=True)
-        if isinstance(deleting, KubeFailure) and own != "orphan":
-            return known._replace(failure=deleting)
-    if own == "orphan":
-        return known
+            return state._replace(crd_deleting=True)
+        if isinstance(deleting, KubeFailure) and own_policy != "orphan":
+            return state._replace(failure=deleting)
+    if own_policy == "orphan":
+        return state
     name = parent.metadata.namespace or ""
     namespace = await kube.get_namespace(name, deadline)
     if namespace is None or isinstance(namespace, KubeFailure):
-        return known._replace(failure=namespace or KubeFailure(f"the Namespace {name} is not found"))
-    return known._replace(own_namespace=namespace)
+        return state._replace(failure=namespace or KubeFailure(f"the Namespace {name} is not found"))
+    return state._replace(own_namespace=namespace)
 
 
-async def _lost_references(
+async def _read_locating_references(
     kind: Kind, catalog: Catalog, parent: Parent, fields: set[str], kube: KubePort, deadline: Deadline
 ) -> Related:
     """Reads the referenced objects that tell where the resource is, or under which tenant, if no record does."""
@@ -200,17 +209,17 @@ async def _lost_references(
     return found
 
 
-def _needed(kind: Kind, catalog: Catalog, parent: Parent, settings: EngineSettings) -> Iterator[str]:
+def _locating_fields(kind: Kind, catalog: Catalog, parent: Parent, settings: EngineSettings) -> Iterator[str]:
     previous, attempt = read_status(parent), create_attempt(parent.metadata)
     if not (previous.resource_id or previous.intent_recorded):
         return
-    if not _located(kind, parent, previous, attempt.at is not None):
+    if not _has_recorded_location(kind, parent, previous, attempt.at is not None):
         yield from (kind.parent_field(name).name for name in kind.collection.placeholders)
     if settings.vault and not (recorded_value(parent.metadata, RESOURCE_TENANT) or spec_tenant(None, parent.spec)):
         yield from (field.name for field in kind.references if _is_project(catalog, field))
 
 
-def _located(kind: Kind, parent: Parent, previous: PreviousStatus, attempted: bool) -> bool:
+def _has_recorded_location(kind: Kind, parent: Parent, previous: PreviousStatus, attempted: bool) -> bool:
     """Whether the annotation or the status tells the collection of the resource."""
     recorded = recorded_path(parent.metadata, kind.collection)
     return bool(recorded and (previous.resource_id or attempted)) or recorded_parents(kind, previous) is not None

@@ -7,12 +7,12 @@ from datetime import datetime, timedelta
 from enum import Enum, auto
 
 from hooks.aruba.engine.read import tenancy
-from hooks.aruba.engine.read.cluster import NOT_READ, Cluster
+from hooks.aruba.engine.read.cluster import NOT_READ, LiveState
 from hooks.aruba.engine.read.location import collection_path, resource_tenant
-from hooks.aruba.engine.read.metadata import Claim, ownership_claim
-from hooks.aruba.engine.read.moves import Move, merged
+from hooks.aruba.engine.read.metadata import MetadataPatch, ownership_patch
+from hooks.aruba.engine.read.moves import Move, merge_related
 from hooks.aruba.engine.read.others import OtherObject
-from hooks.aruba.engine.read.owners import Owner
+from hooks.aruba.engine.read.owners import Ancestor
 from hooks.aruba.engine.read.policies import (
     EngineSettings,
     Policies,
@@ -20,22 +20,22 @@ from hooks.aruba.engine.read.policies import (
     namespace_annotations,
     read_policies,
 )
-from hooks.aruba.engine.read.references import References, in_long_form, resolve_references
-from hooks.aruba.engine.read.relatives import Relatives
-from hooks.aruba.engine.read.secrets import Given
+from hooks.aruba.engine.read.references import ResolvedReferences, in_long_form, resolve_references
+from hooks.aruba.engine.read.relatives import RelativeFilter
+from hooks.aruba.engine.read.secrets import SecretRead
 from hooks.aruba.engine.read.status import (
     TAKEN_OVER,
     History,
     Origin,
     PreviousStatus,
     history_of,
+    is_reconcile_requested,
     mark_of,
     origin_of,
     read_status,
-    reconcile_requested,
 )
-from hooks.aruba.engine.read.users import objecting_users, shown_users
-from hooks.aruba.engine.read.validation import SAME_VALUES, Violation, check_create, passed, validate
+from hooks.aruba.engine.read.users import affected_users, cached_users
+from hooks.aruba.engine.read.validation import MUST_MATCH_FIELDS, Violation, check_create, check_expiry, validate
 from hooks.aruba.model.annotations import (
     INSTALLATION,
     NOTHING_PENDING,
@@ -94,12 +94,12 @@ class Context:
     origin: Origin
     attempt: CreateAttempt
     mark: CreateMark
-    references: References
-    relatives: Relatives
+    references: ResolvedReferences
+    relatives: RelativeFilter
     adoptable_projects: frozenset[str]
     users: tuple[OtherObject, ...]
     """The servers that use this volume or address, as the hook call shows them; empty for other kinds."""
-    claim: Claim
+    metadata_patch: MetadataPatch
     installation: Installation
     """This installation of the operator."""
     managed_by: str
@@ -120,12 +120,12 @@ class Context:
     namespaces_used: tuple[tuple[str, Raw | None], ...]
     """The Namespaces whose annotations decided something, by name, as the pass saw them."""
     _: KW_ONLY
-    secret: Given = Given()  # noqa: RUF009 - a tuple cannot change
+    secret: SecretRead = SecretRead()  # noqa: RUF009 - a tuple cannot change
     """The version of the Secret whose changes the resource follows."""
     move: Move = Move()  # noqa: RUF009 - a tuple cannot change
-    ancestors: tuple[Owner, ...] = ()
+    ancestors: tuple[Ancestor, ...] = ()
     """The owners of an object that is being deleted, the outermost one first."""
-    objecting_users: tuple[OtherObject, ...] = ()
+    affected_users: tuple[OtherObject, ...] = ()
     """The users that the spec harms, such as the jobs of a server with a powerState."""
     shows_last_reply: bool = False
     """Whether the status is known to be the current one, without a live read."""
@@ -172,7 +172,7 @@ class Context:
 
         One whose ID the cloud returned, but which it never showed, may still appear: a person must allow a new one.
         """
-        if self.kind.overwrites or self.ended:
+        if self.kind.overwrites or self.expiry_violations:
             return False
         if self.kind.needs_own_consent:
             return self.parent.metadata.annotations.get(ON_EXTERNAL_DELETE) == "recreate"
@@ -186,8 +186,8 @@ class Context:
         return uid if self.kind.collection.cloud_names and installation and uid != self.parent.metadata.uid else ""
 
     @property
-    def ended(self) -> tuple[Violation, ...]:
-        return passed(self.kind, self.references, self.now) if self.kind.ends else ()
+    def expiry_violations(self) -> tuple[Violation, ...]:
+        return check_expiry(self.kind, self.references, self.now) if self.kind.ends else ()
 
     @property
     def defaulted_fields(self) -> tuple[str, ...]:
@@ -210,13 +210,15 @@ class Context:
         return "" if self.previous.is_replaced(named) else named
 
     @property
-    def left_over(self) -> tuple[Replaced, ...]:
+    def pending_replaced(self) -> tuple[Replaced, ...]:
         """The replaced resources that must still be deleted."""
-        existing = (one for one in self.previous.replaced if one.collection)
-        return tuple(one for one in existing if self.kind.replace.fields and self.kind.collection.has(one.collection))
+        existing = (item for item in self.previous.replaced if item.collection)
+        return tuple(
+            item for item in existing if self.kind.replace.fields and self.kind.collection.has(item.collection)
+        )
 
     @property
-    def adopts_id(self) -> str:
+    def id_to_adopt(self) -> str:
         """The ID to adopt; empty once the object has a resource."""
         return "" if self.previous.resource_id else self.named_id
 
@@ -226,7 +228,7 @@ class Context:
         if self.kind.collection.by_name is None:
             return resource_name(self.parent.metadata)
         sent = recorded_value(self.parent.metadata, REQUESTED) if self.mark not in NOTHING_PENDING else ""
-        return unstamped(self.previous.resource_id) or sent or self.references.name(self.kind)
+        return unstamped(self.previous.resource_id) or sent or self.references.resource_name(self.kind)
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -236,7 +238,7 @@ class Context:
         return (self.name, earlier.name) if earlier else (self.name,)
 
     @property
-    def itself(self) -> OtherObject:
+    def as_object(self) -> OtherObject:
         """This object, in the form that other objects have."""
         meta = self.parent.metadata
         raw = {"metadata": meta.model_dump(mode="json"), "spec": self.parent.spec, "status": self.previous.raw}
@@ -254,41 +256,44 @@ class Context:
 
 
 def build_context(
-    kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, now: datetime, cluster: Cluster = NOT_READ
+    kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, now: datetime, live: LiveState = NOT_READ
 ) -> Context:
     """Combines the hook call with what was read live."""
-    parent = in_long_form(kind, catalog, call.parent, _shown(kind, call.parent, call.related, cluster))
+    parent = in_long_form(kind, catalog, call.parent, _visible_objects(kind, call.parent, call.related, live))
     meta = parent.metadata
     previous, attempt = read_status(parent), create_attempt(meta)
-    requested = reconcile_requested(parent) or cluster.secret.present.version not in ("", previous.id_of("seenSecret"))
-    policies = read_policies(meta, namespace_annotations(_namespace(call, cluster)), settings.default_policies)
+    requested = is_reconcile_requested(parent) or live.secret.fingerprint.version not in (
+        "",
+        previous.id_of("seenSecret"),
+    )
+    policies = read_policies(meta, namespace_annotations(_own_namespace(call, live)), settings.default_policies)
     origin = origin_of(previous, meta, attempt, kind.names.singular)
-    shown = _shown(kind, parent, call.related, cluster)
-    references = resolve_references(kind, catalog, parent, shown, cluster.installation)
+    visible = _visible_objects(kind, parent, call.related, live)
+    references = resolve_references(kind, catalog, parent, visible, live.installation)
     history = history_of(previous, meta, now, requested or references.awaits_new_resource)
     mark = mark_of(previous, origin, attempt, now, settings.create_window)
     if policies.observing and history is History.NEW and mark is CreateMark.MISSING:
         # This mode writes no intent. Continuing as if it were recorded shows what would be created.
         history, mark = History.INTENT_RECORDED, CreateMark.INTENT
     tenant = resource_tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
-    itself = OtherObject(
+    obj = OtherObject(
         kind, meta.namespace or "", meta.name, {"metadata": {"annotations": meta.annotations}, "status": parent.status}
     )
-    relatives = Relatives(itself, tenant, settings, tenancy.Namespace(_namespace(call, cluster)).grants)
-    users = shown_users(relatives, catalog, call.related)
-    broken = tenancy.check_tenancy(kind, parent, references, tenant, settings, cluster.namespaces)
+    relatives = RelativeFilter(obj, tenant, settings, tenancy.NamespaceGrants(_own_namespace(call, live)).grants)
+    users = cached_users(relatives, catalog, call.related)
+    checked = tenancy.check_tenancy(kind, parent, references, tenant, settings, live.namespaces)
     named = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
-    exists = previous.resource_id or named or cluster.move.offered_id
+    exists = previous.resource_id or named or live.move.offered_id
     # With the policy same-tenant, `check_tenancy` already reports a reference to another tenant.
-    shared = [name for name in SAME_VALUES if name != "tenant" or settings.references != tenancy.SAME_TENANT]
+    shared = [name for name in MUST_MATCH_FIELDS if name != "tenant" or settings.references != tenancy.SAME_TENANT]
     return Context(
         kind=kind,
         catalog=catalog,
         parent=call.parent,
         settings=settings,
         now=now,
-        goal=decide_goal(call, policies, origin, cluster.crd_deleting, cluster.move.handed_over),
-        goal_failure=cluster.failure,
+        goal=decide_goal(call, policies, origin, live.crd_deleting, live.move.handed_over),
+        goal_failure=live.failure,
         policies=policies,
         previous=previous,
         history=history,
@@ -297,27 +302,29 @@ def build_context(
         mark=mark,
         references=references,
         relatives=relatives,
-        adoptable_projects=tenancy.adoptable_projects(meta, settings, cluster.namespaces),
+        adoptable_projects=tenancy.adoptable_projects(meta, settings, live.namespaces),
         users=users,
-        claim=ownership_claim(kind, parent, references, users, previous, origin, cluster.installation),
-        installation=cluster.installation,
-        managed_by=cluster.installation.other_manager(
+        metadata_patch=ownership_patch(kind, parent, references, users, previous, origin, live.installation),
+        installation=live.installation,
+        managed_by=live.installation.other_manager(
             meta.annotations.get(INSTALLATION, ""), meta.uid, previous.installation
         ),
         tenant=tenant,
         path=collection_path(kind, parent, previous, mark, references),
-        violations=(*broken.for_calls, *broken.for_changes, *validate(kind, parent, references, shared)),
-        tenant_violations=broken.for_calls,
-        create_violations=() if exists else check_create(kind, parent, references) + passed(kind, references, now),
+        violations=(*checked.for_calls, *checked.for_changes, *validate(kind, parent, references, shared)),
+        tenant_violations=checked.for_calls,
+        create_violations=()
+        if exists
+        else check_create(kind, parent, references) + check_expiry(kind, references, now),
         reconcile_requested=requested,
-        secret=cluster.secret,
-        objecting_users=objecting_users(relatives, catalog, parent.spec, call.related),
-        move=cluster.move,
-        ancestors=cluster.owners,
+        secret=live.secret,
+        affected_users=affected_users(relatives, catalog, parent.spec, call.related),
+        move=live.move,
+        ancestors=live.owners,
         timeout=policies.timeout or settings.phase_timeout,
         namespaces_used=(
-            (meta.namespace or "", _namespace(call, cluster)),
-            *((name, read.raw) for name, read in cluster.namespaces.items()),
+            (meta.namespace or "", _own_namespace(call, live)),
+            *((name, read.raw) for name, read in live.namespaces.items()),
         ),
     )
 
@@ -337,16 +344,18 @@ def decide_goal(
     return Goal.ORPHAN if keeps_resource(policies, origin) else Goal.DELETE
 
 
-def _namespace(call: SyncCall, cluster: Cluster) -> Raw | None:
+def _own_namespace(call: SyncCall, live: LiveState) -> Raw | None:
     """Returns the object's Namespace: as read live for a deletion, else as the hook call shows it."""
-    shown = call.related.get("Namespace.v1", {}).get(call.parent.metadata.namespace or "")
-    return cluster.own_namespace or shown
+    cached = call.related.get("Namespace.v1", {}).get(call.parent.metadata.namespace or "")
+    return live.own_namespace or cached
 
 
-def _shown(kind: Kind, parent: Parent, related: Related, cluster: Cluster) -> Related:
+def _visible_objects(kind: Kind, parent: Parent, related: Related, live: LiveState) -> Related:
     """Returns the other objects that this one may refer to."""
-    if not (cluster.inherited or cluster.namespaces or cluster.references or cluster.successors):
+    if not (live.inherited or live.namespaces or live.references or live.successors):
         return related
-    inherited = {group: dict(objects) for group, objects in cluster.inherited.items()}
-    shown = tenancy.permitted_objects(kind, parent, merged(related | inherited, cluster.successors), cluster.namespaces)
-    return merged(shown, cluster.references)
+    inherited = {group: dict(objects) for group, objects in live.inherited.items()}
+    visible = tenancy.permitted_objects(
+        kind, parent, merge_related(related | inherited, live.successors), live.namespaces
+    )
+    return merge_related(visible, live.references)

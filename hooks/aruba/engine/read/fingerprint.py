@@ -30,12 +30,12 @@ class Fingerprint(NamedTuple):
     """The Secret had this value at the adoption, so the cloud may have another one."""
 
     @classmethod
-    def recorded(cls, status: Raw) -> Fingerprint:
+    def from_status(cls, status: Raw) -> Fingerprint:
         sent = str(status.get("sentSecret") or "")
         digest, _, confirmation = str(status.get("secretDigest") or "").partition(" ")
         return cls(sent.removesuffix(UNSENT), digest, confirmation, sent.endswith(UNSENT))
 
-    def status(self) -> Raw:
+    def to_status(self) -> Raw:
         if not self.unsent:
             return {"sentSecret": self.version, "secretDigest": self.digest}
         return {"sentSecret": self.version + UNSENT, "secretDigest": f"{self.digest} {self.confirmation}".strip()}
@@ -44,9 +44,9 @@ class Fingerprint(NamedTuple):
         """Returns a digest that equals this one for the same value. A known version needs no computation."""
         if not self.digest:
             return self.successor(value, version).digest
-        return self.digest if version == self.version else _digest(value, self.digest.partition(":")[0])
+        return self.digest if version == self.version else _scrypt_digest(value, self.digest.partition(":")[0])
 
-    def describes(self, value: bytes, version: str) -> bool:
+    def matches(self, value: bytes, version: str) -> bool:
         """Whether this version of the Secret has the recorded value."""
         return self.digest_of(value, version) == self.digest if self.digest else version == self.version
 
@@ -54,13 +54,13 @@ class Fingerprint(NamedTuple):
         """Returns the record of a value that replaces this one. Its salt is new, but the same in all replicas."""
         if not version:
             return Fingerprint(UNKNOWN)
-        return Fingerprint(version, _digest(value, short_digest(version + self.digest)))
+        return Fingerprint(version, _scrypt_digest(value, short_digest(version + self.digest)))
 
 
 def short_digest(text: str) -> str:
     return sha256(text.encode(errors="replace")).hexdigest()[:16] if text else ""
 
 
-def _digest(value: bytes, salt: str) -> str:
+def _scrypt_digest(value: bytes, salt: str) -> str:
     """Takes 16 MiB and a few hundredths of a second."""
     return f"{salt}:{scrypt(value, salt=salt.encode(errors='replace'), n=2**14, r=8, p=1, dklen=12).hex()}"

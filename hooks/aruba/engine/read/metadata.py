@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from msgspec.json import encode
 
-from hooks.aruba.engine.read.bindings import redirected
+from hooks.aruba.engine.read.bindings import redirected_references
 from hooks.aruba.engine.read.others import OtherObject
-from hooks.aruba.engine.read.references import References
+from hooks.aruba.engine.read.references import ResolvedReferences
 from hooks.aruba.engine.read.status import Origin, PreviousStatus
 from hooks.aruba.model.annotations import (
     INSTALLATION,
@@ -35,32 +35,32 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest, moved_from
 from hooks.aruba.model.phases import API_VERSION
 from hooks.contract.requests import Parent
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 
 USED = "true"
 
 
-class Claim(NamedTuple):
+class MetadataPatch(NamedTuple):
     """Changes that the metadata needs; None removes a key."""
 
     annotations: dict[str, str | None]
     labels: dict[str, str | None]
 
     @property
-    def complete(self) -> bool:
+    def is_empty(self) -> bool:
         """Whether the metadata already is as it should be."""
         return not self.annotations and not self.labels
 
 
-def ownership_claim(
+def ownership_patch(
     kind: Kind,
     parent: Parent,
-    references: References,
+    references: ResolvedReferences,
     users: tuple[OtherObject, ...],
     previous: PreviousStatus,
     origin: Origin,
     installation: Installation,
-) -> Claim:
+) -> MetadataPatch:
     """Compares the metadata with the references.
 
     The ID of the resource is also kept as an annotation: no backup of the status can replace it, and it is still there
@@ -76,12 +76,14 @@ def ownership_claim(
         annotations |= mark_created(parent.metadata, previous.resource_id)
     if previous.resource_id and str(installation) not in ("", recorded_value(parent.metadata, INSTALLATION)):
         annotations[INSTALLATION] = f"{installation} {parent.metadata.uid}"
-    used_by = some_of([str(user) for user in users if not user.deleting])
+    used_by = list_first([str(user) for user in users if not user.deleting])
     if parent.metadata.annotations.get(USED_BY, "") != used_by:
         annotations[USED_BY] = used_by or None
     labels = _user_labels(kind, parent, references, previous) | _move_label(parent)
-    owner = next(iter(references.of(kind.owner.name)), None) if kind.owner is not None else None
-    if owner in redirected(kind, references, previous):  # its deletion must not delete a resource of another owner
+    owner = next(iter(references.for_field(kind.owner.name)), None) if kind.owner is not None else None
+    if owner in redirected_references(
+        kind, references, previous
+    ):  # its deletion must not delete a resource of another owner
         owner = None
     may_have_resource = previous.resource_id or previous.intent_recorded
     # An owner in deletion gets no new children, but it must find those that have a resource.
@@ -92,7 +94,7 @@ def ownership_claim(
         label = f"{OWNER_LABEL}{owner.kind.names.singular}"
         if parent.metadata.labels.get(label) != owner.uid:
             labels[label] = owner.uid
-    return Claim(annotations, labels)
+    return MetadataPatch(annotations, labels)
 
 
 def _move_label(parent: Parent) -> dict[str, str | None]:
@@ -101,7 +103,9 @@ def _move_label(parent: Parent) -> dict[str, str | None]:
     return {} if parent.metadata.labels.get(MOVE_LABEL) == digest else {MOVE_LABEL: digest}
 
 
-def _user_labels(kind: Kind, parent: Parent, references: References, previous: PreviousStatus) -> dict[str, str | None]:
+def _user_labels(
+    kind: Kind, parent: Parent, references: ResolvedReferences, previous: PreviousStatus
+) -> dict[str, str | None]:
     """Returns the labels to add for objects in use, and to remove for others.
 
     None is removed while a reference is not resolved, or while a resource is attached that the spec no longer names:
@@ -109,14 +113,16 @@ def _user_labels(kind: Kind, parent: Parent, references: References, previous: P
     """
     owner = kind.owner.name if kind.owner is not None else ""
     used = {user_label(r.uid) for r in references.objects if r.field != owner and r.uid}
-    has = {label for label, value in parent.metadata.labels.items() if label.startswith(USER_LABEL) and value == USED}
-    changed: dict[str, str | None] = dict.fromkeys(sorted(used - has), USED)
-    if has <= used:
+    present = {
+        label for label, value in parent.metadata.labels.items() if label.startswith(USER_LABEL) and value == USED
+    }
+    changed: dict[str, str | None] = dict.fromkeys(sorted(used - present), USED)
+    if present <= used:
         return changed
     named = {reference.id.lower() for reference in references.objects}
     detached = all(previous.ids_of(field.id_field) <= named for field in kind.references)
     if detached and previous.attaching <= named and all(reference.uid for reference in references.objects):
-        changed.update(dict.fromkeys(sorted(has - used)))
+        changed.update(dict.fromkeys(sorted(present - used)))
     return changed
 
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.others import OtherObject, ids_in, other_object
+from hooks.aruba.engine.read.others import OtherObject, ids_in, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import HANDED_OVER, MOVED_FROM, MOVED_TO, create_attempt, recorded_value
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.long_form import Named
+from hooks.aruba.model.long_form import ReferencedName
 from hooks.aruba.model.moves import MOVE_LABEL, MOVED, move_digest, moved_from, parse_name
 from hooks.aruba.model.phases import API_VERSION
 from hooks.contract.requests import Parent, Related
@@ -20,7 +20,7 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.ports import KubePort
 
-LONGEST_CHAIN = 4
+MAX_RENAME_CHAIN = 4
 """How many renames in a row a reference follows, while the objects in between still exist."""
 
 
@@ -62,12 +62,14 @@ async def read_move(
     if isinstance(raw, KubeFailure):
         return raw
     predecessor = OtherObject(kind, *named, raw)
-    consented = await _has_consented(predecessor, Named(meta.namespace or "", meta.name), settings, kube, deadline)
+    consented = await _has_consented(
+        predecessor, ReferencedName(meta.namespace or "", meta.name), settings, kube, deadline
+    )
     return consented if isinstance(consented, KubeFailure) else Move(predecessor, consented)
 
 
 async def _has_consented(
-    old: OtherObject, new: Named, settings: EngineSettings, kube: KubePort, deadline: Deadline
+    old: OtherObject, new: ReferencedName, settings: EngineSettings, kube: KubePort, deadline: Deadline
 ) -> bool | KubeFailure:
     """Checks the old object's side. Without this, anybody who may adopt could take a resource from another team."""
     if old.namespace == new.namespace or parse_name(old.annotation(MOVED_TO), old.namespace) == new:
@@ -86,36 +88,36 @@ async def _read_successor(kind: Kind, parent: Parent, kube: KubePort, deadline: 
     listed = await kube.list_objects(kind.names.plural, "", deadline)
     if isinstance(listed, KubeFailure):
         return listed
-    others = [other_object(kind, raw) for raw in listed if raw["metadata"].get("uid") != meta.uid]
+    others = [wrap_object(kind, raw) for raw in listed if raw["metadata"].get("uid") != meta.uid]
     record = recorded_value(meta, HANDED_OVER)
     holders = (other for other in others if other.id and other.id == resource_id and not other.handed_over)
     name = meta.annotations.get(HANDED_OVER, "").partition(" ")[0]
-    named = (other for other in others if str(other.named) == name and other.moved_from == (meta.namespace, meta.name))
+    named = (other for other in others if str(other.key) == name and other.moved_from == (meta.namespace, meta.name))
     taking = (other for other in named if not (other.deleting or (other.id and resource_id)))
     successor = next(holders, None) or next(taking, None)
     return Move(handed_over=record is not None or successor is not None, successor=successor)
 
 
-async def follow(
+async def follow_rename(
     named: OtherObject, recorded_ids: Collection[str], kube: KubePort, deadline: Deadline
 ) -> OtherObject | KubeFailure:
     """Returns the object that a name stands for: its successor if it was renamed, else the named object.
 
     Anybody can write `moved-from`. So an object in another Namespace counts only if it has one of the `recorded_ids`.
     """
-    for _ in range(LONGEST_CHAIN):
+    for _ in range(MAX_RENAME_CHAIN):
         if named.raw is not None and not named.handed_over:
             break
-        selector = f"{MOVE_LABEL}={move_digest(named.named)}"
+        selector = f"{MOVE_LABEL}={move_digest(named.key)}"
         listed = await kube.list_objects(named.kind.names.plural, selector, deadline)
         if isinstance(listed, KubeFailure):
             return listed
-        found = (other_object(named.kind, raw) for raw in listed)
-        successor = next((other for other in found if _succeeds(other, named, recorded_ids)), None)
+        found = (wrap_object(named.kind, raw) for raw in listed)
+        successor = next((other for other in found if _is_successor(other, named, recorded_ids)), None)
         if successor is None:
             break
         # A list has only summaries, and the name may be in use again without the hook call showing it yet.
-        before, after = await kube.together(_read_again(other, kube, deadline) for other in (named, successor))
+        before, after = await kube.gather(_read_again(other, kube, deadline) for other in (named, successor))
         if isinstance(before, KubeFailure) or (before.raw is not None and not before.handed_over):
             return before
         if isinstance(after, KubeFailure):
@@ -124,8 +126,8 @@ async def follow(
     return named
 
 
-def _succeeds(other: OtherObject, old: OtherObject, recorded_ids: Collection[str]) -> bool:
-    if other.moved_from != old.named or not other.id or old.id not in ("", other.id):
+def _is_successor(other: OtherObject, old: OtherObject, recorded_ids: Collection[str]) -> bool:
+    if other.moved_from != old.key or not other.id or old.id not in ("", other.id):
         return False
     return other.namespace == old.namespace or other.id.lower() in recorded_ids
 
@@ -148,31 +150,31 @@ async def follow_references(
         return found
     by_kind = [[other for other in gone if str(other.kind) == kind] for kind in sorted({str(o.kind) for o in gone})]
     recorded_ids = {value for name in status if name.endswith(("ID", "IDs")) for value in ids_in(status, name)}
-    for renamed in await kube.together(_renamed_among(of_kind, kube, deadline) for of_kind in by_kind):
+    for renamed in await kube.gather(_find_renamed(of_kind, kube, deadline) for of_kind in by_kind):
         if isinstance(renamed, KubeFailure):
             return renamed
         for other in renamed:
-            successor = await follow(other, recorded_ids, kube, deadline)
+            successor = await follow_rename(other, recorded_ids, kube, deadline)
             if isinstance(successor, KubeFailure):
                 return successor
-            if successor.named != other.named and successor.raw is not None:
-                found.setdefault(f"{other.kind}.{API_VERSION}", {})[str(other.named)] = successor.raw
+            if successor.key != other.key and successor.raw is not None:
+                found.setdefault(f"{other.kind}.{API_VERSION}", {})[str(other.key)] = successor.raw
     return found
 
 
-async def _renamed_among(
+async def _find_renamed(
     objects: Sequence[OtherObject], kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
     """Returns the objects that some object names in `moved-from`. They must be of one kind, which is listed once."""
-    kind, digests = objects[0].kind, ",".join(sorted({move_digest(other.named) for other in objects}))
+    kind, digests = objects[0].kind, ",".join(sorted({move_digest(other.key) for other in objects}))
     listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL} in ({digests})", deadline)
     if isinstance(listed, KubeFailure):
         return listed
-    old_names = {other_object(kind, raw).moved_from for raw in listed}
-    return [other for other in objects if other.named in old_names]
+    old_names = {wrap_object(kind, raw).moved_from for raw in listed}
+    return [other for other in objects if other.key in old_names]
 
 
-def merged(*parts: Mapping[str, Mapping[str, Raw]]) -> Related:
+def merge_related(*parts: Mapping[str, Mapping[str, Raw]]) -> Related:
     """Returns all objects of these parts. Of two under one name, the later one counts."""
     found: Related = {}
     for part in parts:

@@ -7,10 +7,10 @@ from datetime import datetime
 from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM
 from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.long_form import Named, long_form
+from hooks.aruba.model.long_form import ReferencedName, long_form
 from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.objects import ObjectMeta, Raw
 from hooks.meta.times import parse_time
 
@@ -26,7 +26,7 @@ class OtherObject:
         """The field of this object's spec that refers to it."""
         self.managed_by = ""
         """Another installation that manages it; empty if this one does."""
-        self.metadata, self.status = self._part("metadata"), self._part("status")
+        self.metadata, self.status = self._section("metadata"), self._section("status")
         self.uid = str(self.metadata.get("uid") or "")
         self.id = str(self.status.get("resourceID") or "")
         """The ID of its cloud resource, empty if the status has none."""
@@ -40,31 +40,32 @@ class OtherObject:
     def spec(self) -> Raw:
         """The spec with complete references."""
         if self._spec is None:
-            self._spec = long_form(self.kind, self._part("spec"), self.namespace, self.status)
+            self._spec = long_form(self.kind, self._section("spec"), self.namespace, self.status)
         return self._spec
 
-    def _part(self, name: str) -> Raw:
+    def _section(self, name: str) -> Raw:
         part = (self.raw or {}).get(name)
         return part if isinstance(part, dict) else {}
 
     @property
     def active_since(self) -> datetime | None:
         """When it became Active; None if it is in another phase."""
-        active = by_type(self.status.get("conditions")).get(Phase.ACTIVE, {})
+        active = conditions_by_type(self.status.get("conditions")).get(Phase.ACTIVE, {})
         return parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
 
     @property
     def last_transition(self) -> datetime | None:
         """When one of its conditions last changed."""
         times = (
-            parse_time(found.get("lastTransitionTime")) for found in by_type(self.status.get("conditions")).values()
+            parse_time(found.get("lastTransitionTime"))
+            for found in conditions_by_type(self.status.get("conditions")).values()
         )
         return max(filter(None, times), default=None)
 
     @property
     def lost(self) -> bool:
         """Whether it exists, but has no resource, or reports that its resource is gone."""
-        reason = by_type(self.status.get("conditions")).get("Ready", {}).get("reason")
+        reason = conditions_by_type(self.status.get("conditions")).get("Ready", {}).get("reason")
         return self.raw is not None and (not self.id or reason in ("ExternallyDeleted", "ResourceMissing"))
 
     @property
@@ -77,7 +78,7 @@ class OtherObject:
         return self.phase == Phase.ACTIVE and bool(self.id) and not self.deleting and not self.managed_by
 
     @property
-    def on_its_way(self) -> bool:
+    def progressing(self) -> bool:
         """Whether it becomes Active without the help of a person, as far as its phase tells."""
         return not (self.raw is None or self.deleting or self.managed_by or self.phase == Phase.FAILED)
 
@@ -108,14 +109,14 @@ class OtherObject:
     def annotation(self, name: str) -> str:
         return str((self.metadata.get("annotations") or {}).get(name) or "")
 
-    def recorded(self, name: str) -> str | None:
+    def recorded_value(self, name: str) -> str | None:
         """The value of an annotation that ends in the object's own UID; None if it is missing or was copied."""
         value, found, uid = self.annotation(name).rpartition(" ")
         return value if found and uid == self.uid else None
 
     @property
-    def named(self) -> Named:
-        return Named(self.namespace, self.name)
+    def key(self) -> ReferencedName:
+        return ReferencedName(self.namespace, self.name)
 
     @property
     def meta(self) -> ObjectMeta:
@@ -123,15 +124,15 @@ class OtherObject:
         return ObjectMeta.model_validate(self.metadata)
 
     @property
-    def moved_from(self) -> Named | None:
+    def moved_from(self) -> ReferencedName | None:
         """The earlier object that its annotation moved-from names."""
         named = parse_name(self.annotation(MOVED_FROM), self.namespace)
-        return None if named == self.named else named
+        return None if named == self.key else named
 
     @property
     def handed_over(self) -> bool:
         """Whether it has given its resource to another object."""
-        return self.recorded(HANDED_OVER) is not None
+        return self.recorded_value(HANDED_OVER) is not None
 
     @property
     def allows_deletion(self) -> bool:
@@ -145,7 +146,7 @@ class OtherObject:
         return any(isinstance(r, dict) and (r.get("namespace"), r.get("name")) == (namespace, name) for r in references)
 
 
-def other_object(kind: Kind, raw: Raw) -> OtherObject:
+def wrap_object(kind: Kind, raw: Raw) -> OtherObject:
     """Wraps an object that Kubernetes returned."""
     meta = raw["metadata"]
     return OtherObject(kind, str(meta.get("namespace")), str(meta.get("name")), raw)

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.bindings import recorded_bindings
-from hooks.aruba.engine.read.moves import follow
+from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.policies import NO_ANNOTATIONS, Policies, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
@@ -23,11 +23,11 @@ from hooks.meta.times import parse_time
 from hooks.runtime.ports import KubePort
 
 
-class Owner(NamedTuple):
+class Ancestor(NamedTuple):
     """The object of a resource that contains this one, such as the Project or the DBaaS of a database."""
 
     object: OtherObject
-    known: bool = False
+    verified: bool = False
     """Whether the object exists and has that resource. Otherwise the policies of the real owner are unknown."""
     policies: Policies = Policies()
     """Without the defaults that apply to the inner object too, because that object may override them."""
@@ -44,9 +44,9 @@ class Owner(NamedTuple):
         return self.orphans or self.policies.protected
 
 
-async def read_owners(
+async def read_ancestors(
     kind: Kind, catalog: Catalog, parent: Parent, own_namespace: Raw | None, kube: KubePort, deadline: Deadline
-) -> tuple[Owner, ...] | KubeFailure:
+) -> tuple[Ancestor, ...] | KubeFailure:
     """Reads the owners live, the outermost one first. An object that never asked for a resource needs none."""
     meta, previous = parent.metadata, read_status(parent)
     if not (previous.resource_id or previous.intent_recorded):
@@ -55,52 +55,58 @@ async def read_owners(
     references = {
         field.name: named for field, named in named_references(kind, parent.spec, meta.namespace, parent.status)
     }
-    owners: list[Owner] = []
+    owners: list[Ancestor] = []
     for placeholder in reversed(kind.collection.placeholders):
         field = kind.parent_field(placeholder)
         assert field.to is not None, "a placeholder is filled by a reference"
         inner = owners[-1].object if owners else None
-        named = references.get(field.name) or _bound(previous, field.name) or _reference_of(inner, field.name)
+        named = (
+            references.get(field.name)
+            or _bound_reference(previous, field.name)
+            or _inherited_reference(inner, field.name)
+        )
         other = OtherObject(catalog[field.to.kind], *(named or ("", "")), None)
-        owner = await _read_owner(other, ids.get(placeholder, ""), meta.namespace or "", own_namespace, kube, deadline)
+        owner = await _read_ancestor(
+            other, ids.get(placeholder, ""), meta.namespace or "", own_namespace, kube, deadline
+        )
         if isinstance(owner, KubeFailure):
             return owner
         owners.append(owner)
     return tuple(reversed(owners))
 
 
-def _bound(previous: PreviousStatus, name: str) -> tuple[str, str] | None:
+def _bound_reference(previous: PreviousStatus, name: str) -> tuple[str, str] | None:
     """Returns the object that a reference last led to. An owner's policy also counts if the spec cannot be read."""
     binding = recorded_bindings(previous).get(name)
     namespace, _, object_name = binding.name.partition("/") if binding else ("", "", "")
     return (namespace, object_name) if object_name else None
 
 
-def _reference_of(inner: OtherObject | None, name: str) -> tuple[str, str] | None:
+def _inherited_reference(inner: OtherObject | None, name: str) -> tuple[str, str] | None:
     """Returns an inherited reference that the status has not recorded, from the owner below."""
     references = named_references(inner.kind, inner.spec, inner.namespace) if inner is not None else ()
     return next((named for field, named in references if field.name == name), None)
 
 
-async def _read_owner(
-    named: OtherObject, resource_id: str, home: str, own_namespace: Raw | None, kube: KubePort, deadline: Deadline
-) -> Owner | KubeFailure:
+async def _read_ancestor(
+    named: OtherObject, resource_id: str, own_name: str, own_namespace: Raw | None, kube: KubePort, deadline: Deadline
+) -> Ancestor | KubeFailure:
     if not named.name:
-        return Owner(named)
+        return Ancestor(named)
     raw = await kube.get_shared(named.kind.names.plural, named.namespace, named.name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
-    other = await follow(OtherObject(named.kind, *named.named, raw), {resource_id.lower()}, kube, deadline)
+    other = await follow_rename(OtherObject(named.kind, *named.key, raw), {resource_id.lower()}, kube, deadline)
     if isinstance(other, KubeFailure):
         return other
-    known = bool(other.id) and resource_id.lower() in ("", other.id.lower())
-    if other.raw is None or not (known or other.namespace == home):
-        return Owner(named)
-    namespace = own_namespace if other.namespace == home else await kube.get_namespace(other.namespace, deadline)
+    verified = bool(other.id) and resource_id.lower() in ("", other.id.lower())
+    if other.raw is None or not (verified or other.namespace == own_name):
+        return Ancestor(named)
+    namespace = own_namespace if other.namespace == own_name else await kube.get_namespace(other.namespace, deadline)
     if isinstance(namespace, KubeFailure):
         return namespace
-    defaults = NO_ANNOTATIONS if other.namespace == home else namespace_annotations(namespace)
+    defaults = NO_ANNOTATIONS if other.namespace == own_name else namespace_annotations(namespace)
     times = (parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace))
-    return Owner(
-        other, known, read_policies(other.meta, defaults, NO_ANNOTATIONS), min(filter(None, times), default=None)
+    return Ancestor(
+        other, verified, read_policies(other.meta, defaults, NO_ANNOTATIONS), min(filter(None, times), default=None)
     )

@@ -61,7 +61,7 @@ class EngineSettings(NamedTuple):
     def requires_grants(self) -> bool:
         return self.references == "granted" or self.privileged
 
-    def of(self, kind: Kind) -> EngineSettings:
+    def for_kind(self, kind: Kind) -> EngineSettings:
         """Returns the settings for the objects of a kind."""
         if not kind.privileged:
             return self
@@ -102,7 +102,7 @@ class Policies(NamedTuple):
     restoring: bool = False
     """`adoption-policy: restore`: like `always`, and what an operator has created counts as created."""
 
-    def fault_of(self, annotation: str) -> str:
+    def invalid_remark(self, annotation: str) -> str:
         """Returns a remark in brackets for each invalid value of this annotation."""
         return "".join(f" ({text})" for text in self.invalid if f" {annotation} has " in text)
 
@@ -111,9 +111,9 @@ def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapp
     """Combines the annotations of the object and of its Namespace with the defaults of the settings."""
     found = dict.fromkeys(ALLOWED_VALUES, "")
     for key in found.keys() & {*meta.annotations, *namespace, *defaults}:
-        found[key] = _nearest(key, meta.annotations, namespace, defaults)
+        found[key] = _first_value(key, meta.annotations, namespace, defaults)
     if ADOPTION_POLICY in meta.annotations and is_copy(meta):  # copied too, so nobody has asked for it here
-        found[ADOPTION_POLICY] = _nearest(ADOPTION_POLICY, namespace, defaults)
+        found[ADOPTION_POLICY] = _first_value(ADOPTION_POLICY, namespace, defaults)
     timeout = meta.annotations.get(TIMEOUT) or namespace.get(TIMEOUT) or ""
     return Policies(
         adoption="always" if found[ADOPTION_POLICY] == "restore" else found[ADOPTION_POLICY],
@@ -135,29 +135,29 @@ def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapp
 
 def own_deletion_policy(meta: ObjectMeta) -> str:
     """Returns the delete policy on the object itself, or an empty string."""
-    return _nearest(DELETE_POLICY, meta.annotations)
+    return _first_value(DELETE_POLICY, meta.annotations)
 
 
-def _nearest(key: str, *places: Mapping[str, str]) -> str:
-    for place in places:
-        if key in place:
-            return place[key] if place[key] in ALLOWED_VALUES[key] else ALLOWED_VALUES[key][-1]
+def _first_value(key: str, *sources: Mapping[str, str]) -> str:
+    for source in sources:
+        if key in source:
+            return source[key] if source[key] in ALLOWED_VALUES[key] else ALLOWED_VALUES[key][-1]
     return ""
 
 
-def _invalid_values(annotations: Mapping[str, str], where: str) -> list[str]:
-    faults = [
-        f"{where} {key} has the invalid value {annotations[key][:40]!r}, so {values[-1]} applies: "
+def _invalid_values(annotations: Mapping[str, str], prefix: str) -> list[str]:
+    errors = [
+        f"{prefix} {key} has the invalid value {annotations[key][:40]!r}, so {values[-1]} applies: "
         f"set {' or '.join(values)}"
         for key, values in ALLOWED_VALUES.items()
         if key in annotations and annotations[key] not in values
     ]
     timeout = annotations.get(TIMEOUT)
     if timeout is not None and read_duration(timeout) is None:
-        faults.append(
-            f"{where} {TIMEOUT} has the invalid value {timeout[:40]!r}, so the default applies: set for example 30m"
+        errors.append(
+            f"{prefix} {TIMEOUT} has the invalid value {timeout[:40]!r}, so the default applies: set for example 30m"
         )
-    return faults
+    return errors
 
 
 def namespace_annotations(raw: Mapping[str, Any] | None) -> Mapping[str, str]:

@@ -16,7 +16,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec, set_at, value_at
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.long_form import LONGEST_LIST, Named, long_form, named_references, omitted, source_of
+from hooks.aruba.model.long_form import MAX_LIST_LENGTH, ReferencedName, long_form, named_references, omitted, source_of
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import BaseSpec
 from hooks.contract.requests import Parent, Related
@@ -36,15 +36,15 @@ FIELD_ERRORS = MappingProxyType(
     }
 )
 """Pydantic's error types in terms of YAML. Objects stored under an older schema can have such faults."""
-UNTIL = "Waiting until "
+WAITING_UNTIL = "Waiting until "
 
 
-class References(NamedTuple):
+class ResolvedReferences(NamedTuple):
     """The spec of an object and the objects that it refers to."""
 
     spec: BaseSpec | None
     """None if the stored spec does not fit the model."""
-    fault: str
+    error: str
     """Why it does not fit."""
     objects: tuple[OtherObject, ...]
     waits: tuple[str, ...]
@@ -61,89 +61,89 @@ class References(NamedTuple):
         """Whether a create waits for an object that has lost its resource. An earlier refusal then counts no more."""
         return any(reference.lost and reference.problem in self.waits for reference in self.objects)
 
-    def waiting_for(self, waits: tuple[str, ...]) -> str:
+    def describe_wait(self, waits: tuple[str, ...]) -> str:
         """Describes what the object waits for, and what a person can do about it."""
         awaited = [reference for reference in self.objects if reference.problem in waits]
         missing = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.raw is None)
-        leaving = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.deleting)
-        coming = {reference.problem: str(reference) for reference in awaited if reference.on_its_way}
-        if len(coming) == len(waits):
-            verb = "is" if len(coming) == 1 else "are"
-            return f"{UNTIL}{', '.join(coming.values())} {verb} Active. No action is needed"
-        step = "No action is needed"
+        deleting = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.deleting)
+        progressing = {reference.problem: str(reference) for reference in awaited if reference.progressing}
+        if len(progressing) == len(waits):
+            verb = "is" if len(progressing) == 1 else "are"
+            return f"{WAITING_UNTIL}{', '.join(progressing.values())} {verb} Active. No action is needed"
+        advice = "No action is needed"
         if missing:
-            step = f"Create the missing object, or correct {', '.join(missing)}"
-        elif leaving:
-            step = f"Name another object in {', '.join(leaving)}, or create this one again when it is gone"
+            advice = f"Create the missing object, or correct {', '.join(missing)}"
+        elif deleting:
+            advice = f"Name another object in {', '.join(deleting)}, or create this one again when it is gone"
         elif self.failed:
-            step = "The message of the failed object says what to correct"
+            advice = "The message of the failed object says what to correct"
         elif any(reference.managed_by for reference in awaited):
-            step = "Its message says how to manage it from here"
-        return f"Waiting: {'; '.join(waits)}. {step}"
+            advice = "Its message says how to manage it from here"
+        return f"Waiting: {'; '.join(waits)}. {advice}"
 
-    def of(self, field: str) -> tuple[OtherObject, ...]:
+    def for_field(self, field: str) -> tuple[OtherObject, ...]:
         return tuple([reference for reference in self.objects if reference.field == field])
 
     def ids(self, field: FieldSpec) -> frozenset[str] | str | None:
         """Returns the desired IDs of a field: a set for a list of references, else one ID or None."""
-        found = [reference.id.lower() for reference in self.of(field.name) if reference.id]
+        found = [reference.id.lower() for reference in self.for_field(field.name) if reference.id]
         if field.many:
             return frozenset(found)
         return found[0] if found else None
 
-    def name(self, kind: Kind) -> str:
+    def resource_name(self, kind: Kind) -> str:
         """Returns the name that the spec gives a resource of a kind without IDs; empty while it is unknown."""
         field = kind.collection.by_name.field if kind.collection.by_name else ""
-        given = next((unstamped(one.id) for one in self.of(field)), self.spec and value_at(self.spec, field))
-        return given if isinstance(given, str) else ""
+        name = next((unstamped(item.id) for item in self.for_field(field)), self.spec and value_at(self.spec, field))
+        return name if isinstance(name, str) else ""
 
     def parent_ids(self, kind: Kind) -> dict[str, str] | None:
         """Returns the IDs for the collection's path, or None if one is unknown."""
         ids: dict[str, str] = {}
         for name in kind.collection.placeholders:
-            reference = next(iter(self.of(kind.parent_field(name).name)), None)
+            reference = next(iter(self.for_field(kind.parent_field(name).name)), None)
             if reference is None or not reference.id:
                 return None
             ids[name] = reference.id
         return ids
 
 
-def in_long_form(kind: Kind, catalog: Catalog, parent: Parent, shown: Related) -> Parent:
+def in_long_form(kind: Kind, catalog: Catalog, parent: Parent, visible: Related) -> Parent:
     """Returns the object with complete references. Once it has a resource, an inherited one stays as recorded."""
     namespace, status = parent.metadata.namespace, parent.status or {}
     spec = long_form(kind, parent.spec, namespace, status)
     for field in omitted(kind, spec if status.get("resourceID") else parent.spec):
         for source, ref in named_references(kind, parent.spec, namespace):
             if source.name == source_of(kind, field, parent.spec) and source.to is not None:
-                other = _find(catalog[source.to.kind], source, ref, shown, Installation())
+                other = _find_object(catalog[source.to.kind], source, ref, visible, Installation())
                 spec[field.name] = other.spec.get(field.name) or spec.get(field.name)
     return parent if spec == parent.spec else parent.model_copy(update={"spec": spec})
 
 
 def resolve_references(
-    kind: Kind, catalog: Catalog, parent: Parent, shown: Related, installation: Installation
-) -> References:
+    kind: Kind, catalog: Catalog, parent: Parent, visible: Related, installation: Installation
+) -> ResolvedReferences:
     """Reads the spec, and finds the objects that it refers to among those of the hook call."""
     objects = tuple(
-        _find(catalog[field.to.kind], field, ref, shown, installation)
+        _find_object(catalog[field.to.kind], field, ref, visible, installation)
         for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
         if field.to is not None
     )
-    spec, fault = _read_spec(kind, _with_paths(kind, parent.spec, objects))
+    spec, error = _parse_spec(kind, _with_supplied_values(kind, parent.spec, objects))
     waiting = [reference for reference in objects if reference.problem]
     without_id = [reference for reference in waiting if not reference.id and reference.field in kind.mutable]
     needed = [reference for reference in waiting if reference.raw is None or not kind.by_name[reference.field].late]
-    unsupplied = tuple(_unsupplied(kind, spec, objects))
-    return References(
+    unsupplied = tuple(_missing_supplied_values(kind, spec, objects))
+    return ResolvedReferences(
         spec,
-        fault,
+        error,
         objects,
         waits=tuple(dict.fromkeys((*_problems(needed), *unsupplied))),
         update_waits=_problems(without_id) + unsupplied,
     )
 
 
-def _unsupplied(kind: Kind, spec: BaseSpec | None, objects: tuple[OtherObject, ...]) -> Iterator[str]:
+def _missing_supplied_values(kind: Kind, spec: BaseSpec | None, objects: tuple[OtherObject, ...]) -> Iterator[str]:
     """Yields why a reference does not give its value yet."""
     for reference in objects:
         supplies = kind.by_name[reference.field].supplies
@@ -151,7 +151,7 @@ def _unsupplied(kind: Kind, spec: BaseSpec | None, objects: tuple[OtherObject, .
             yield reference.problem or f"{reference} does not show the value for spec.{supplies.field} yet"
 
 
-def _with_paths(kind: Kind, spec: Raw, objects: tuple[OtherObject, ...]) -> Raw:
+def _with_supplied_values(kind: Kind, spec: Raw, objects: tuple[OtherObject, ...]) -> Raw:
     """Returns the spec with the values that references supply."""
     spec = dict(spec)
     for reference in objects:
@@ -168,22 +168,24 @@ def _problems(references: list[OtherObject]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(reference.problem for reference in references))
 
 
-def _read_spec(kind: Kind, raw: Raw) -> tuple[BaseSpec | None, str]:
+def _parse_spec(kind: Kind, raw: Raw) -> tuple[BaseSpec | None, str]:
     for name, value in raw.items():
-        if isinstance(value, list) and len(value) > LONGEST_LIST:
-            return None, f"spec.{name}: must have at most {LONGEST_LIST} entries"
+        if isinstance(value, list) and len(value) > MAX_LIST_LENGTH:
+            return None, f"spec.{name}: must have at most {MAX_LIST_LENGTH} entries"
     try:
         return kind.spec.model_validate(raw), ""
     except ValidationError as error:
-        faults = [
+        errors = [
             f"spec.{'.'.join(map(str, e['loc']))}: {FIELD_ERRORS.get(e['type'], e['msg'])}"
             for e in error.errors(include_url=False)
         ]
-        return None, "; ".join(faults)
+        return None, "; ".join(errors)
 
 
-def _find(kind: Kind, field: FieldSpec, ref: Named, shown: Related, installation: Installation) -> OtherObject:
-    raw = shown.get(f"{kind}.{GROUP}/{VERSION}", {}).get(f"{ref.namespace}/{ref.name}")
+def _find_object(
+    kind: Kind, field: FieldSpec, ref: ReferencedName, visible: Related, installation: Installation
+) -> OtherObject:
+    raw = visible.get(f"{kind}.{GROUP}/{VERSION}", {}).get(f"{ref.namespace}/{ref.name}")
     meta = (raw or {}).get("metadata") or {}  # after a rename, the object has another name than the reference
     found = OtherObject(kind, meta.get("namespace") or ref.namespace, meta.get("name") or ref.name, raw, field.name)
     recorded = str(found.status.get("installation") or "")

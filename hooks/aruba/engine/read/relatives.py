@@ -15,11 +15,11 @@ from hooks.aruba.model.annotations import CREATE_PENDING, RESOURCE_TENANT
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import TIMED, Phase
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.times import parse_time
 
 
-class Relatives(NamedTuple):
+class RelativeFilter(NamedTuple):
     """The filter for the objects that claim to depend on `target`."""
 
     target: OtherObject
@@ -28,7 +28,7 @@ class Relatives(NamedTuple):
     grants: frozenset[str]
     """The Namespaces that may refer to the target's."""
 
-    def of(self, target: OtherObject) -> Relatives:
+    def for_target(self, target: OtherObject) -> RelativeFilter:
         """Returns the filter for another object of the family. The grants of another Namespace are not known."""
         same = target.namespace == self.target.namespace
         return self._replace(target=target, grants=self.grants if same else frozenset())
@@ -36,33 +36,37 @@ class Relatives(NamedTuple):
     def is_user(self, other: OtherObject) -> bool:
         """Whether the object has or is getting a resource that needs the target's."""
         fields = other.kind.uses(str(self.target.kind))
-        return any(self._refers(other, field) for field in fields) and self._may_have_resource(other)
+        return any(self._refers_to_target(other, field) for field in fields) and self._may_have_resource(other)
 
     def is_child(self, other: OtherObject) -> bool:
         """Whether the target's deletion must still delete this object, or wait for it."""
         owner = other.kind.owner
-        return owner is not None and self._refers(other, owner) and (self.holds(other) or not other.deleting)
+        return (
+            owner is not None and self._refers_to_target(other, owner) and (self.may_block(other) or not other.deleting)
+        )
 
-    def holds(self, child: OtherObject) -> bool:
+    def may_block(self, child: OtherObject) -> bool:
         """Whether a child may hold the deletion, with a policy or by staying."""
         return child.namespace == self.target.namespace or self._may_have_resource(child)
 
-    def _refers(self, other: OtherObject, field: FieldSpec) -> bool:
+    def _refers_to_target(self, other: OtherObject, field: FieldSpec) -> bool:
         """Whether the reference is permitted, or took effect in the cloud before a grant or the spec changed."""
         if field.inherited is not None and not other.spec.get(field.name):
-            return self._permitted(other)  # until the status records it, the label by which it was found is the claim
-        names = filter(None, (self.target.named, self.target.moved_from))
+            return self._is_permitted(
+                other
+            )  # until the status records it, the label by which it was found is the claim
+        names = filter(None, (self.target.key, self.target.moved_from))
         named = any(other.refers_to(field.name, *name) for name in names)
         if other.id and self.target.id.lower() in other.recorded_ids(field):
             # The IDs of parents in a status follow the annotation resource-path, so they prove nothing alone.
             return named or field not in map(other.kind.parent_field, other.kind.collection.placeholders)
-        return named and self._permitted(other)
+        return named and self._is_permitted(other)
 
-    def _permitted(self, other: OtherObject) -> bool:
+    def _is_permitted(self, other: OtherObject) -> bool:
         if other.namespace == self.target.namespace:
             return True
         if self.settings.references == SAME_TENANT:
-            tenant = other.spec.get("tenant") or other.recorded(RESOURCE_TENANT) or self.tenant
+            tenant = other.spec.get("tenant") or other.recorded_value(RESOURCE_TENANT) or self.tenant
             account = other.status.get("account")
             return tenant == self.tenant and account in (None, self.target.status.get("account"))
         return not self.settings.requires_grants or other.namespace in self.grants
@@ -75,10 +79,10 @@ class Relatives(NamedTuple):
         """
         if other.phase == Phase.DELETED:
             return False
-        intended = Phase.CREATING in by_type(other.status.get("conditions"))
-        believed = intended or not other.phase or other.namespace == self.target.namespace
-        attempted = parse_time(other.recorded(CREATE_PENDING)) is not None
-        return bool(other.id) or (believed and (attempted or other.phase in TIMED))
+        intended = Phase.CREATING in conditions_by_type(other.status.get("conditions"))
+        credible = intended or not other.phase or other.namespace == self.target.namespace
+        attempted = parse_time(other.recorded_value(CREATE_PENDING)) is not None
+        return bool(other.id) or (credible and (attempted or other.phase in TIMED))
 
 
 def is_attached(kind: Kind, user: OtherObject, resource_id: str) -> bool:

@@ -17,47 +17,49 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.ports import KubePort
 
-IN_CHART = "ask an administrator to add it to the chart's rbac.userDataSecrets"
-_ACCOUNT = re.compile(r"system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)")
+CHART_ADVICE = "ask an administrator to add it to the chart's rbac.userDataSecrets"
+_SERVICE_ACCOUNT = re.compile(r"system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)")
 CONFIRMED = "confirmed"
 """The annotation of a Secret whose new value lets an adopted resource take the Secret's value."""
 
 
-class Given(NamedTuple):
+class SecretRead(NamedTuple):
     """The value that a field names, and why it cannot be sent."""
 
     value: bytes = b""
-    present: Fingerprint = Fingerprint()
-    """Empty if there is no value. Only `read_rotating` adds the digest, if there is a value to compare."""
-    fault: str = ""
+    fingerprint: Fingerprint = Fingerprint()
+    """Empty if there is no value. Only `read_rotated_secret` adds the digest, if there is a value to compare."""
+    error: str = ""
     failure: KubeFailure | None = None
     """Set if a retry may succeed without a person's action."""
 
 
-async def read_secret(field: FieldSpec, key: SecretKey, namespace: str, kube: KubePort, deadline: Deadline) -> Given:
+async def read_secret(
+    field: FieldSpec, key: SecretKey, namespace: str, kube: KubePort, deadline: Deadline
+) -> SecretRead:
     """Says the same about a missing Secret and one of another type, so that nobody learns which ones exist."""
     assert field.confidential is not None, "only such a field names a Secret"
-    secret_type, named = field.confidential.secret_type, f"spec.{field.name} names the Secret {namespace}/{key.name}"
+    secret_type, prefix = field.confidential.secret_type, f"spec.{field.name} names the Secret {namespace}/{key.name}"
     found = await kube.secret_value(namespace, key.name, key.key, secret_type, deadline)
     if found is None:
-        return Given(
-            fault=f"{named}, but there is none with the type {secret_type} and the key {key.key!r}: create it, or add "
+        return SecretRead(
+            error=f"{prefix}, but there is none with the type {secret_type} and the key {key.key!r}: create it, or add "
             f"the key. The type of a Secret cannot change. If this Secret has another type, replace it by a copy: "
             f"{retype_command(namespace, key.name, secret_type)}"
         )
     if isinstance(found, KubeFailure):
         if not found.permanent:
-            return Given(fault=f"{named}, which cannot be read: {found.text}", failure=found)
-        right = IN_CHART if secret_type == USER_DATA else allow_secrets(namespace, found)
-        return Given(fault=f"{named}, which the operator may not read: {right}")
+            return SecretRead(error=f"{prefix}, which cannot be read: {found.text}", failure=found)
+        advice = CHART_ADVICE if secret_type == USER_DATA else role_binding_advice(namespace, found)
+        return SecretRead(error=f"{prefix}, which the operator may not read: {advice}")
     if not found.value.strip():  # a server would start without its user data, which cannot be added later
-        return Given(fault=f"{named}, whose key is empty: fill it")
-    version, unfit = found.version and f"{found.version}/{key.key}", _unfit(field.confidential, found.value)
-    present = Fingerprint(version, confirmation=short_digest(found.annotations.get(CONFIRMED, "")))
-    return Given(found.value, present, unfit and f"{named}, whose key {unfit}")
+        return SecretRead(error=f"{prefix}, whose key is empty: fill it")
+    version, invalid = found.version and f"{found.version}/{key.key}", _validate_value(field.confidential, found.value)
+    fingerprint = Fingerprint(version, confirmation=short_digest(found.annotations.get(CONFIRMED, "")))
+    return SecretRead(found.value, fingerprint, invalid and f"{prefix}, whose key {invalid}")
 
 
-def _unfit(mark: Confidential, value: bytes) -> str:
+def _validate_value(mark: Confidential, value: bytes) -> str:
     """Returns why a value must not be sent. Editors and `echo` add a line break that nobody types at a login."""
     if mark.secret_type != USER_DATA and value.endswith((b"\n", b"\r")):
         return "has a line break at its end: store the value without it, for example with --from-literal or echo -n"
@@ -79,9 +81,9 @@ def confirm_command(namespace: str, key: SecretKey) -> str:
     return f'kubectl -n {namespace} annotate secret {key.name} {CONFIRMED}="$(date)" --overwrite'
 
 
-def allow_secrets(namespace: str, refusal: KubeFailure) -> str:
+def role_binding_advice(namespace: str, refusal: KubeFailure) -> str:
     """Returns the step that allows a Namespace. The API server's refusal names the account of the webhooks."""
-    account = _ACCOUNT.search(refusal.text)
+    account = _SERVICE_ACCOUNT.search(refusal.text)
     return (
         f"ask an administrator to create the binding: kubectl -n {namespace} create rolebinding {SECRETS_ROLE} "
         f"--clusterrole={SECRETS_ROLE} --serviceaccount={account[1] if account else 'NAMESPACE:ACCOUNT'}"
@@ -98,13 +100,15 @@ def rotated_key(kind: Kind, spec: Raw) -> tuple[FieldSpec, SecretKey] | None:
         return None
 
 
-async def read_rotating(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> Given:
+async def read_rotated_secret(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> SecretRead:
     """Reads the Secret whose changes the resource follows, without its value. Metacontroller must not watch Secrets."""
-    named = rotated_key(kind, parent.spec)
-    if named is None or parent.metadata.deleting:
-        return Given()
-    given = await read_secret(*named, parent.metadata.namespace or "", kube, deadline)
-    status, present = parent.status or {}, given.present
-    if present.version not in ("", status.get("pendingSecret")) and read_status(parent).resource_id:
-        present = present._replace(digest=Fingerprint.recorded(status).digest_of(given.value, present.version))
-    return given._replace(value=b"", present=present)
+    key_ref = rotated_key(kind, parent.spec)
+    if key_ref is None or parent.metadata.deleting:
+        return SecretRead()
+    secret = await read_secret(*key_ref, parent.metadata.namespace or "", kube, deadline)
+    status, fingerprint = parent.status or {}, secret.fingerprint
+    if fingerprint.version not in ("", status.get("pendingSecret")) and read_status(parent).resource_id:
+        fingerprint = fingerprint._replace(
+            digest=Fingerprint.from_status(status).digest_of(secret.value, fingerprint.version)
+        )
+    return secret._replace(value=b"", fingerprint=fingerprint)

@@ -28,7 +28,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.contract.requests import Parent
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.objects import ObjectMeta, Raw
 from hooks.meta.times import parse_time
 from hooks.runtime.requeue import last_progress
@@ -110,14 +110,14 @@ class PreviousStatus(NamedTuple):
     installation: str
     """The installation that managed the object at the last pass."""
     defaulted_fields: tuple[str, ...]
-    namesakes: tuple[str, ...]
+    name_conflicts: tuple[str, ...]
     cloud_state: str
     conditions: Mapping[str, Mapping[str, Any]]
     replaced: tuple[Replaced, ...] = ()
     """Earlier resources of this object, also those that are gone."""
 
     def is_replaced(self, resource_id: str) -> bool:
-        return any(one.id == resource_id.lower() for one in self.replaced)
+        return any(item.id == resource_id.lower() for item in self.replaced)
 
     @property
     def intent_recorded(self) -> bool:
@@ -147,8 +147,8 @@ class PreviousStatus(NamedTuple):
     @property
     def waiting_changes(self) -> dict[str, WaitingChange]:
         """The changes that were sent before the last one and are not done, by digest."""
-        entries = [text.split() for text in _texts(self.raw.get("waitingChanges"))]
-        return {words[0]: WaitingChange(words[1] == ACCEPTED, parse_time(words[2])) for words in entries if words[2:]}
+        entries = [text.split() for text in _strings(self.raw.get("waitingChanges"))]
+        return {parts[0]: WaitingChange(parts[1] == ACCEPTED, parse_time(parts[2])) for parts in entries if parts[2:]}
 
     def condition(self, name: str) -> Mapping[str, Any]:
         return self.conditions.get(name, {})
@@ -172,8 +172,8 @@ def read_status(parent: Parent) -> PreviousStatus:
     """Reads a status. A value that is missing or has the wrong type counts as empty."""
     raw = {} if _is_from_backup(parent) else parent.status or {}
     replaced = read_replaced(parent.metadata, raw)
-    if replaced and any(one.id == str(raw.get("resourceID")).lower() for one in replaced):
-        raw = _before_the_intent(raw)
+    if replaced and any(item.id == str(raw.get("resourceID")).lower() for item in replaced):
+        raw = _forget_replaced_resource(raw)
     text = {key: str(raw.get(key) or "") for key in _TEXT_FIELDS}
     created = created_id(parent.metadata)
     return PreviousStatus(
@@ -189,10 +189,10 @@ def read_status(parent: Parent) -> PreviousStatus:
         applied_spec=text["appliedSpec"],
         account=text["account"],
         installation=text["installation"],
-        defaulted_fields=_texts(raw.get("defaultedFields")),
-        namesakes=_texts(raw.get("namesakes")),
+        defaulted_fields=_strings(raw.get("defaultedFields")),
+        name_conflicts=_strings(raw.get("namesakes")),
         cloud_state=text["cloudState"],
-        conditions=by_type(raw.get("conditions")),
+        conditions=conditions_by_type(raw.get("conditions")),
         replaced=replaced,
     )
 
@@ -209,25 +209,27 @@ def _is_from_backup(parent: Parent) -> bool:
     needs_tag = status.get("origin") == CREATED and unstamped(str(status["resourceID"])) == status["resourceID"]
     if recorded_value(meta, INSTALLATION) is not None and not create_attempt(meta).present and not needs_tag:
         return False  # an earlier release has accepted this status, and the object works with it
-    conditions = by_type(status.get("conditions")).values()
+    conditions = conditions_by_type(status.get("conditions")).values()
     times = filter(None, (parse_time(condition.get("lastTransitionTime")) for condition in conditions))
     return any(time < meta.creationTimestamp - timedelta(seconds=1) for time in times)  # both have whole seconds
 
 
-def _before_the_intent(raw: Raw) -> Raw:
+def _forget_replaced_resource(raw: Raw) -> Raw:
     """The reply that began a replacement was lost. The status must record it, before a request may follow."""
-    conditions = [one for name, one in by_type(raw.get("conditions")).items() if name != Phase.CREATING]
+    conditions = [
+        condition for name, condition in conditions_by_type(raw.get("conditions")).items() if name != Phase.CREATING
+    ]
     forgotten = ("resourceID", "origin", "cloudState", "appliedSpec", "lastChange")
     return {name: value for name, value in raw.items() if name not in forgotten} | {"conditions": conditions}
 
 
-def reconcile_requested(parent: Parent) -> bool:
+def is_reconcile_requested(parent: Parent) -> bool:
     """Whether the annotation reconcile-at has a value that the status does not show yet."""
     return reconcile_at(parent.metadata) not in ("", (parent.status or {}).get("lastHandledReconcileAt"))
 
 
-def _texts(value: Any) -> tuple[str, ...]:
-    return tuple(one for one in value if isinstance(one, str)) if isinstance(value, list) else ()
+def _strings(value: Any) -> tuple[str, ...]:
+    return tuple(item for item in value if isinstance(item, str)) if isinstance(value, list) else ()
 
 
 CREATED, TAKEN_OVER, ADOPTED = "Created", "TakenOver", "Adopted"
@@ -289,12 +291,12 @@ def history_of(previous: PreviousStatus, meta: ObjectMeta, now: datetime, retry_
         if previous.confirmed:
             return History.CONFIRMED
         return History.ADOPTED if previous.origin in (ADOPTED, TAKEN_OVER) else History.CREATED
-    if not retry_now and _found_invalid(previous, meta.generation, now):
+    if not retry_now and _was_rejected_as_invalid(previous, meta.generation, now):
         return History.INVALID
     return History.INTENT_RECORDED if previous.intent_recorded else History.NEW
 
 
-def _found_invalid(previous: PreviousStatus, generation: int, now: datetime) -> bool:
+def _was_rejected_as_invalid(previous: PreviousStatus, generation: int, now: datetime) -> bool:
     """Whether the cloud found the request for this generation invalid and the pause after it is not over."""
     failed = previous.condition(Phase.FAILED)
     if failed.get("status") != "True" or failed.get("reason") != Reason.VALIDATION_FAILED:

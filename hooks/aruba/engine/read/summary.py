@@ -4,43 +4,53 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.aruba.model.annotations import KNOWN, go_finalizer
+from hooks.aruba.model.annotations import ALL_ANNOTATIONS, go_finalizer
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.long_form import LONGEST_LIST
+from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.phases import GROUP
-from hooks.contract.controller import our_finalizer
+from hooks.contract.controller import finalizer_name
 from hooks.meta.objects import Raw
 
-LONGEST = 512
+MAX_ANNOTATION_LENGTH = 512
 """Characters of an annotation. The value of a longer one is invalid, or only its presence counts."""
-LONGEST_NAME = 253
-IDENTITY = ("name", "namespace", "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp")
+MAX_NAME_LENGTH = 253
+IDENTITY_FIELDS = (
+    "name",
+    "namespace",
+    "uid",
+    "resourceVersion",
+    "generation",
+    "creationTimestamp",
+    "deletionTimestamp",
+)
 
 
-def summary(catalog: Catalog, plural: str, raw: Raw) -> Raw:
+def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
     """Returns the object with its status, the operator's annotations and finalizers, and a few fields of its spec."""
     kind = next(kind for kind in catalog if kind.names.plural == plural)
     meta, spec, status = raw["metadata"], raw.get("spec") or {}, raw.get("status") or {}
     annotations, finalizers = meta.get("annotations") or {}, meta.get("finalizers") or ()
-    ours = (our_finalizer(plural, GROUP), go_finalizer(kind.names.singular))
-    named = kind.collection.by_name.field if kind.collection.by_name else ""
-    read = (field for field in kind.fields if field.to or field.on_delete or field.name == named)
-    fields = ("tenant", *(field.name.partition(".")[0] for field in read))
+    operator_finalizers = (finalizer_name(plural, GROUP), go_finalizer(kind.names.singular))
+    name_field = kind.collection.by_name.field if kind.collection.by_name else ""
+    needed = (field for field in kind.fields if field.to or field.on_delete or field.name == name_field)
+    fields = ("tenant", *(field.name.partition(".")[0] for field in needed))
     return {
         "metadata": {
-            **{name: meta[name] for name in IDENTITY if name in meta},
-            "annotations": {name: annotations[name][:LONGEST] for name in KNOWN if name in annotations},
-            "finalizers": [name for name in ours if name in finalizers],
+            **{name: meta[name] for name in IDENTITY_FIELDS if name in meta},
+            "annotations": {
+                name: annotations[name][:MAX_ANNOTATION_LENGTH] for name in ALL_ANNOTATIONS if name in annotations
+            },
+            "finalizers": [name for name in operator_finalizers if name in finalizers],
         },
-        "spec": {name: _names(spec[name]) for name in fields if name in spec},
-        "status": status | {name: _names(status[name]) for name in fields if name in status},
+        "spec": {name: _truncate(spec[name]) for name in fields if name in spec},
+        "status": status | {name: _truncate(status[name]) for name in fields if name in status},
     }
 
 
-def _names(value: Any) -> Any:
+def _truncate(value: Any) -> Any:
     """Shortens a list, and replaces a text that can be the name of nothing."""
     if isinstance(value, list):
-        return list(map(_names, value[:LONGEST_LIST]))
+        return list(map(_truncate, value[:MAX_LIST_LENGTH]))
     if isinstance(value, dict):
-        return {key: _names(inner) for key, inner in value.items()}
-    return "?" if isinstance(value, str) and (len(value) > LONGEST_NAME or not value.isascii()) else value
+        return {key: _truncate(inner) for key, inner in value.items()}
+    return "?" if isinstance(value, str) and (len(value) > MAX_NAME_LENGTH or not value.isascii()) else value

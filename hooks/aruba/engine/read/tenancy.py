@@ -11,14 +11,14 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations
-from hooks.aruba.engine.read.references import References, other_namespaces, spec_tenant
-from hooks.aruba.engine.read.status import reconcile_requested
+from hooks.aruba.engine.read.references import ResolvedReferences, other_namespaces, spec_tenant
+from hooks.aruba.engine.read.status import is_reconcile_requested
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_TENANT
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references, omitted
 from hooks.aruba.model.phases import GROUP, VERSION
-from hooks.aruba.model.tenant import fits
+from hooks.aruba.model.tenant import is_valid_tenant
 from hooks.contract.requests import Parent, Related, SyncCall
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import ObjectMeta, Raw
@@ -34,38 +34,38 @@ ADOPTION_GRANTS = "arubacloud.com/allow-adoption-in"
 SAME_TENANT = "same-tenant"
 NOT_ALLOWED = "TenantNotAllowed"
 NOT_PERMITTED = "ReferenceNotPermitted"
-MOST_NAMESPACES = 10
+MAX_NAMESPACES = 10
 """Namespaces that one pass reads. One that does not exist costs a request in every pass."""
 
 
-class NameList(frozenset[str]):
+class WildcardSet(frozenset[str]):
     """Names from an annotation; `*` stands for every name."""
 
     def __contains__(self, name: object) -> bool:
         return super().__contains__(name) or super().__contains__("*")
 
 
-class Namespace(NamedTuple):
-    """A Namespace as Kubernetes has it now; without `raw` it allows nothing, and `fault` may say why."""
+class NamespaceGrants(NamedTuple):
+    """A Namespace as Kubernetes has it now; without `raw` it allows nothing, and `error` may say why."""
 
     raw: Raw | None
-    fault: str = ""
+    error: str = ""
 
     @property
     def remark(self) -> str:
-        return f" ({self.fault})" if self.fault else ""
+        return f" ({self.error})" if self.error else ""
 
     @property
     def tenants(self) -> frozenset[str]:
-        return frozenset(_names(self.raw, ALLOWED_TENANTS))
+        return frozenset(_split_annotation(self.raw, ALLOWED_TENANTS))
 
     @property
     def grants(self) -> frozenset[str]:
-        return NameList(_names(self.raw, REFERENCE_GRANTS))
+        return WildcardSet(_split_annotation(self.raw, REFERENCE_GRANTS))
 
     @property
-    def adoptable(self) -> NameList:
-        return NameList(name.lower() for name in _names(self.raw, ADOPTION_GRANTS))
+    def adoptable(self) -> WildcardSet:
+        return WildcardSet(name.lower() for name in _split_annotation(self.raw, ADOPTION_GRANTS))
 
 
 class TenancyCheck(NamedTuple):
@@ -79,15 +79,15 @@ class TenancyCheck(NamedTuple):
 
 async def read_namespaces(
     kind: Kind, call: SyncCall, settings: EngineSettings, kube: KubePort, deadline: Deadline
-) -> Mapping[str, Namespace] | KubeFailure:
+) -> Mapping[str, NamespaceGrants] | KubeFailure:
     """Reads the Namespaces whose annotations the settings ask for. Returns a KubeFailure only if a retry may help."""
     names = _relevant_namespaces(kind, call.parent, settings)
     orphaned = call.finalizing and call.parent.metadata.annotations.get(DELETE_POLICY) == "orphan"
     if orphaned or not names:  # the way out of every failure must depend on as little as possible
         return {}
-    unread = Namespace(None, f"but one object can use at most {MOST_NAMESPACES} Namespaces: refer to fewer first")
+    unread = NamespaceGrants(None, f"but one object can use at most {MAX_NAMESPACES} Namespaces: refer to fewer first")
     found = dict.fromkeys(names, unread)
-    reads = await kube.together(_read_namespace(name, call, kube, deadline) for name in names[:MOST_NAMESPACES])
+    reads = await kube.gather(_read_namespace(name, call, kube, deadline) for name in names[:MAX_NAMESPACES])
     for name, read in zip(names, reads, strict=False):
         if isinstance(read, KubeFailure):
             return read
@@ -95,14 +95,16 @@ async def read_namespaces(
     return found
 
 
-async def _read_namespace(name: str, call: SyncCall, kube: KubePort, deadline: Deadline) -> Namespace | KubeFailure:
+async def _read_namespace(
+    name: str, call: SyncCall, kube: KubePort, deadline: Deadline
+) -> NamespaceGrants | KubeFailure:
     # A deletion needs a new read. Other writes get theirs in `act.stale`.
-    anew = call.finalizing or reconcile_requested(call.parent)
-    shown = {} if anew else call.related.get("Namespace.v1", {}).get(name, {})
-    raw = await kube.get_namespace(name, deadline, str(shown.get("metadata", {}).get("resourceVersion", "")))
+    bypass_cache = call.finalizing or is_reconcile_requested(call.parent)
+    cached = {} if bypass_cache else call.related.get("Namespace.v1", {}).get(name, {})
+    raw = await kube.get_namespace(name, deadline, str(cached.get("metadata", {}).get("resourceVersion", "")))
     if not isinstance(raw, KubeFailure):
-        return Namespace(raw)
-    return Namespace(None, f"it cannot be read: {raw.text}") if raw.permanent else raw
+        return NamespaceGrants(raw)
+    return NamespaceGrants(None, f"it cannot be read: {raw.text}") if raw.permanent else raw
 
 
 def _relevant_namespaces(kind: Kind, parent: Parent, settings: EngineSettings) -> list[str]:
@@ -113,94 +115,99 @@ def _relevant_namespaces(kind: Kind, parent: Parent, settings: EngineSettings) -
     return [name for name in dict.fromkeys(names) if name]
 
 
-def _names(raw: Raw | None, annotation: str) -> list[str]:
+def _split_annotation(raw: Raw | None, annotation: str) -> list[str]:
     listed = namespace_annotations(raw).get(annotation, "")
     return [name for part in listed.split(",") if (name := part.strip())]
 
 
-def adoptable_projects(meta: ObjectMeta, settings: EngineSettings, namespaces: Mapping[str, Namespace]) -> NameList:
+def adoptable_projects(
+    meta: ObjectMeta, settings: EngineSettings, namespaces: Mapping[str, NamespaceGrants]
+) -> WildcardSet:
     """Returns the IDs of the projects in which this object may adopt, in lower case."""
     if settings.adoption != "namespace":
-        return NameList(["*"] if settings.adoption == "any" else [])
-    return namespaces.get(meta.namespace or "", Namespace(None)).adoptable
+        return WildcardSet(["*"] if settings.adoption == "any" else [])
+    return namespaces.get(meta.namespace or "", NamespaceGrants(None)).adoptable
 
 
-def named_tenant(parent: Parent, references: References) -> str:
+def named_tenant(parent: Parent, references: ResolvedReferences) -> str:
     """Returns the tenant in the spec, else that of the Project, else an empty string."""
-    project = _project(references)
+    project = _project_reference(references)
     own = spec_tenant(references.spec, parent.spec)
     return own or (str(project.spec.get("tenant") or "") if project is not None else "")
 
 
-def _project(references: References) -> OtherObject | None:
+def _project_reference(references: ResolvedReferences) -> OtherObject | None:
     return next((reference for reference in references.objects if reference.kind.owner is None), None)
 
 
-def permitted_objects(kind: Kind, parent: Parent, shown: Related, namespaces: Mapping[str, Namespace]) -> Related:
+def permitted_objects(
+    kind: Kind, parent: Parent, related: Related, namespaces: Mapping[str, NamespaceGrants]
+) -> Related:
     """Removes the objects that this one may not refer to from those of the hook call."""
     if not namespaces:
-        return shown
+        return related
     hidden = {
-        (f"{k}.{GROUP}/{VERSION}", f"{space}/{name}") for k, space, name in denied_references(kind, parent, namespaces)
+        (f"{k}.{GROUP}/{VERSION}", f"{namespace}/{name}")
+        for k, namespace, name in denied_references(kind, parent, namespaces)
     }
     if not hidden:
-        return shown
-    return {group: {k: v for k, v in items.items() if (group, k) not in hidden} for group, items in shown.items()}
+        return related
+    return {group: {k: v for k, v in items.items() if (group, k) not in hidden} for group, items in related.items()}
 
 
 def check_tenancy(
     kind: Kind,
     parent: Parent,
-    references: References,
+    references: ResolvedReferences,
     used: str,
     settings: EngineSettings,
-    namespaces: Mapping[str, Namespace],
+    namespaces: Mapping[str, NamespaceGrants],
 ) -> TenancyCheck:
     """Checks the tenant that the object names and the one `used` for calls, which may be an earlier one."""
     named, meta = named_tenant(parent, references), parent.metadata
-    home = namespaces.get(meta.namespace or "") if settings.restricts_tenants else None
-    project = _project(references)
+    own_namespace = namespaces.get(meta.namespace or "") if settings.restricts_tenants else None
+    project = _project_reference(references)
     unknown = not named and (project.raw is None if project is not None else bool(omitted(kind, parent.spec)))
-    own = () if named == used or unknown else _check_tenant(named, meta, home)
-    for_changes = [*own, *_required(kind, named, settings), *_not_granted(kind, parent, namespaces)]
+    own = () if named == used or unknown else _check_tenant(named, meta, own_namespace)
+    for_changes = [*own, *_check_tenant_required(kind, named, settings), *_check_grants(kind, parent, namespaces)]
     if settings.references == SAME_TENANT and not (unknown and project is None):
-        for_changes += _other_tenants(parent, references, named)
-    for_calls = () if unknown and not used else _check_tenant(used, meta, home)
+        for_changes += _check_same_tenant(parent, references, named)
+    for_calls = () if unknown and not used else _check_tenant(used, meta, own_namespace)
     return TenancyCheck(for_calls, tuple(for_changes))
 
 
-def _check_tenant(tenant: str, meta: ObjectMeta, home: Namespace | None) -> tuple[Violation, ...]:
+def _check_tenant(tenant: str, meta: ObjectMeta, own_namespace: NamespaceGrants | None) -> tuple[Violation, ...]:
     """Checks the name of a tenant, and the list of the object's Namespace if the settings ask for it."""
-    if not fits(tenant):
-        return (_invalid_name(tenant),)
-    if home is not None and tenant not in home.tenants:
-        return (_not_allowed(tenant, meta, home),)
+    if not is_valid_tenant(tenant):
+        return (_invalid_name_violation(tenant),)
+    if own_namespace is not None and tenant not in own_namespace.tenants:
+        return (_not_allowed_violation(tenant, meta, own_namespace),)
     return ()
 
 
-def _invalid_name(tenant: str) -> Violation:
+def _invalid_name_violation(tenant: str) -> Violation:
     text = f"the tenant {tenant[:80]!r} is invalid: a tenant has up to 127 letters, digits, '_', '-' and single dots"
     return Violation("TenantMustBeAName", text)
 
 
-def _required(kind: Kind, tenant: str, settings: EngineSettings) -> Iterator[Violation]:
+def _check_tenant_required(kind: Kind, tenant: str, settings: EngineSettings) -> Iterator[Violation]:
     if settings.vault and kind.owner is None and not tenant:
         yield Violation(
             "TenantRequired", "spec.tenant is required, because each tenant has its own credentials in Vault"
         )
 
 
-def _not_allowed(tenant: str, meta: ObjectMeta, home: Namespace) -> Violation:
-    what = f"the tenant {tenant!r} is not allowed" if tenant else "an object without a tenant is not allowed"
+def _not_allowed_violation(tenant: str, meta: ObjectMeta, own_namespace: NamespaceGrants) -> Violation:
+    cause = f"the tenant {tenant!r} is not allowed" if tenant else "an object without a tenant is not allowed"
     text = (
-        f"{what} in Namespace {meta.namespace}{home.remark}: a cluster administrator must add it to the annotation "
+        f"{cause} in Namespace {meta.namespace}{own_namespace.remark}: a cluster administrator must add it to the annotation "
         f"{ALLOWED_TENANTS} of the Namespace"
     )
     return Violation("TenantMustBeAllowed", text, NOT_ALLOWED)
 
 
 def denied_references(
-    kind: Kind, parent: Parent, namespaces: Mapping[str, Namespace]
+    kind: Kind, parent: Parent, namespaces: Mapping[str, NamespaceGrants]
 ) -> Iterator[tuple[str, str, str]]:
     """Yields kind, namespace and name of each reference into a Namespace that does not permit it."""
     own = parent.metadata.namespace or ""
@@ -210,21 +217,21 @@ def denied_references(
             yield field.to.kind, ref.namespace, ref.name
 
 
-def _not_granted(kind: Kind, parent: Parent, namespaces: Mapping[str, Namespace]) -> list[Violation]:
+def _check_grants(kind: Kind, parent: Parent, namespaces: Mapping[str, NamespaceGrants]) -> list[Violation]:
     """Returns the same text whether the object exists or not."""
     own = parent.metadata.namespace
     return [
         Violation(
             "ReferenceMustBeGranted",
-            f"the reference to {what} {namespace}/{name} is not permitted: Namespace {namespace} must list {own} in "
+            f"the reference to {target_kind} {namespace}/{name} is not permitted: Namespace {namespace} must list {own} in "
             f"the annotation {REFERENCE_GRANTS}{namespaces[namespace].remark}",
             NOT_PERMITTED,
         )
-        for what, namespace, name in dict.fromkeys(denied_references(kind, parent, namespaces))
+        for target_kind, namespace, name in dict.fromkeys(denied_references(kind, parent, namespaces))
     ]
 
 
-def _other_tenants(parent: Parent, references: References, tenant: str) -> list[Violation]:
+def _check_same_tenant(parent: Parent, references: ResolvedReferences, tenant: str) -> list[Violation]:
     found = []
     for reference in references.objects:
         other = _tenant_of(reference, parent, tenant)
@@ -244,7 +251,7 @@ def _tenant_of(reference: OtherObject, parent: Parent, tenant: str) -> str:
     named = str(reference.spec.get("tenant") or "")
     if named or reference.kind.owner is None:
         return named
-    recorded = reference.recorded(RESOURCE_TENANT)
+    recorded = reference.recorded_value(RESOURCE_TENANT)
     if recorded is not None:
         return recorded
     same = reference.spec.get("projectReference") == parent.spec.get("projectReference")

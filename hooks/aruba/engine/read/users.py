@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.read.others import OtherObject, other_object
-from hooks.aruba.engine.read.relatives import Relatives, is_attached
+from hooks.aruba.engine.read.others import OtherObject, wrap_object
+from hooks.aruba.engine.read.relatives import RelativeFilter, is_attached
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP, VERSION
@@ -21,24 +21,24 @@ def watched_users(kind: Kind, catalog: Catalog) -> tuple[Kind, ...]:
     return tuple(user for user in users if not (user.source or user.overwrites))
 
 
-def objections(user: Kind, kind: Kind, spec: Raw) -> list[str]:
+def user_conflicts(user: Kind, kind: Kind, spec: Raw) -> list[str]:
     """Returns what existing objects of the kind `user` find wrong with this spec, such as a job with a powerState."""
     fields = {field.name for field in user.uses(str(kind))}
     checks = (check for check in user.reference_checks if check.lasting and check.reference in fields)
     return [text for check in checks if (text := check.test(spec))]
 
 
-def objecting_kinds(kind: Kind, catalog: Catalog, spec: Raw) -> list[Kind]:
+def affected_kinds(kind: Kind, catalog: Catalog, spec: Raw) -> list[Kind]:
     """Returns the kinds whose objects must be watched, so that the message can name those that this spec harms."""
-    return [user for user in catalog.users(kind) if objections(user, kind, spec)]
+    return [user for user in catalog.users(kind) if user_conflicts(user, kind, spec)]
 
 
-def objecting_users(relatives: Relatives, catalog: Catalog, spec: Raw, related: Related) -> tuple[OtherObject, ...]:
+def affected_users(relatives: RelativeFilter, catalog: Catalog, spec: Raw, related: Related) -> tuple[OtherObject, ...]:
     """Returns the users in the hook call that this spec harms."""
-    shown = [
-        other for user in objecting_kinds(relatives.target.kind, catalog, spec) for other in objects_of(user, related)
+    cached = [
+        other for user in affected_kinds(relatives.target.kind, catalog, spec) for other in objects_of(user, related)
     ]
-    return tuple(sorted((other for other in shown if other.id and relatives.is_user(other)), key=str))
+    return tuple(sorted((other for other in cached if other.id and relatives.is_user(other)), key=str))
 
 
 def has_attached(kind: Kind, user_kind: Kind, used: Raw, user: Raw) -> bool:
@@ -46,7 +46,7 @@ def has_attached(kind: Kind, user_kind: Kind, used: Raw, user: Raw) -> bool:
     return is_attached(kind, OtherObject(user_kind, "", "", user), OtherObject(kind, "", "", used).id)
 
 
-def shown_users(relatives: Relatives, catalog: Catalog, related: Related) -> tuple[OtherObject, ...]:
+def cached_users(relatives: RelativeFilter, catalog: Catalog, related: Related) -> tuple[OtherObject, ...]:
     """Returns the users in the hook call."""
     labelled = [other for user in watched_users(relatives.target.kind, catalog) for other in objects_of(user, related)]
     return tuple(sorted(filter(relatives.is_user, labelled), key=str))
@@ -54,4 +54,4 @@ def shown_users(relatives: Relatives, catalog: Catalog, related: Related) -> tup
 
 def objects_of(kind: Kind, related: Related) -> list[OtherObject]:
     """Returns the objects of a kind in the hook call."""
-    return [other_object(kind, raw) for raw in related.get(f"{kind.names.kind}.{GROUP}/{VERSION}", {}).values()]
+    return [wrap_object(kind, raw) for raw in related.get(f"{kind.names.kind}.{GROUP}/{VERSION}", {}).values()]

@@ -2,27 +2,27 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.act.connection import WAITING, Connection
-from hooks.aruba.engine.report.progress import Progress
+from hooks.aruba.engine.act.connection import WAITING, SecretResult
+from hooks.aruba.engine.report.progress import PassReport
 from hooks.meta.objects import Raw
-from hooks.meta.text import sentence
+from hooks.meta.text import capitalize
 
 
-def with_connection(progress: Progress, connection: Connection | None) -> Progress:
+def with_secret_result(report: PassReport, secret: SecretResult | None) -> PassReport:
     """`Ready` waits for the Secret. A problem of the resource itself comes first."""
-    if connection is None or not connection.text or progress.ready != "True":
-        return progress
-    if not connection.reason:
-        return progress._replace(message=sentence("; ".join(filter(None, (progress.message, connection.text)))))
-    reason = connection.reason
-    return progress._replace(
-        message=sentence(connection.text), ready_reason=reason, ready="False", stalled=reason != WAITING
+    if secret is None or not secret.text or report.ready != "True":
+        return report
+    if not secret.reason:
+        return report._replace(message=capitalize("; ".join(filter(None, (report.message, secret.text)))))
+    reason = secret.reason
+    return report._replace(
+        message=capitalize(secret.text), ready_reason=reason, ready="False", stalled=reason != WAITING
     )
 
 
-def with_record(status: Raw, connection: Connection | None) -> Raw:
-    if connection is None:
+def with_secret_record(status: Raw, secret: SecretResult | None) -> Raw:
+    if secret is None:
         return status
     others = {name: value for name, value in status.items() if name != "connection"}
-    record = connection.written.model_dump(mode="json", exclude_none=True)
-    return others | {"connection": record} if connection.written.names else others
+    record = secret.written.model_dump(mode="json", exclude_none=True)
+    return others | {"connection": record} if secret.written.names else others

@@ -16,84 +16,86 @@ from hooks.aruba.model.live import Live
 from hooks.meta.text import one_line
 from hooks.meta.times import format_time, parse_time
 
-REWORD_AFTER = timedelta(minutes=2)
+FAILURE_MESSAGE_TTL = timedelta(minutes=2)
 """How long the message of a failed lookup stays although the response differs: each new status starts another pass."""
-ENDED = "its time has passed, so it does nothing any more: set a later time in the spec, or delete this object"
+EXPIRED_NOTE = "its time has passed, so it does nothing any more: set a later time in the spec, or delete this object"
 SETS_SECRET = "set the present value of spec."  # noqa: S105 - the start of a message
-STAYS = "The resource stays in the cloud, because "
+ORPHANED_PREFIX = "The resource stays in the cloud, because "
 RESTORE_ADVICE = (
     f"If that object no longer exists, as after the loss of a cluster, set {ADOPTION_POLICY}: restore on the Namespace "
     "until all objects are Ready"
 )
-_SEEN = re.compile(r" \(seen at (\S+Z)\)")
+_SEEN_AT = re.compile(r" \(seen at (\S+Z)\)")
 _TIME = re.compile(r" at \d{4}-\d\d-\d\dT[\d:.]+Z")
-_VARYING = re.compile(r"\S*\d\S*")
+_VOLATILE = re.compile(r"\S*\d\S*")
 """Trace IDs, times, durations, ports and counts."""
 
 
-def seen_at(now: datetime) -> str:
+def seen_at_suffix(now: datetime) -> str:
     """Returns the part of a message that says when the cloud gave this answer."""
     return f" (seen at {format_time(now)})"
 
 
-def same_failure(text: str, before: str, now: datetime) -> bool:
+def is_same_failure(text: str, before: str, now: datetime) -> bool:
     """Whether the message of a failed lookup stays: the cause is the same, or the message is too new to change."""
-    if _VARYING.sub("", text) == _VARYING.sub("", before):
+    if _VOLATILE.sub("", text) == _VOLATILE.sub("", before):
         return True
-    seen = _SEEN.search(before)
-    since = parse_time(seen[1]) if seen is not None else None
-    return since is not None and now - since < REWORD_AFTER
+    match = _SEEN_AT.search(before)
+    since = parse_time(match[1]) if match is not None else None
+    return since is not None and now - since < FAILURE_MESSAGE_TTL
 
 
 def without_times(text: str) -> str:
     """Returns a message for an Event, which has a time of its own."""
-    return _TIME.sub("", _SEEN.sub("", text))
+    return _TIME.sub("", _SEEN_AT.sub("", text))
 
 
-def show_value(value: Any) -> str:
+def format_value(value: Any) -> str:
     """Returns a value of a spec or of the cloud for a message."""
     if isinstance(value, frozenset) and value:
         return one_line("[" + ", ".join(sorted(map(str, value))) + "]", 400)
     return "none" if value in (None, frozenset()) else one_line(str(value), 200)
 
 
-def describe_change(ctx: Assessment, change: PendingChange, live: Live) -> str:
+def describe_change(assessment: Assessment, change: PendingChange, live: Live) -> str:
     """Returns what a request does, such as `change spec.sizeGB 50 → 80` or `attach BlockStorage default/data`."""
     if isinstance(change.change, Action):
-        return " and ".join(_moves(ctx, change))
-    rotations = [pending.change for pending in ctx.diff.changes if isinstance(pending.change, Rotate)]
+        return " and ".join(_describe_attachments(assessment, change))
+    rotations = [pending.change for pending in assessment.diff.changes if isinstance(pending.change, Rotate)]
     if isinstance(change.change, Rotate):
         return f"{SETS_SECRET}{change.change.field}"
-    desired, actual = compared_values(ctx, live)
+    desired, actual = compared_values(assessment, live)
     pairs = (
-        pair for name in change.fields for pair in value_pairs(ctx.kind.by_name[name], actual[name], desired[name])
+        pair
+        for name in change.fields
+        for pair in value_pairs(assessment.kind.by_name[name], actual[name], desired[name])
     )
-    values = (f"spec.{name} {show_value(old)} → {show_value(new)}" for name, old, new in pairs)
-    along = "".join(f" and {SETS_SECRET}{rotation.field}" for rotation in rotations if not rotation.name)
-    return f"change {', '.join(values)}{along}"
+    values = (f"spec.{name} {format_value(old)} → {format_value(new)}" for name, old, new in pairs)
+    suffix = "".join(f" and {SETS_SECRET}{rotation.field}" for rotation in rotations if not rotation.name)
+    return f"change {', '.join(values)}{suffix}"
 
 
-def _moves(ctx: Assessment, change: PendingChange) -> Iterator[str]:
-    target = ctx.kind.by_name[change.fields[0]].to
+def _describe_attachments(assessment: Assessment, change: PendingChange) -> Iterator[str]:
+    target = assessment.kind.by_name[change.fields[0]].to
     kind = f"{target.kind} " if target is not None else ""
-    known = {one.id.lower(): str(one) for one in (*change.leaving, *ctx.references.objects)}
+    names = {obj.id.lower(): str(obj) for obj in (*change.detached, *assessment.references.objects)}
     for verb, ids in (("attach", change.add), ("detach", change.remove)):
         if ids:
-            yield f"{verb} {', '.join(sorted(known.get(one, kind + one) for one in ids))}"
+            yield f"{verb} {', '.join(sorted(names.get(item, kind + item) for item in ids))}"
 
 
-def named_objects(message: str) -> set[str]:
+def objects_in_message(message: str) -> set[str]:
     """Returns the objects that a message names, such as `VPC default/net`."""
     return set(re.findall(r"[A-Z]\w+ [a-z0-9.-]+/[a-z0-9.-]*[a-z0-9]", message))
 
 
-def source_word(ctx: Assessment) -> str:
+def source_noun(assessment: Assessment) -> str:
     """Returns what a copy is made of: `volumeReference` -> `volume`."""
-    return ctx.kind.source.stem if ctx.kind.source else ""
+    return assessment.kind.source.stem if assessment.kind.source else ""
 
 
-def move_advice(ctx: Assessment, owner: str) -> str:
+def move_advice(assessment: Assessment, owner: str) -> str:
     """Returns the sentence on how to take over the resource of another object; empty if that object is unknown."""
-    names = (text.partition(" ")[2] for text in named_objects(owner))
-    old = next((name.removeprefix(f"{ctx.parent.metadata.namespace}/") for name in names), "")
+    names = (text.partition(" ")[2] for text in objects_in_message(owner))
+    old = next((name.removeprefix(f"{assessment.parent.metadata.namespace}/") for name in names), "")
     return f"If this is the new name of that object, set the annotation {MOVED_FROM}: {old}. " if old else ""

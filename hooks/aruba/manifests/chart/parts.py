@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from hooks.aruba.manifests.admission import impossible_values, named_in_spec
-from hooks.aruba.manifests.chart.prose import AFTER, BEFORE
+from hooks.aruba.manifests.admission import kinds_named_in_spec, warning_rules
+from hooks.aruba.manifests.chart.prose import README_HEAD, README_TAIL
 from hooks.aruba.manifests.chart.values import VALUES
 from hooks.aruba.manifests.crd import crd
 from hooks.aruba.manifests.secrets import secrets_policy, secrets_role
@@ -16,53 +16,53 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION, Phase
 from hooks.aruba.names import operator_names
-from hooks.manifests import OperatorNames, composite_controllers, hooks_rbac, metacontroller_rbac
-from hooks.manifests.chart import readme, schema, values
-from hooks.manifests.chart_parts import SHARED, role_rules, shared_files
+from hooks.manifests import OperatorNames, composite_controllers, metacontroller_rbac, webhooks_rbac
+from hooks.manifests.chart import render_readme, render_schema, render_values
+from hooks.manifests.chart_parts import SHARED_FOLDER, role_rules, shared_chart_files
 from hooks.manifests.text import banner
 from hooks.meta.objects import Raw
 
 CHART = "helm/aruba-cloud-operator"
 FOLDER = f"{CHART}/generated"
 """Contains only generated files, which the templates read."""
-TEMPLATES = f"{CHART}/{SHARED}"
+TEMPLATES = f"{CHART}/{SHARED_FOLDER}"
 BANNER = banner("hooks/aruba/manifests/chart")
 
 
-def chart(catalog: Catalog) -> dict[str, str]:
+def chart_files(catalog: Catalog) -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     always = catalog.only(())
     names = operator_names(always)
     return {
-        **shared_files(KINDS_BANNER, CHART, "aruba", names, map(crd, catalog), _rules(names), VALUES),
-        f"{FOLDER}/kinds.yaml": manifest([_names(always)]),
+        **shared_chart_files(KINDS_BANNER, CHART, "aruba", names, map(crd, catalog), _rbac_rules(names), VALUES),
+        f"{FOLDER}/kinds.yaml": manifest([_kinds_data(always)]),
         f"{FOLDER}/kube-state-metrics.yaml": manifest([kube_state_metrics(always)]),
-        f"{FOLDER}/groups.yaml": manifest([_groups(catalog)]),
-        f"{CHART}/values.yaml": values(BANNER, VALUES),
-        f"{CHART}/values.schema.json": schema(BANNER, VALUES),
-        f"{CHART}/README.md": readme(BANNER, BEFORE, VALUES, AFTER),
+        f"{FOLDER}/groups.yaml": manifest([_groups_data(catalog)]),
+        f"{CHART}/values.yaml": render_values(BANNER, VALUES),
+        f"{CHART}/values.schema.json": render_schema(BANNER, VALUES),
+        f"{CHART}/README.md": render_readme(BANNER, README_HEAD, VALUES, README_TAIL),
     }
 
 
-def _rules(names: OperatorNames) -> Raw:
-    return role_rules(names, hooks_rbac(names), metacontroller_rbac(names))
+def _rbac_rules(names: OperatorNames) -> Raw:
+    return role_rules(names, webhooks_rbac(names), metacontroller_rbac(names))
 
 
-def _groups(catalog: Catalog) -> Raw:
+def _groups_data(catalog: Catalog) -> Raw:
     secrets = {"role": [secrets_role()], "policy": secrets_policy("request.userInfo.username == '@user@'")}
-    return {"groups": {group: _group(catalog, group) for group in catalog.groups}, "secrets": secrets}
+    return {"groups": {group: _group_data(catalog, group) for group in catalog.groups}, "secrets": secrets}
 
 
-def _group(catalog: Catalog, group: str) -> Raw:
+def _group_data(catalog: Catalog, group: str) -> Raw:
     """Returns what a group adds to the lists of the other generated files: if it is enabled, or only its CRDs are left.
 
     Commands list every kind that has a CRD, and Metacontroller goes on watching it. So the rights to read stay.
     """
-    kinds = catalog.of(group)
-    names, common = operator_names(kinds, ""), _rules(operator_names(()))
+    kinds = catalog.in_group(group)
+    names, common = operator_names(kinds, ""), _rbac_rules(operator_names(()))
     rules = {
-        role: [one for one in all_rules if one not in common[role]]
-        for role, all_rules in _rules(names).items()
+        role: [rule for rule in all_rules if rule not in common[role]]
+        for role, all_rules in _rbac_rules(names).items()
         if role in ("hooks", "metacontroller", "view", "edit")
     }
     return {
@@ -73,8 +73,8 @@ def _group(catalog: Catalog, group: str) -> Raw:
             "compositecontrollers": {"items": composite_controllers(names, resync_period=0)},
             "kinds": {
                 "plurals": list(names.plurals),
-                "namedInSpec": named_in_spec(catalog),
-                "impossible": impossible_values(kinds),
+                "namedInSpec": kinds_named_in_spec(catalog),
+                "impossible": warning_rules(kinds),
             },
         },
         "left": {"rbac": dict.fromkeys(rules, rules["view"])},
@@ -82,14 +82,14 @@ def _group(catalog: Catalog, group: str) -> Raw:
     }
 
 
-def _names(catalog: Catalog) -> Raw:
+def _kinds_data(catalog: Catalog) -> Raw:
     return {
         "group": GROUP,
         "plurals": [kind.names.plural for kind in catalog],
-        "namedInSpec": named_in_spec(catalog),
+        "namedInSpec": kinds_named_in_spec(catalog),
         "name": {"pattern": naming.NAME_PATTERN.pattern, "rule": naming.NAME_RULE},
         "tag": {"pattern": naming.TAG_PATTERN.pattern, "rule": naming.TAG_RULE},
-        "impossible": impossible_values(catalog),
+        "impossible": warning_rules(catalog),
     }
 
 
@@ -100,11 +100,11 @@ def kube_state_metrics(catalog: Iterable[Kind]) -> Raw:
     """
     return {
         "kind": "CustomResourceStateMetrics",
-        "spec": {"resources": [_resource(kind.names.kind, kind.names.plural) for kind in catalog]},
+        "spec": {"resources": [_resource_metrics(kind.names.kind, kind.names.plural) for kind in catalog]},
     }
 
 
-def _resource(kind: str, plural: str) -> Raw:
+def _resource_metrics(kind: str, plural: str) -> Raw:
     phases = {"labelName": "phase", "path": ["status", "phase"], "list": [phase.value for phase in Phase]}
     return {
         "groupVersionKind": {"group": GROUP, "version": VERSION, "kind": kind},
@@ -117,12 +117,12 @@ def _resource(kind: str, plural: str) -> Raw:
                 "help": "Phase of the object",
                 "each": {"type": "StateSet", "stateSet": phases},
             },
-            *map(_condition, ("Ready", "Suspended")),
+            *map(_condition_metric, ("Ready", "Suspended")),
         ],
     }
 
 
-def _condition(name: str) -> Raw:
+def _condition_metric(name: str) -> Raw:
     gauge = {"path": ["status", "conditions", f"[type={name}]", "status"], "nilIsZero": True}
     return {
         "name": f"object_{name.lower()}",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-BEFORE = """# Helm chart of the Aruba Cloud operator
+README_HEAD = """# Helm chart of the Aruba Cloud operator
 
 This chart installs the webhooks, the CRDs, the RBAC objects, and the CompositeControllers that make Metacontroller
 call the webhooks. Install it only once per cluster, because the names of the controllers are fixed: finalizers contain
@@ -20,7 +20,7 @@ helm install aruba ./helm/aruba-cloud-operator --namespace aruba-system --create
 ```
 """
 
-AFTER = """## Good to know
+README_TAIL = """## Good to know
 
 - The chart generates no secrets. The same values always give the same manifests.
 - `helm uninstall` keeps the CRDs, the objects and the cloud resources. Changes to the objects have no effect until the

@@ -7,17 +7,17 @@ from types import MappingProxyType
 from hooks.aruba.settings import Settings
 from hooks.manifests.schema import Schema
 
-AT_START = ("rate-limit", "body-limit", "in-flight", "log-level")
+STARTUP_SETTINGS = ("rate-limit", "body-limit", "in-flight", "log-level")
 """Settings that are read only at startup. They are environment variables, so that a change replaces the Pods."""
 
-_PLACED = (
+_WITH_OWN_VALUE = (
     "api-gateway keycloak-url realm-api client-id client-secret vault-enabled vault-address vault-auth vault-role "
     "vault-token-file vault-ca-file role-path role-id role-secret kv-mount kv-prefix role-namespace replicas hook-auth "
     "hook-token kind-groups"
 ).split()
 """Settings that have their own value in the chart, so `settings` does not accept them."""
 
-_WORDS = MappingProxyType(
+_ENUMS = MappingProxyType(
     {
         "tenant-policy": ["any", "namespace"],
         "reference-policy": ["any", "same-tenant", "granted"],
@@ -35,15 +35,15 @@ _WORDS = MappingProxyType(
 )
 
 
-def _settings() -> dict[str, Schema]:
+def _setting_schemas() -> dict[str, Schema]:
     keys = (spec.name.replace("_", "-") for spec in Settings.all_fields())
-    return {key: {"enum": _WORDS[key]} if key in _WORDS else {} for key in keys if key not in _PLACED}
+    return {key: {"enum": _ENUMS[key]} if key in _ENUMS else {} for key in keys if key not in _WITH_OWN_VALUE}
 
 
-SETTINGS = MappingProxyType(_settings())
+SETTINGS = MappingProxyType(_setting_schemas())
 """All other settings: the schema of each by key."""
 
-UPSTREAM_ONLY: tuple[tuple[str, Schema, str], ...] = (
+GO_CHART_VALUES: tuple[tuple[str, Schema, str], ...] = (
     (
         "controller.manager.image",
         {

@@ -6,100 +6,108 @@ so the chart and the process always agree. The names are those of the Go operato
 
 from __future__ import annotations
 
-from hooks.aruba.manifests.chart.settings import SETTINGS, UPSTREAM_ONLY
+from hooks.aruba.manifests.chart.settings import GO_CHART_VALUES, SETTINGS
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.settings import Settings
-from hooks.manifests.chart import Value
-from hooks.manifests.metacontroller import METACONTROLLER
+from hooks.manifests.chart import ChartValue
+from hooks.manifests.metacontroller import METACONTROLLER_VALUES
 from hooks.manifests.values import (
-    ACCOUNT,
-    ALERTING,
-    CALLERS,
-    FLAG,
+    ACCOUNT_VALUES,
+    ALERTING_VALUES,
+    AUTH_VALUES,
+    BOOLEAN,
     KEY,
     NAME,
-    NETWORK,
-    TEXT,
+    NETWORK_VALUES,
+    STRING,
     URL,
-    image_and_names,
+    image_and_name_values,
     one_of,
-    pods,
+    pod_values,
 )
 
-_ARUBA = Settings()
+_DEFAULTS = Settings()
 _VAULT = "config.auth.multi.vault"
 _RESOURCES = {"requests": {"cpu": "100m", "memory": "192Mi"}, "limits": {"memory": "512Mi"}}
 
 
-def _from(path: str, what: str) -> tuple[Value, Value]:
+def _secret_key_ref(path: str, content: str) -> tuple[ChartValue, ChartValue]:
     """Returns the two values that refer to a key in an existing Secret."""
-    place = f"{path}.secretKeyRef"
+    prefix = f"{path}.secretKeyRef"
     return (
-        Value(f"{place}.name", "", NAME, f"existing Secret with {what}"),
-        Value(f"{place}.key", "", KEY, "key in that Secret; required with `name`"),
+        ChartValue(f"{prefix}.name", "", NAME, f"existing Secret with {content}"),
+        ChartValue(f"{prefix}.key", "", KEY, "key in that Secret; required with `name`"),
     )
 
 
 _CONFIG = (
-    Value(
+    ChartValue(
         "config.existingConfigMap",
         "",
         NAME,
         "existing ConfigMap with the settings; the chart then creates none and uses only the credentials below "
         "`config`",
     ),
-    Value(
+    ChartValue(
         "config.existingSecret",
         "",
         NAME,
         "existing Secret with `client-id` and `client-secret`, or `role-id` and `role-secret`; safer than credentials "
         "in the values",
     ),
-    Value("config.gateway", _ARUBA.api_gateway, URL, "setting `api-gateway`: base URL of the Aruba Cloud API"),
-    Value("config.auth.idp", _ARUBA.keycloak_url, URL, "setting `keycloak-url`: base URL of the identity provider"),
-    Value("config.auth.realm", _ARUBA.realm_api, TEXT, "setting `realm-api`: realm of the identity provider"),
-    Value(
+    ChartValue("config.gateway", _DEFAULTS.api_gateway, URL, "setting `api-gateway`: base URL of the Aruba Cloud API"),
+    ChartValue(
+        "config.auth.idp", _DEFAULTS.keycloak_url, URL, "setting `keycloak-url`: base URL of the identity provider"
+    ),
+    ChartValue("config.auth.realm", _DEFAULTS.realm_api, STRING, "setting `realm-api`: realm of the identity provider"),
+    ChartValue(
         "config.auth.mode",
         "single",
         one_of("single", "multi"),
         "`single`: one API key for all tenants; `multi`: one for each tenant, from Vault",
     ),
-    Value("config.auth.single.clientId", "", TEXT, "setting `client-id`; the chart stores it in a Secret"),
-    Value("config.auth.single.clientSecret", "", TEXT, "setting `client-secret`; the chart stores it in a Secret"),
-    Value(
+    ChartValue("config.auth.single.clientId", "", STRING, "setting `client-id`; the chart stores it in a Secret"),
+    ChartValue(
+        "config.auth.single.clientSecret", "", STRING, "setting `client-secret`; the chart stores it in a Secret"
+    ),
+    ChartValue(
         "config.auth.multi.setup",
         "manual",
         one_of("manual", "auto"),
         "must be `manual`, because this chart does not install Vault",
     ),
-    Value(f"{_VAULT}.address", "", URL, "setting `vault-address`: URL of Vault; required with mode `multi`"),
-    Value(
+    ChartValue(f"{_VAULT}.address", "", URL, "setting `vault-address`: URL of Vault; required with mode `multi`"),
+    ChartValue(
         f"{_VAULT}.auth",
-        _ARUBA.vault_auth,
+        _DEFAULTS.vault_auth,
         one_of("approle", "kubernetes", "token"),
         "setting `vault-auth`: how the operator logs in to Vault",
     ),
-    Value(f"{_VAULT}.role", "", TEXT, "setting `vault-role`: role in Vault; required with auth `kubernetes`"),
-    Value(
+    ChartValue(f"{_VAULT}.role", "", STRING, "setting `vault-role`: role in Vault; required with auth `kubernetes`"),
+    ChartValue(
         f"{_VAULT}.tokenFile",
         "",
         {"type": "string", "pattern": "^(/.*)?$"},
         "setting `vault-token-file`: file with a Vault token; required with auth `token`",
     ),
-    Value(f"{_VAULT}.kvMount", _ARUBA.kv_mount, TEXT, "setting `kv-mount`: mount path of the KV secrets engine"),
-    Value(f"{_VAULT}.kvPrefix", "", TEXT, "setting `kv-prefix`: path of the tenants' secrets below the mount path"),
-    Value(f"{_VAULT}.rolePath", _ARUBA.role_path, TEXT, "setting `role-path`: mount path of the auth method"),
-    Value(f"{_VAULT}.roleNamespace", "", TEXT, "setting `role-namespace`: Vault namespace"),
-    Value(f"{_VAULT}.roleId", "", TEXT, "setting `role-id`; the chart stores it in a Secret"),
-    Value(f"{_VAULT}.roleSecret", "", TEXT, "setting `role-secret`; the chart stores it in a Secret"),
-    *_from(f"{_VAULT}.roleIdFrom", "the role_id; used instead of `roleId`"),
-    *_from(f"{_VAULT}.roleSecretFrom", "the secret_id; used instead of `roleSecret`"),
-    Value(
+    ChartValue(
+        f"{_VAULT}.kvMount", _DEFAULTS.kv_mount, STRING, "setting `kv-mount`: mount path of the KV secrets engine"
+    ),
+    ChartValue(
+        f"{_VAULT}.kvPrefix", "", STRING, "setting `kv-prefix`: path of the tenants' secrets below the mount path"
+    ),
+    ChartValue(f"{_VAULT}.rolePath", _DEFAULTS.role_path, STRING, "setting `role-path`: mount path of the auth method"),
+    ChartValue(f"{_VAULT}.roleNamespace", "", STRING, "setting `role-namespace`: Vault namespace"),
+    ChartValue(f"{_VAULT}.roleId", "", STRING, "setting `role-id`; the chart stores it in a Secret"),
+    ChartValue(f"{_VAULT}.roleSecret", "", STRING, "setting `role-secret`; the chart stores it in a Secret"),
+    *_secret_key_ref(f"{_VAULT}.roleIdFrom", "the role_id; used instead of `roleId`"),
+    *_secret_key_ref(f"{_VAULT}.roleSecretFrom", "the secret_id; used instead of `roleSecret`"),
+    ChartValue(
         f"{_VAULT}.ca.configMap", "", NAME, "ConfigMap with the CA of Vault's certificate, for setting `vault-ca-file`"
     ),
-    Value(f"{_VAULT}.ca.secret", "", NAME, "Secret with that CA, instead of a ConfigMap"),
-    Value(f"{_VAULT}.ca.key", "ca.crt", KEY, "key in that ConfigMap or Secret"),
-    Value(
+    ChartValue(f"{_VAULT}.ca.secret", "", NAME, "Secret with that CA, instead of a ConfigMap"),
+    ChartValue(f"{_VAULT}.ca.key", "ca.crt", KEY, "key in that ConfigMap or Secret"),
+    ChartValue(
         "settings",
         {},
         {
@@ -111,71 +119,73 @@ _CONFIG = (
     ),
 )
 
-_AROUND = (
-    *ACCOUNT,
-    Value("rbac.aggregate", True, FLAG, "add the kinds to the cluster's default roles `view`, `edit` and `admin`"),
-    Value(
+_CLUSTER_INTEGRATION = (
+    *ACCOUNT_VALUES,
+    ChartValue(
+        "rbac.aggregate", True, BOOLEAN, "add the kinds to the cluster's default roles `view`, `edit` and `admin`"
+    ),
+    ChartValue(
         "rbac.userDataSecrets",
         {},
         {"type": "object", "additionalProperties": {"type": "array", "items": {"type": "string", "minLength": 1}}},
         "Secrets that the operator may read for `userDataFrom`, by Namespace, such as `shop: [web-init]`",
     ),
-    *NETWORK,
-    *ALERTING,
-    Value(
+    *NETWORK_VALUES,
+    *ALERTING_VALUES,
+    ChartValue(
         "kubeStateMetrics.enabled",
         True,
-        FLAG,
+        BOOLEAN,
         "create a ConfigMap that makes kube-state-metrics count objects by phase",
     ),
-    Value(
+    ChartValue(
         "admission.deletionProtection.enabled",
         True,
-        FLAG,
+        BOOLEAN,
         'the API server rejects the deletion of objects that `arubacloud.com/deletion-protection: "true"` protects',
     ),
-    Value(
+    ChartValue(
         "admission.inUse.enabled",
         True,
-        FLAG,
+        BOOLEAN,
         "the API server objects to the deletion of volumes and addresses that a server uses",
     ),
-    Value(
+    ChartValue(
         "admission.inUse.action",
         "Warn",
         one_of("Warn", "Deny"),
         "`Warn`: the deletion is accepted and waits for the server; `Deny`: it is rejected",
     ),
-    Value(
+    ChartValue(
         "admission.cascadeOrphan.enabled",
         True,
-        FLAG,
+        BOOLEAN,
         "the API server rejects `kubectl delete --cascade=orphan`, which would delete the dependents, too",
     ),
-    Value(
+    ChartValue(
         "admission.names.enabled",
         True,
-        FLAG,
+        BOOLEAN,
         "`kubectl apply` warns about names, tags and values that the cloud rejects",
     ),
-    Value(
+    ChartValue(
         "admission.connectionSecrets.enabled",
         True,
-        FLAG,
+        BOOLEAN,
         "with a group of kinds, the API server lets the operator write no other Secrets than connection Secrets",
     ),
-    Value(
+    ChartValue(
         "admission.tenants.enabled",
         False,
-        FLAG,
+        BOOLEAN,
         "the API server rejects tenants that the Namespace's annotation `arubacloud.com/tenants` does not list",
     ),
 )
 
 VALUES = (
-    *image_and_names("aruba-cloud-operator"),
-    Value("crds.enabled", True, FLAG, "install and upgrade the CRDs; they stay after `helm uninstall`"),
-    Value(
+    *image_and_name_values("aruba-cloud-operator"),
+    ChartValue("crds.enabled", True, BOOLEAN, "install and upgrade the CRDs; they stay after `helm uninstall`"),
+    ChartValue(
         "kindGroups",
         [],
         {"type": "array", "items": {"enum": [*GROUPS, ""]}},
@@ -183,18 +193,18 @@ VALUES = (
         f"any of {', '.join(f'`{group}`' for group in GROUPS)}. A new list replaces the old one",
     ),
     *(
-        Value(
+        ChartValue(
             f"enableGroups.{group}",
             False,
-            FLAG,
+            BOOLEAN,
             f"adds `{group}` to `kindGroups`, and leaves the other groups as they are",
         )
         for group in GROUPS
     ),
     *_CONFIG,
-    *CALLERS,
-    *METACONTROLLER,
-    *pods(_RESOURCES, "they share the rate limit"),
-    *_AROUND,
-    *(Value(p, None, s, t, False) for p, s, t in UPSTREAM_ONLY),
+    *AUTH_VALUES,
+    *METACONTROLLER_VALUES,
+    *pod_values(_RESOURCES, "they share the rate limit"),
+    *_CLUSTER_INTEGRATION,
+    *(ChartValue(p, None, s, t, False) for p, s, t in GO_CHART_VALUES),
 )

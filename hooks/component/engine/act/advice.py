@@ -4,75 +4,77 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from hooks.component.engine.decide.steps import Action, Step
-from hooks.component.engine.observe.ownership import OwnerId, is_ours
+from hooks.component.engine.decide.steps import Step, WriteAction
+from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.model.kinds import STATEFUL_SET
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Key
-from hooks.kube.objects import Objects
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.resources import Resource
-from hooks.meta.text import sentence
+from hooks.meta.resources import ApiResource
+from hooks.meta.text import capitalize
 
-FIXED = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
+IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
 """In the API server's refusal to change a field of an existing object."""
-RECREATE = (
+RECREATE_ADVICE = (
     f"To delete and create the object instead, set its annotation {UPDATE_POLICY} to recreate. "
     "All data in it is lost then. An object whose delete policy keeps it is never re-created"
 )
-DUPLICATE = "duplicate entries for key"
-ONE_OF_THEM = (
+DUPLICATE_KEY_ERROR = "duplicate entries for key"
+DUPLICATE_KEY_ADVICE = (
     "a list has two entries with the same key, which server-side apply does not accept. "
     f"Remove one of them, or set the object's annotation {UPDATE_POLICY} to replace"
 )
-LEFT_OVER = (
+LEFTOVER_FIELD_ADVICE = (
     "the manifest is valid, but does not fit the live object. If a field that the manifest does not have is in the "
     f"way, remove it from the live object, or set the annotation {UPDATE_POLICY} to replace"
 )
-ALLOCATED = "already allocated"
+ALLOCATED_ERROR = "already allocated"
 
 
-async def advised(
-    failure: KubeFailure, step: Step, resource: Resource, owner: OwnerId, objects: Objects, deadline: Deadline
+async def add_advice(
+    failure: KubeFailure, step: Step, resource: ApiResource, owner: OwnerId, objects: DynamicClient, deadline: Deadline
 ) -> KubeFailure:
     """Returns the failure of a creation or an update, with advice if there is any."""
     assert step.dependent is not None
-    body, updates, advice = step.dependent.body, step.action is Action.UPDATE, ""
-    if DUPLICATE in failure.text:
-        advice = ONE_OF_THEM
-    elif ALLOCATED in failure.text and (resource.group, resource.kind) == ("", "Service"):
-        advice = await _holder(body, resource, owner, objects, deadline)
-    elif updates and any(words in failure.text for words in FIXED):
-        advice = _about_fixed_field(step)
+    body, updates, advice = step.dependent.body, step.action is WriteAction.UPDATE, ""
+    if DUPLICATE_KEY_ERROR in failure.text:
+        advice = DUPLICATE_KEY_ADVICE
+    elif ALLOCATED_ERROR in failure.text and (resource.group, resource.kind) == ("", "Service"):
+        advice = await _allocation_advice(body, resource, owner, objects, deadline)
+    elif updates and any(phrase in failure.text for phrase in IMMUTABLE_ERRORS):
+        advice = _immutable_field_advice(step)
     elif updates and "answered 422" in failure.text and step.dependent.update is not UpdatePolicy.REPLACE:
-        advice = LEFT_OVER if isinstance(await objects.try_create(resource, body, deadline), Stale) else ""
-    return failure._replace(text=f"{advice}. {sentence(failure.text)}") if advice else failure
+        advice = LEFTOVER_FIELD_ADVICE if isinstance(await objects.try_create(resource, body, deadline), Stale) else ""
+    return failure._replace(text=f"{advice}. {capitalize(failure.text)}") if advice else failure
 
 
-def _about_fixed_field(step: Step) -> str:
+def _immutable_field_advice(step: Step) -> str:
     """Names the way that keeps the data first, if there is one."""
-    key, ways = step.item.key, []
+    key, options = step.item.key, []
     if key[:2] == STATEFUL_SET:
         command = f"kubectl delete statefulset {key.name} --namespace {key.namespace} --cascade=orphan"
-        ways.append(f"To replace the StatefulSet and keep its Pods and PersistentVolumeClaims, run `{command}`")
+        options.append(f"To replace the StatefulSet and keep its Pods and PersistentVolumeClaims, run `{command}`")
     if step.consent:
-        ways.append(step.consent)
-    return ". ".join(["a field cannot be changed", *(ways or [RECREATE])])
+        options.append(step.consent)
+    return ". ".join(["a field cannot be changed", *(options or [RECREATE_ADVICE])])
 
 
-async def _holder(body: Raw, services: Resource, owner: OwnerId, objects: Objects, deadline: Deadline) -> str:
+async def _allocation_advice(
+    body: Raw, services: ApiResource, owner: OwnerId, objects: DynamicClient, deadline: Deadline
+) -> str:
     """Names the Service that has a node port or an address which the manifest asks for."""
     key, wanted = Key.of(body), set(_allocations(body))
     found = await objects.list(services, deadline)
     if isinstance(found, KubeFailure):  # a ServiceAccount may see only its Namespace
         found = await objects.list(services, deadline, namespace=key.namespace)
     for other in found if isinstance(found, list) else ():
-        if Key.of(other) != key and (held := sorted(wanted.intersection(_allocations(other)))):
-            text = f"{Key.of(other)} holds {' and '.join(held)}"
-            if not is_ours(other, owner):
+        if Key.of(other) != key and (shared := sorted(wanted.intersection(_allocations(other)))):
+            text = f"{Key.of(other)} holds {' and '.join(shared)}"
+            if not is_owned_by(other, owner):
                 return f"{text}: choose another value, or change that Service"
             return (
                 f"{text}, and nothing is pruned before all objects are applied. "

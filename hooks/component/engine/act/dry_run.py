@@ -5,36 +5,36 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any
 
-from hooks.component.engine.decide.managed_fields import kept_by_hand, prepared
+from hooks.component.engine.decide.managed_fields import manual_protections, prepare_managed_fields
 from hooks.component.engine.decide.reclaiming import without_reclaimed
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.policies import UpdatePolicy
-from hooks.kube.objects import Objects, Written
+from hooks.kube.objects import DynamicClient, WriteResult
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import Resource
+from hooks.meta.resources import ApiResource
 
-_NULL = 'Invalid value: "null"'
+_NULL_ERROR = 'Invalid value: "null"'
 """In the API server's refusal of a null that the schema of a custom object does not allow."""
 
 
 async def try_update(
-    dependent: Dependent, live: Raw, resource: Resource, objects: Objects, deadline: Deadline
-) -> Written:
+    dependent: Dependent, live: Raw, resource: ApiResource, objects: DynamicClient, deadline: Deadline
+) -> WriteResult:
     """Returns the object as the operator's update would leave it, apart from the operator's own marks."""
     if dependent.update is UpdatePolicy.REPLACE:
-        return await objects.try_replace(resource, as_replacement(dependent.body, live), deadline)
-    applied = await send_without_refused_nulls(objects.try_apply, resource, dependent.body, deadline)
-    entries = prepared(live, dependent.body, dependent.update)
+        return await objects.try_replace(resource, build_replacement(dependent.body, live), deadline)
+    applied = await apply_with_null_retry(objects.try_apply, resource, dependent.body, deadline)
+    entries = prepare_managed_fields(live, dependent.body, dependent.update)
     if entries is None or not isinstance(applied, dict):
         return applied
     return await try_removing_reclaimed(applied, entries, resource, objects, deadline)
 
 
 async def try_removing_reclaimed(
-    applied: Raw, entries: Sequence[Raw], resource: Resource, objects: Objects, deadline: Deadline
-) -> Written:
+    applied: Raw, entries: Sequence[Raw], resource: ApiResource, objects: DynamicClient, deadline: Deadline
+) -> WriteResult:
     """Returns the result of an apply as it would be if the object had had these `managedFields` before."""
     pruned = without_reclaimed(applied, entries)
     if pruned == applied:
@@ -44,26 +44,29 @@ async def try_removing_reclaimed(
     return {name: checked[name] for name in applied if name in checked} if isinstance(checked, dict) else checked
 
 
-def as_replacement(body: Raw, live: Raw) -> Raw:
+def build_replacement(body: Raw, live: Raw) -> Raw:
     """Returns the manifest for a PUT of this version. It keeps finalizers, and protections that people have added."""
     meta = body["metadata"]
     kept = {
         "resourceVersion": live["metadata"]["resourceVersion"],
         "finalizers": sorted({*(live["metadata"].get("finalizers") or ()), *(meta.get("finalizers") or ())}),
-        **{part: kept_by_hand(live, part) | meta[part] for part in ("labels", "annotations")},
+        **{part: manual_protections(live, part) | meta[part] for part in ("labels", "annotations")},
     }
     return {**body, "metadata": meta | kept}
 
 
-async def send_without_refused_nulls(
-    apply: Callable[[Resource, Raw, Deadline], Awaitable[Written]], resource: Resource, body: Raw, deadline: Deadline
-) -> Written:
+async def apply_with_null_retry(
+    apply: Callable[[ApiResource, Raw, Deadline], Awaitable[WriteResult]],
+    resource: ApiResource,
+    body: Raw,
+    deadline: Deadline,
+) -> WriteResult:
     """Applies the manifest, and if the API server refuses a null in it, applies it again without null fields.
 
     A create drops such nulls, but server-side apply does not. Many charts render them for empty values.
     """
     result = await apply(resource, body, deadline)
-    if isinstance(result, KubeFailure) and _NULL in result.text and (cleaned := _without_nulls(body)) != body:
+    if isinstance(result, KubeFailure) and _NULL_ERROR in result.text and (cleaned := _without_nulls(body)) != body:
         return await apply(resource, cleaned, deadline)
     return result
 

@@ -4,71 +4,95 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from hooks.component.engine.decide.protection import Purpose, Verdict, Wishes, may_delete, wishes_of
-from hooks.component.engine.decide.sharing import only_uses
+from hooks.component.engine.decide.protection import (
+    DeletePolicies,
+    DeleteReason,
+    DeleteVerdict,
+    delete_policies,
+    may_delete,
+)
+from hooks.component.engine.decide.sharing import uses_without_owning
 from hooks.component.engine.decide.waves import may_recreate
-from hooks.component.engine.observe.live import observe
-from hooks.component.engine.observe.ownership import OwnerId, is_ours, judge
-from hooks.component.engine.observe.requests import side_by_side
+from hooks.component.engine.observe.live import read_live_objects
+from hooks.component.engine.observe.ownership import OwnerId, check_adoption, is_owned_by
+from hooks.component.engine.observe.requests import run_concurrently
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import ONCE
+from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.other_tools import is_paused
 from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key, Phase
-from hooks.kube.objects import Objects
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import Resources
+from hooks.meta.resources import ApiResources
 
 _IN_SYNC = "in sync"
 
 
-async def forecast(
-    component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, objects: Objects, deadline: Deadline
+async def forecast_writes(
+    component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, objects: DynamicClient, deadline: Deadline
 ) -> dict[Key, str] | KubeFailure:
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
-    moved, wishes = {key for key, one in wanted.items() if one.moved}, wishes_of(component)
-    wanted = {key: one for key, one in wanted.items() if not one.moved}
+    moved, policies = {key for key, obj in wanted.items() if obj.moved}, delete_policies(component)
+    wanted = {key: obj for key, obj in wanted.items() if not obj.moved}
     resources = await objects.resources(deadline)
     if isinstance(resources, KubeFailure):
         return resources
-    live = await observe(component.status.inventory, wanted, owner, resources, objects, deadline)
+    live = await read_live_objects(component.status.inventory, wanted, owner, resources, objects, deadline)
     if isinstance(live, KubeFailure):
         return live
     items = {item.key: item for item in component.status.inventory}
-    verbs = {key: _verb(one, items.get(key), live.get(key), owner, wishes) for key, one in wanted.items()}
-    resting = [key for key, verb in verbs.items() if verb == _IN_SYNC]
-    tried = await side_by_side(_reapplied(wanted[key], resources, objects, deadline) for key in resting)
-    verbs.update(zip(resting, tried, strict=True))
-    purpose = Purpose.DELETE if component.deleting else Purpose.PRUNE
+    verbs = {key: _predict_verb(obj, items.get(key), live.get(key), owner, policies) for key, obj in wanted.items()}
+    in_sync = [key for key, verb in verbs.items() if verb == _IN_SYNC]
+    reapplied = await run_concurrently(_predict_reapply(wanted[key], resources, objects, deadline) for key in in_sync)
+    verbs.update(zip(in_sync, reapplied, strict=True))
+    purpose = DeleteReason.DELETE if component.deleting else DeleteReason.PRUNE
     for key in (items.keys() - wanted.keys() - moved) & live.keys():
-        if is_ours(live[key], owner) and may_delete(purpose, items[key], live[key], wishes) is Verdict.YES:
+        if is_owned_by(live[key], owner) and may_delete(purpose, items[key], live[key], policies) is DeleteVerdict.YES:
             verbs[key] = "delete"
     return {key: verb for key, verb in sorted(verbs.items()) if verb}
 
 
-def _verb(dependent: Dependent, item: Item | None, live: Raw | None, owner: OwnerId, wishes: Wishes) -> str:
+def _predict_verb(
+    dependent: Dependent, item: Item | None, live: Raw | None, owner: OwnerId, policies: DeletePolicies
+) -> str:
     purged = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
     if item and item.digest == dependent.digest and item.phase in purged:
-        if live is None or not is_ours(live, owner):
+        if live is None or not is_owned_by(live, owner):
             return ""
-        return "delete" if may_delete(Purpose.PURGE, item, live, wishes, dependent.body) is Verdict.YES else ""
+        return (
+            "delete"
+            if may_delete(DeleteReason.PURGE, item, live, policies, dependent.body) is DeleteVerdict.YES
+            else ""
+        )
     if live is None:
         return (
-            "" if dependent.held and item and (item.digest, item.phase) == (dependent.digest, Phase.READY) else "create"
+            ""
+            if dependent.tracks_result and item and (item.digest, item.phase) == (dependent.digest, Phase.READY)
+            else "create"
         )
-    if only_uses(dependent, live, owner) or is_paused(live) or (dependent.create_only and is_ours(live, owner)):
+    if (
+        uses_without_owning(dependent, live, owner)
+        or is_paused(live)
+        or (dependent.create_only and is_owned_by(live, owner))
+    ):
         return ""
-    if not is_ours(live, owner):
-        return "refuse to adopt" if judge(live, owner, dependent.adoption) else "adopt"
+    if not is_owned_by(live, owner):
+        return "refuse to adopt" if check_adoption(live, owner, dependent.adoption) else "adopt"
     if (live["metadata"].get("annotations") or {}).get(DIGEST) != dependent.digest:
-        return "re-create" if item and may_recreate(dependent, item, live, owner, wishes) is Verdict.YES else "update"
-    return "" if dependent.digest == ONCE or dependent.held else _IN_SYNC
+        return (
+            "re-create"
+            if item and may_recreate(dependent, item, live, owner, policies) is DeleteVerdict.YES
+            else "update"
+        )
+    return "" if dependent.digest == ONCE_DIGEST or dependent.tracks_result else _IN_SYNC
 
 
-async def _reapplied(dependent: Dependent, resources: Resources, objects: Objects, deadline: Deadline) -> str:
+async def _predict_reapply(
+    dependent: Dependent, resources: ApiResources, objects: DynamicClient, deadline: Deadline
+) -> str:
     """Finds drift, and manifests that SAP's operator rendered differently. Only the API server knows the defaults."""
     group, kind, namespace, name = dependent.key
     resource = resources.find(group, kind, dependent.version)

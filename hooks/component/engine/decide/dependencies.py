@@ -11,12 +11,12 @@ from hooks.component.model.status import Artifact, State
 from hooks.meta.objects import Raw
 
 
-class Name(NamedTuple):
+class ComponentName(NamedTuple):
     namespace: str
     name: str
 
     @classmethod
-    def of(cls, component: Raw) -> Name:
+    def of(cls, component: Raw) -> ComponentName:
         return cls(component["metadata"]["namespace"], component["metadata"]["name"])
 
     @property
@@ -27,15 +27,15 @@ class Name(NamedTuple):
         return f"{self.namespace}/{self.name}"
 
 
-Edges = Mapping[Name, Iterable[Name]]
+Edges = Mapping[ComponentName, Iterable[ComponentName]]
 
 
-def needs(component: Raw, cross_namespace: bool = True) -> list[Name]:
+def dependency_names(component: Raw, cross_namespace: bool = True) -> list[ComponentName]:
     """Returns the dependencies. It reads the raw spec, whose other fields may be invalid."""
-    home = Name.of(component).namespace
+    namespace = ComponentName.of(component).namespace
     refs = (component.get("spec") or {}).get("dependencies") or ()
-    names = (Name(ref.get("namespace") or home, ref.get("name") or "") for ref in refs)
-    return [name for name in dict.fromkeys(names) if cross_namespace or name.namespace == home]
+    names = (ComponentName(ref.get("namespace") or namespace, ref.get("name") or "") for ref in refs)
+    return [name for name in dict.fromkeys(names) if cross_namespace or name.namespace == namespace]
 
 
 def is_ready(component: Raw | None) -> bool:
@@ -48,7 +48,7 @@ def has_failed(component: Raw | None) -> bool:
     return ((component or {}).get("status") or {}).get("state") == State.ERROR
 
 
-def unmet(component: Raw, dependency: Raw | None, artifact: Artifact | None) -> str | None:
+def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | None) -> str | None:
     """Says why the Component must wait for this dependency before it applies this version of its source."""
     if dependency is None:
         return "is not found: create it, or change spec.dependencies"
@@ -56,45 +56,49 @@ def unmet(component: Raw, dependency: Raw | None, artifact: Artifact | None) -> 
         return "is being deleted: delete this Component too, or change spec.dependencies"
     status = dependency.get("status") or {}
     attempted = (status.get("lastAttemptedDigest"), status.get("lastAttemptedRevision"))
-    if artifact and source_of(dependency) == source_of(component) and attempted != (artifact.digest, artifact.revision):
+    if (
+        artifact
+        and qualified_source(dependency) == qualified_source(component)
+        and attempted != (artifact.digest, artifact.revision)
+    ):
         return f"is not synced: it has the same source, and must apply revision {artifact.revision} first"
     return None if is_ready(dependency) else "is not ready"
 
 
-def source_of(component: Raw) -> Raw:
+def qualified_source(component: Raw) -> Raw:
     """Returns the reference with its Namespace: equal names in two Namespaces are two sources."""
-    home, refs = Name.of(component).namespace, (component.get("spec") or {}).get("sourceRef") or {}
+    own, refs = ComponentName.of(component).namespace, (component.get("spec") or {}).get("sourceRef") or {}
     return {
-        kind: (ref.get("namespace") or home, ref["name"]) if "name" in ref else ref for kind, ref in refs.items() if ref
+        kind: (ref.get("namespace") or own, ref["name"]) if "name" in ref else ref for kind, ref in refs.items() if ref
     }
 
 
-def cycle(start: Name, edges: Edges) -> list[Name]:
+def find_cycle(start: ComponentName, edges: Edges) -> list[ComponentName]:
     """Returns the shortest path from a Component back to itself, with both ends; empty if there is none."""
-    before = _reached(start, edges)
-    if start not in before:
+    previous = _reachable(start, edges)
+    if start not in previous:
         return []
-    path = [start, before[start]]
+    path = [start, previous[start]]
     while path[-1] != start:
-        path.append(before[path[-1]])
+        path.append(previous[path[-1]])
     return path[::-1]
 
 
-def _reached(start: Name, edges: Edges) -> dict[Name, Name]:
+def _reachable(start: ComponentName, edges: Edges) -> dict[ComponentName, ComponentName]:
     """Returns everything that the edges lead to, each with the step before it."""
-    before: dict[Name, Name] = {}
+    previous: dict[ComponentName, ComponentName] = {}
     queue = deque([start])
     while queue:
         name = queue.popleft()
         for other in edges.get(name, ()):
-            if other not in before:
-                before[other] = name
+            if other not in previous:
+                previous[other] = name
                 queue.append(other)
-    return before
+    return previous
 
 
-def summary(_plural: str, component: Raw) -> Raw:
-    """Returns what `Graph` reads of a listed Component. Its values and its inventory can take megabytes."""
+def dependency_summary(_plural: str, component: Raw) -> Raw:
+    """Returns what `DependencyGraph` reads of a listed Component. Its values and its inventory can take megabytes."""
     meta, spec = component["metadata"], component.get("spec") or {}
     return {
         "metadata": {name: meta.get(name) for name in ("namespace", "name", "uid", "deletionTimestamp")},
@@ -102,22 +106,22 @@ def summary(_plural: str, component: Raw) -> Raw:
     }
 
 
-class Graph:
+class DependencyGraph:
     """The dependencies of all Components."""
 
     def __init__(self, components: list[Raw], cross_namespace: bool) -> None:
-        self.needs = {Name.of(one): needs(one, cross_namespace) for one in components}
-        self.dependers: dict[Name, list[Name]] = {}
-        for name, others in self.needs.items():
+        self.dependencies = {ComponentName.of(raw): dependency_names(raw, cross_namespace) for raw in components}
+        self.dependers: dict[ComponentName, list[ComponentName]] = {}
+        for name, others in self.dependencies.items():
             for other in others:
                 self.dependers.setdefault(other, []).append(name)
-        going = (one for one in components if one["metadata"].get("deletionTimestamp"))
-        self.deleting = {Name.of(one): one["metadata"].get("uid") for one in going}
+        deleting = (raw for raw in components if raw["metadata"].get("deletionTimestamp"))
+        self.deleting = {ComponentName.of(raw): raw["metadata"].get("uid") for raw in deleting}
         """The UIDs of the Components that are being deleted."""
 
-    def blockers(self, name: Name) -> list[Name]:
+    def blockers(self, name: ComponentName) -> list[ComponentName]:
         """Returns the Components that must go before this one. A cycle goes if nothing is left that needs it."""
-        waiting = _reached(name, self.dependers).keys()
-        if waiting <= _reached(name, self.needs).keys() & self.deleting.keys():
+        waiting = _reachable(name, self.dependers).keys()
+        if waiting <= _reachable(name, self.dependencies).keys() & self.deleting.keys():
             return []
         return sorted(set(self.dependers[name]) - {name})

@@ -10,37 +10,37 @@ from hooks.component.engine.read.digest import digest
 from hooks.component.model.names import CONFIRM, DIGEST, ROLLBACK
 from hooks.component.model.status import Operation, OperationStage, OperationType, Revision, Rollback
 
-PATIENCE = timedelta(seconds=30)
+FAILURE_GRACE = timedelta(seconds=30)
 """How long an upgrade must have failed. A webhook that restarts with it refuses objects only for a moment."""
-_QUOTED = 1000
+_MAX_FAILURE_LENGTH = 1000
 """Characters of the failure that a rollback remembers."""
-_NO_ATTEMPT = frozenset({CONFIRM, DIGEST, "kubectl.kubernetes.io/last-applied-configuration"})
+_IGNORED_ANNOTATIONS = frozenset({CONFIRM, DIGEST, "kubectl.kubernetes.io/last-applied-configuration"})
 """A consent, and the annotations that kubectl or another Component changes together with `spec.suspend`."""
 
 
-def surplus(component: Component) -> list[Revision]:
+def surplus_revisions(component: Component) -> list[Revision]:
     """Returns the entries of the history that are too old, or that a newer one of the same revision replaces."""
     history, operation = component.status.history, component.status.operation
-    wanted = component.spec.rollback if component.spec else None
-    most = wanted.history if wanted else int(bool(operation and operation.rollback))
+    policy = component.spec.rollback if component.spec else None
+    limit = policy.history if policy else int(bool(operation and operation.rollback))
     kept: dict[int, Revision] = {}
     for entry in reversed(history):
-        if len(kept) < most:
+        if len(kept) < limit:
             kept.setdefault(entry.revision, entry)
     return [entry for entry in history if kept.get(entry.revision) is not entry]
 
 
-def find(history: Sequence[Revision], revision: int) -> Revision | None:
+def find_revision(history: Sequence[Revision], revision: int) -> Revision | None:
     return next((entry for entry in reversed(history) if entry.revision == revision), None)
 
 
-def open_request(component: Component) -> str:
+def pending_rollback(component: Component) -> str:
     """Returns the annotation that asks for a rollback, unless that has begun. On a new Component it is a leftover."""
     text, operation = component.annotations.get(ROLLBACK, ""), component.status.operation
     return text if operation and operation.revision and text != component.status.rollbackRequest else ""
 
 
-def requested(request: str, history: Sequence[Revision]) -> Revision | str:
+def requested_revision(request: str, history: Sequence[Revision]) -> Revision | str:
     """Returns the revision that the annotation names, or what is wrong with it."""
     number = request.partition("@")[0].strip()
     found = next((entry for entry in reversed(history) if str(entry.revision) == number), None)
@@ -53,34 +53,38 @@ def is_upgrading(operation: Operation) -> bool:
     return operation.type is OperationType.UPGRADE and operation.stage is not OperationStage.DONE
 
 
-def of_objects(digests: Iterable[str]) -> str:
+def combined_digest(digests: Iterable[str]) -> str:
     return digest(sorted(digests))[:16]
 
 
 def is_untouched(component: Component, operation: Operation) -> bool:
     """Says whether the upgrade has stopped before its first step, so that there is nothing to undo."""
     status = component.status
-    objects = of_objects(item.digest for item in status.inventory if item.since is None)
+    objects = combined_digest(item.digest for item in status.inventory if item.since is None)
     has_run = any(item.hook and item.hook.operation == operation.revision for item in component.hooks)
     return bool(status.history) and status.history[-1].manifests == objects and not has_run
 
 
-def has_failed_for_good(component: Component, now: datetime) -> bool:
+def has_failed_persistently(component: Component, now: datetime) -> bool:
     """Says whether the stored status has shown an error for long enough."""
-    since = next((one.lastTransitionTime for one in component.status.conditions if one.status == "False"), None)
-    return since is not None and now >= since + min(PATIENCE, component.timeout)
+    since = next((entry.lastTransitionTime for entry in component.status.conditions if entry.status == "False"), None)
+    return since is not None and now >= since + min(FAILURE_GRACE, component.timeout)
 
 
-def rollback_to(target: Revision, last: Operation, component: Component, automatic: bool) -> Operation:
+def rollback_operation(target: Revision, last: Operation, component: Component, automatic: bool) -> Operation:
     """Returns the operation. It keeps the stored hooks of the last one, until it has stored its own."""
     status = component.status
-    failure = next((one.message or "" for one in status.conditions), "")[:_QUOTED] if automatic else None
+    failure = (
+        next((condition.message or "" for condition in status.conditions), "")[:_MAX_FAILURE_LENGTH]
+        if automatic
+        else None
+    )
     changes = {
         "type": OperationType.ROLLBACK,
         "stage": OperationStage.PRE_HOOKS,
         "revision": status.revision or last.revision,
         "retries": 0,
-        "rollback": Rollback(to=target.revision, failure=failure, intent=_intent(component, automatic)),
+        "rollback": Rollback(to=target.revision, failure=failure, intent=_intent_digest(component, automatic)),
     }
     return last.model_copy(update=changes)
 
@@ -91,21 +95,21 @@ def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
     if rollback is None or operation.stage is OperationStage.DONE:
         return operation
     automatic = rollback.failure is not None
-    if rollback.intent != _intent(component, automatic, skipHooks=False):
+    if rollback.intent != _intent_digest(component, automatic, skipHooks=False):
         return operation
-    going_on = rollback.model_copy(update={"intent": _intent(component, automatic)})
-    return operation.model_copy(update={"rollback": going_on})
+    continued = rollback.model_copy(update={"intent": _intent_digest(component, automatic)})
+    return operation.model_copy(update={"rollback": continued})
 
 
-def is_overtaken(operation: Operation, component: Component, inputs: str) -> bool:
+def is_superseded(operation: Operation, component: Component, inputs: str) -> bool:
     """Says whether a change ends the rollback. `inputs` is the digest of the present values and files."""
     rollback = operation.rollback
     assert rollback is not None, "only a rollback gets here"
-    return inputs != operation.digest or rollback.intent != _intent(component, rollback.failure is not None)
+    return inputs != operation.digest or rollback.intent != _intent_digest(component, rollback.failure is not None)
 
 
-def _intent(component: Component, automatic: bool, **instead: object) -> str:
+def _intent_digest(component: Component, automatic: bool, **overrides: object) -> str:
     """A consent or a pause is no new attempt. What a person has rolled back, no other annotation brings back."""
-    spec = {"skipHooks": False} | component.raw["spec"] | {"suspend": None} | instead
-    names = component.annotations.keys() - _NO_ATTEMPT if automatic else {ROLLBACK}
+    spec = {"skipHooks": False} | component.raw["spec"] | {"suspend": None} | overrides
+    names = component.annotations.keys() - _IGNORED_ANNOTATIONS if automatic else {ROLLBACK}
     return digest([spec, {name: component.annotations.get(name) for name in names}])[:16]

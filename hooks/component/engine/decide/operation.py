@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
-UNINSTALLED = Operation(type=OperationType.INSTALL, revision=0)
+NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)
 """Stands for no operation, where the status must forget the last one."""
 
 
 def last_operation(status: ComponentStatus) -> Operation | None:
-    return status.operation if status.operation and status.operation.revision != UNINSTALLED.revision else None
+    return status.operation if status.operation and status.operation.revision != NO_OPERATION.revision else None
 
 
 def next_operation(status: ComponentStatus) -> Operation:
@@ -35,9 +35,9 @@ def expected_inputs(last: Operation, status: ComponentStatus) -> str:
     return "" if last.processingDigest == status.processingDigest else last.digest or "unknown"
 
 
-def present_operation(status: ComponentStatus, inputs: str) -> Operation:
+def current_operation(status: ComponentStatus, inputs: str) -> Operation:
     """Returns the operation of a render whose values and files have this digest."""
     last = last_operation(status)
-    goes_on = last is not None and expected_inputs(last, status) in ("", inputs)
-    operation = last if last and goes_on else next_operation(status)
+    continues = last is not None and expected_inputs(last, status) in ("", inputs)
+    operation = last if last and continues else next_operation(status)
     return operation.model_copy(update={"digest": inputs, "processingDigest": status.processingDigest})

@@ -7,12 +7,12 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.kinds import API_SERVICE, CRD, NAMESPACE, manages
+from hooks.component.model.kinds import API_SERVICE, CRD, NAMESPACE, covers_kind
 from hooks.component.model.status import Item, ManagedType
 
 _VALIDATING = ("admissionregistration.k8s.io", "ValidatingWebhookConfiguration")
 _MUTATING = ("admissionregistration.k8s.io", "MutatingWebhookConfiguration")
-_CLASSES = (
+_CLASS_KINDS = (
     ("networking.k8s.io", "IngressClass"),
     ("node.k8s.io", "RuntimeClass"),
     ("scheduling.k8s.io", "PriorityClass"),
@@ -26,23 +26,23 @@ _BEFORE_PODS = (
 )
 
 # As with Helm. Kubernetes deletes a token whose account is missing, and a new webhook has no server yet.
-_APPLY = {
+_APPLY_PRIORITY = {
     NAMESPACE: -4,
-    **dict.fromkeys((CRD, *_CLASSES, *_BEFORE_PODS, (_RBAC, "ClusterRole"), (_RBAC, "Role")), -3),
+    **dict.fromkeys((CRD, *_CLASS_KINDS, *_BEFORE_PODS, (_RBAC, "ClusterRole"), (_RBAC, "Role")), -3),
     **dict.fromkeys((("", "ConfigMap"), ("", "Secret"), (_RBAC, "ClusterRoleBinding"), (_RBAC, "RoleBinding")), -2),
     **dict.fromkeys((("", "PersistentVolume"), ("", "PersistentVolumeClaim"), ("", "Service")), -1),
     **dict.fromkeys((_VALIDATING, _MUTATING), 1),
 }
-_DELETE = {
+_DELETE_PRIORITY = {
     **dict.fromkeys((CRD, API_SERVICE), -1),
     **dict.fromkeys((_VALIDATING, _MUTATING), 1),
     **dict.fromkeys((("", "Service"), ("", "ConfigMap"), ("", "Secret")), 2),
     NAMESPACE: 3,
-    **dict.fromkeys(_CLASSES, 4),
+    **dict.fromkeys(_CLASS_KINDS, 4),
 }
 
 
-class Stage(IntEnum):
+class WaveStage(IntEnum):
     """The parts of a wave. A stage starts when all objects of the earlier ones are ready."""
 
     REGULAR = 0
@@ -56,7 +56,7 @@ class ApplyKey(NamedTuple):
     """Sorts objects for applying."""
 
     order: int
-    stage: Stage
+    stage: WaveStage
     priority: int
 
 
@@ -72,11 +72,11 @@ class DeleteKey(NamedTuple):
 def apply_key(dependent: Dependent, managed_types: Sequence[ManagedType]) -> ApplyKey:
     """Returns the place of the object; objects with equal keys keep the order of the manifests."""
     group, kind, _, _ = dependent.key
-    if manages(managed_types, group, dependent.version, kind):
-        stage = Stage.INSTANCE
+    if covers_kind(managed_types, group, dependent.version, kind):
+        stage = WaveStage.INSTANCE
     else:
-        stage = Stage.LATE if (group, kind) == API_SERVICE else Stage.REGULAR
-    return ApplyKey(dependent.apply_order, stage, _APPLY.get((group, kind), 0))
+        stage = WaveStage.LATE if (group, kind) == API_SERVICE else WaveStage.REGULAR
+    return ApplyKey(dependent.apply_order, stage, _APPLY_PRIORITY.get((group, kind), 0))
 
 
 def is_due(dependent: Dependent, until: int | None) -> bool:
@@ -86,5 +86,5 @@ def is_due(dependent: Dependent, until: int | None) -> bool:
 
 def delete_key(item: Item, managed_types: Sequence[ManagedType]) -> DeleteKey:
     """Returns the place of the object; objects with equal keys keep their order."""
-    instance = manages(managed_types, item.group, item.version, item.kind)
-    return DeleteKey(item.deleteOrder, not instance, _DELETE.get((item.group, item.kind), 0))
+    instance = covers_kind(managed_types, item.group, item.version, item.kind)
+    return DeleteKey(item.deleteOrder, not instance, _DELETE_PRIORITY.get((item.group, item.kind), 0))

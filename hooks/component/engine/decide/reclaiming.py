@@ -9,41 +9,49 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
-from hooks.component.engine.decide.managed_fields import BEFORE_TAKEOVER, KEEPER, without_empty_metadata
+from hooks.component.engine.decide.managed_fields import (
+    PRE_TAKEOVER_MANAGER,
+    PROTECTION_MANAGER,
+    without_empty_metadata,
+)
 from hooks.meta.objects import Raw
 
 
 def without_reclaimed(applied: Raw, remaining: Sequence[Raw]) -> Raw:
     """Removes from the result of an apply what only managers own that are not among the `remaining` entries."""
-    names = {_manager(entry) for entry in remaining}
+    names = {_manager_id(entry) for entry in remaining}
     entries = applied["metadata"].get("managedFields") or ()
-    taken = [without_empty_metadata(entry.get("fieldsV1") or {}) for entry in entries if _manager(entry) not in names]
-    kept = [entry.get("fieldsV1") or {} for entry in entries if _manager(entry) in names]
-    kept += [entry["fieldsV1"] for entry in remaining if entry.get("manager") in (KEEPER, BEFORE_TAKEOVER)]
-    return dict(_pruned(applied, taken, kept))
+    taken = [
+        without_empty_metadata(entry.get("fieldsV1") or {}) for entry in entries if _manager_id(entry) not in names
+    ]
+    kept = [entry.get("fieldsV1") or {} for entry in entries if _manager_id(entry) in names]
+    kept += [
+        entry["fieldsV1"] for entry in remaining if entry.get("manager") in (PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER)
+    ]
+    return dict(_prune_fields(applied, taken, kept))
 
 
-def _manager(entry: Raw) -> tuple[object, ...]:
+def _manager_id(entry: Raw) -> tuple[object, ...]:
     return entry.get("manager"), entry.get("operation"), entry.get("subresource")
 
 
-def _pruned(value: Any, taken: list[Raw], kept: list[Raw]) -> Any:
+def _prune_fields(value: Any, taken: list[Raw], kept: list[Raw]) -> Any:
     if not any(taken) or not isinstance(value, dict | list):
         return value
-    left = {}
+    result = {}
     for name, member in value.items() if isinstance(value, dict) else enumerate(value):
-        lost, held = (
-            [below for fields in sets for step, below in fields.items() if _leads_to(step, name, member)]
+        lost, retained = (
+            [subtree for fields in sets for step, subtree in fields.items() if _matches_member(step, name, member)]
             for sets in (taken, kept)
         )
-        if held or not any(not below or "." in below for below in lost):
-            left[name] = _pruned(member, lost, held)
-    return left if isinstance(value, dict) else list(left.values())
+        if retained or not any(not subtree or "." in subtree for subtree in lost):
+            result[name] = _prune_fields(member, lost, retained)
+    return result if isinstance(value, dict) else list(result.values())
 
 
-def _leads_to(step: str, name: str | int, member: Any) -> bool:
+def _matches_member(step: str, name: str | int, member: Any) -> bool:
     """Says whether a key of `fieldsV1` means this member: by its name (f), its key fields (k) or its value (v)."""
     kind, _, text = step.partition(":")
     if kind == "k":
-        return isinstance(member, dict) and all(member.get(key) == one for key, one in json.loads(text).items())
+        return isinstance(member, dict) and all(member.get(key) == value for key, value in json.loads(text).items())
     return bool(member == json.loads(text)) if kind == "v" else (kind, text) == ("f", name)

@@ -8,19 +8,19 @@ from enum import Enum
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.component.engine.decide.protection import Wishes
-from hooks.component.engine.observe.ownership import NO_CLAIMS, OwnedClaims, OwnerId
-from hooks.component.engine.observe.readiness import Assess, assess
+from hooks.component.engine.decide.protection import DeletePolicies
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
+from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.status import Item, Key, ManagedType
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
-NO_WISHES = Wishes()
-TRY_AGAIN = "correct the cause. To run it again without another change, change any annotation of the Component"
+DEFAULT_POLICIES = DeletePolicies()
+RETRY_ADVICE = "correct the cause. To run it again without another change, change any annotation of the Component"
 
 
-class Action(Enum):
+class WriteAction(Enum):
     CREATE = "create"
     UPDATE = "update"
     DELETE = "delete"
@@ -31,19 +31,19 @@ class Action(Enum):
 class Step(NamedTuple):
     """One write. `item` is the record of the object after the write."""
 
-    action: Action
+    action: WriteAction
     item: Item
     priority: int = 0
     """Steps with the same priority can be made at the same time."""
     dependent: Dependent | None = None
     live: Raw | None = None
-    marks: Raw | None = None
+    metadata_patch: Raw | None = None
     """For `MARK`: a merge patch of the metadata."""
     consent: str = ""
     """For an update in place of a re-creation that would lose data: how the user can confirm the re-creation."""
 
 
-class View(NamedTuple):
+class Snapshot(NamedTuple):
     """What exists and what is wanted."""
 
     dependents: Mapping[Key, Dependent]
@@ -54,19 +54,19 @@ class View(NamedTuple):
     deleting: bool
     additional_types: tuple[ManagedType, ...]
     now: datetime
-    readiness: Assess = assess
-    wishes: Wishes = NO_WISHES
+    readiness: ReadinessCheck = assess_readiness
+    policies: DeletePolicies = DEFAULT_POLICIES
     moved: frozenset[Key] = frozenset()
     """The objects that another Component has now, as the manifests say."""
     until: int | None = None
     """The last wave before hooks must run. Below 0, these are the hooks before the objects."""
     version: str = ""
     """Digest of the Component. What has failed is tried again when it has changed."""
-    owned: Mapping[Key, OwnedClaims] = MappingProxyType({})
+    owned_pvcs: Mapping[Key, OwnedPvcs] = MappingProxyType({})
     """The PVCs of the objects that a plan has wanted to delete. The plan is made again as soon as they are known."""
 
-    def claims_of(self, key: Key) -> OwnedClaims:
-        return self.owned.get(key, NO_CLAIMS)
+    def pvcs_of(self, key: Key) -> OwnedPvcs:
+        return self.owned_pvcs.get(key, NO_PVCS)
 
 
 class Plan(NamedTuple):
@@ -79,7 +79,7 @@ class Plan(NamedTuple):
     """What must happen before the next step."""
     faults: tuple[str, ...] = ()
     """What a person must change before anything is written."""
-    store: bool = False
+    must_store: bool = False
     """The inventory must be stored before the next step."""
     settled_at: datetime | None = None
     """When the record of an object that is gone can be removed."""
@@ -90,7 +90,7 @@ class Plan(NamedTuple):
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes."""
     applied: bool = False
-    """All waves up to `View.until` are ready. The pruning may not be over."""
+    """All waves up to `Snapshot.until` are ready. The pruning may not be over."""
     held_back: str = ""
     """Says which objects come only after the waits, and why."""
     unready: tuple[Item, ...] = ()
@@ -98,4 +98,4 @@ class Plan(NamedTuple):
 
     @property
     def done(self) -> bool:
-        return not (self.steps or self.waits or self.faults or self.store or self.settled_at)
+        return not (self.steps or self.waits or self.faults or self.must_store or self.settled_at)

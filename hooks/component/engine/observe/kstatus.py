@@ -17,15 +17,15 @@ from hooks.meta.times import parse_time
 
 T = TypeVar("T", int, str, list[Any])
 
-SCHEDULING = timedelta(seconds=15)
+SCHEDULE_WINDOW = timedelta(seconds=15)
 """How long a new Pod may be unschedulable before it counts as failed."""
 NO_DEADLINE = 2**31 - 1
 """The value of `progressDeadlineSeconds` that switches the deadline off, and with it the condition Progressing."""
-QUOTED = 200
+MAX_QUOTE_LENGTH = 200
 """Characters of a condition's message that a text repeats."""
 
 
-class Assessment(NamedTuple):
+class ReadinessResult(NamedTuple):
     """The readiness of a live object, and a short sentence that says what the object waits for.
 
     The readiness is Unknown if the object is malformed. Only the controller that wrote its status can mend it.
@@ -39,35 +39,35 @@ class Assessment(NamedTuple):
         return self.readiness is Readiness.CURRENT
 
 
-CURRENT = Assessment(Readiness.CURRENT)
+CURRENT = ReadinessResult(Readiness.CURRENT)
 
 
-def waiting(text: str) -> Assessment:
-    return Assessment(Readiness.IN_PROGRESS, text)
+def in_progress(text: str) -> ReadinessResult:
+    return ReadinessResult(Readiness.IN_PROGRESS, text)
 
 
-def _failed(text: str) -> Assessment:
-    return Assessment(Readiness.FAILED, text)
+def _failed(text: str) -> ReadinessResult:
+    return ReadinessResult(Readiness.FAILED, text)
 
 
-def _malformed(text: str) -> Assessment:
-    return Assessment(Readiness.UNKNOWN, text)
+def _malformed(text: str) -> ReadinessResult:
+    return ReadinessResult(Readiness.UNKNOWN, text)
 
 
-def compute(obj: Raw, now: datetime) -> Assessment:
+def compute_readiness(obj: Raw, now: datetime) -> ReadinessResult:
     """Applies the rules for all kinds, then those for the kind of this object."""
-    known = from_metadata(obj)
-    if known is not None:
-        return known
-    conditions = _conditions(obj)
-    if isinstance(conditions, Assessment):
+    result = check_generation(obj)
+    if result is not None:
+        return result
+    conditions = _read_conditions(obj)
+    if isinstance(conditions, ReadinessResult):
         return conditions
-    for each in conditions:
-        if each.type == "Reconciling" and each.status == "True":
-            return waiting(str(each))
-        if each.type == "Stalled" and each.status == "True":
-            return _failed(str(each))
-    return RULES.get(group_kind(obj), _any_kind)(_Live(obj, conditions, now))
+    for condition in conditions:
+        if condition.type == "Reconciling" and condition.status == "True":
+            return in_progress(str(condition))
+        if condition.type == "Stalled" and condition.status == "True":
+            return _failed(str(condition))
+    return RULES.get(group_kind(obj), _assess_generic)(_LiveObject(obj, conditions, now))
 
 
 def group_kind(obj: Raw) -> tuple[str, str]:
@@ -77,36 +77,36 @@ def group_kind(obj: Raw) -> tuple[str, str]:
     return group, kind if isinstance(kind, str) else ""
 
 
-def from_metadata(obj: Raw) -> Assessment | None:
+def check_generation(obj: Raw) -> ReadinessResult | None:
     """Returns the result for an object that is being deleted, or whose status is older than its spec."""
-    deleted = _typed(obj, "metadata.deletionTimestamp", str)
-    if isinstance(deleted, Assessment):
+    deleted = _typed_field(obj, "metadata.deletionTimestamp", str)
+    if isinstance(deleted, ReadinessResult):
         return deleted
     if deleted:
-        return Assessment(Readiness.TERMINATING, "it is being deleted")
-    generation = _typed(obj, "metadata.generation", int)
-    if generation is None or isinstance(generation, Assessment):
+        return ReadinessResult(Readiness.TERMINATING, "it is being deleted")
+    generation = _typed_field(obj, "metadata.generation", int)
+    if generation is None or isinstance(generation, ReadinessResult):
         return generation
-    observed = _typed(obj, "status.observedGeneration", int)
-    if observed is None or isinstance(observed, Assessment):
+    observed = _typed_field(obj, "status.observedGeneration", int)
+    if observed is None or isinstance(observed, ReadinessResult):
         return observed
-    return None if observed == generation else waiting("its controller has not yet seen the latest change")
+    return None if observed == generation else in_progress("its controller has not yet seen the latest change")
 
 
-class Condition(NamedTuple):
+class StatusCondition(NamedTuple):
     type: str
     status: str
     reason: str
     message: str
 
     def __str__(self) -> str:
-        why = ": ".join(filter(None, (self.reason, one_line(self.message, QUOTED))))
-        return f"condition {self.type} is {self.status}" + (f" ({why})" if why else "")
+        detail = ": ".join(filter(None, (self.reason, one_line(self.message, MAX_QUOTE_LENGTH))))
+        return f"condition {self.type} is {self.status}" + (f" ({detail})" if detail else "")
 
 
-def _conditions(obj: Raw) -> tuple[Condition, ...] | Assessment:
+def _read_conditions(obj: Raw) -> tuple[StatusCondition, ...] | ReadinessResult:
     """Reads null as empty, as the library does."""
-    items = _find(obj, "status.conditions")
+    items = _field_at(obj, "status.conditions")
     if items is None or items is _Missing.FIELD:
         return ()
     if not isinstance(items, list):
@@ -117,10 +117,10 @@ def _conditions(obj: Raw) -> tuple[Condition, ...] | Assessment:
             continue
         if not isinstance(item, dict):
             return _malformed("status.conditions contains something else than objects")
-        fields = ["" if item.get(name) is None else item[name] for name in Condition._fields]
+        fields = ["" if item.get(name) is None else item[name] for name in StatusCondition._fields]
         if not all(isinstance(field, str) for field in fields):
             return _malformed("status.conditions has a field that is not text")
-        conditions.append(Condition(*fields))
+        conditions.append(StatusCondition(*fields))
     return tuple(conditions)
 
 
@@ -130,7 +130,7 @@ class _Missing(Enum):
     """There is something else where the parent object belongs."""
 
 
-def _find(obj: Raw, path: str) -> object:
+def _field_at(obj: Raw, path: str) -> object:
     value: object = obj
     for name in path.split("."):
         if value is None:
@@ -143,115 +143,117 @@ def _find(obj: Raw, path: str) -> object:
     return value
 
 
-def _typed(obj: Raw, path: str, kind: type[T]) -> T | Assessment | None:
+def _typed_field(obj: Raw, path: str, kind: type[T]) -> T | ReadinessResult | None:
     """Returns the value of a field, or None if it is missing. Here, null is a wrong type, as in the library."""
-    value = _find(obj, path)
+    value = _field_at(obj, path)
     if value is _Missing.FIELD:
         return None
     if isinstance(value, kind) and not isinstance(value, bool):
         return value
-    return _malformed(f"{path} is not {WORDS[kind]}")
+    return _malformed(f"{path} is not {TYPE_NAMES[kind]}")
 
 
-WORDS: dict[type, str] = {int: "a whole number", str: "text", list: "a list"}
+TYPE_NAMES: dict[type, str] = {int: "a whole number", str: "text", list: "a list"}
 
 
-class _Live(NamedTuple):
+class _LiveObject(NamedTuple):
     """What the rules for single kinds read. They replace a missing or malformed field by its default."""
 
     obj: Raw
-    conditions: tuple[Condition, ...]
+    conditions: tuple[StatusCondition, ...]
     now: datetime
 
     def number(self, path: str, default: int = 0) -> int:
-        found = _typed(self.obj, path, int)
+        found = _typed_field(self.obj, path, int)
         return found if isinstance(found, int) else default
 
     def text(self, path: str, default: str = "") -> str:
-        found = _typed(self.obj, path, str)
+        found = _typed_field(self.obj, path, str)
         return found if isinstance(found, str) else default
 
-    def condition(self, kind: str, status: str) -> Condition | None:
-        return next((each for each in self.conditions if (each.type, each.status) == (kind, status)), None)
+    def condition(self, kind: str, status: str) -> StatusCondition | None:
+        return next((entry for entry in self.conditions if (entry.type, entry.status) == (kind, status)), None)
 
 
-def _all_done(*steps: tuple[bool, str]) -> Assessment:
+def _require_all(*steps: tuple[bool, str]) -> ReadinessResult:
     """Returns Current, or InProgress with the text of the first step that is not done."""
-    return next((waiting(text) for done, text in steps if not done), CURRENT)
+    return next((in_progress(text) for done, text in steps if not done), CURRENT)
 
 
-def _any_kind(live: _Live) -> Assessment:
-    for each in live.conditions:
-        if each.type == "Ready" and each.status in ("True", "False", "Unknown"):
-            return CURRENT if each.status == "True" else waiting(str(each))
+def _assess_generic(live: _LiveObject) -> ReadinessResult:
+    for condition in live.conditions:
+        if condition.type == "Ready" and condition.status in ("True", "False", "Unknown"):
+            return CURRENT if condition.status == "True" else in_progress(str(condition))
     return CURRENT
 
 
-def _always(_: _Live) -> Assessment:
+def _always_current(_: _LiveObject) -> ReadinessResult:
     return CURRENT
 
 
-def _service(live: _Live) -> Assessment:
+def _assess_service(live: _LiveObject) -> ReadinessResult:
     balanced = live.text("spec.type") == "LoadBalancer"
-    return _all_done((not balanced or live.text("spec.clusterIP") != "", "it has no cluster IP yet"))
+    return _require_all((not balanced or live.text("spec.clusterIP") != "", "it has no cluster IP yet"))
 
 
-def _claim(live: _Live) -> Assessment:
+def _assess_pvc(live: _LiveObject) -> ReadinessResult:
     phase = live.text("status.phase", "unknown")
-    return _all_done((phase == "Bound", f"no volume is bound to it (phase {phase})"))
+    return _require_all((phase == "Bound", f"no volume is bound to it (phase {phase})"))
 
 
-def _pod(live: _Live) -> Assessment:
+def _assess_pod(live: _LiveObject) -> ReadinessResult:
     match live.text("status.phase"):
         case "Succeeded" | "Failed":
             return CURRENT
         case "Running":
-            return _running_pod(live)
+            return _assess_running_pod(live)
         case "Pending":
-            return _pending_pod(live)
+            return _assess_pending_pod(live)
         case "":
-            return waiting("it has not started")
+            return in_progress("it has not started")
         case phase:
             return _malformed(f"status.phase has the unknown value {phase}")
 
 
-def _running_pod(live: _Live) -> Assessment:
+def _assess_running_pod(live: _LiveObject) -> ReadinessResult:
     if live.condition("Ready", "True"):
         return CURRENT
-    containers = _typed(live.obj, "status.containerStatuses", list)
-    if isinstance(containers, Assessment):
+    containers = _typed_field(live.obj, "status.containerStatuses", list)
+    if isinstance(containers, ReadinessResult):
         return containers
     crashing = [
-        str(each["name"])
-        for each in containers or ()
-        if isinstance(each, dict) and "name" in each and _find(each, "state.waiting.reason") == "CrashLoopBackOff"
+        str(container["name"])
+        for container in containers or ()
+        if isinstance(container, dict)
+        and "name" in container
+        and _field_at(container, "state.waiting.reason") == "CrashLoopBackOff"
     ]
     if crashing:
         return _failed(f"these containers crash repeatedly: {', '.join(crashing)}")
-    return waiting("it is not ready")
+    return in_progress("it is not ready")
 
 
-def _pending_pod(live: _Live) -> Assessment:
-    place = live.condition("PodScheduled", "False")
-    if place is None or place.reason != "Unschedulable":
-        return waiting("its containers have not started")
+def _assess_pending_pod(live: _LiveObject) -> ReadinessResult:
+    unscheduled = live.condition("PodScheduled", "False")
+    if unscheduled is None or unscheduled.reason != "Unschedulable":
+        return in_progress("its containers have not started")
     created = parse_time(live.text("metadata.creationTimestamp"))
-    new = created is not None and live.now - SCHEDULING < created
-    return waiting("no node was found for it yet") if new else _failed(f"no node can run it: {place}")
+    new = created is not None and live.now - SCHEDULE_WINDOW < created
+    return in_progress("no node was found for it yet") if new else _failed(f"no node can run it: {unscheduled}")
 
 
-def _deployment(live: _Live) -> Assessment:
-    for each in live.conditions:
-        if each.type == "Progressing" and each.reason == "ProgressDeadlineExceeded":
+def _assess_deployment(live: _LiveObject) -> ReadinessResult:
+    for condition in live.conditions:
+        if condition.type == "Progressing" and condition.reason == "ProgressDeadlineExceeded":
             return _failed("its rollout has exceeded the progress deadline")
     wanted = live.number("spec.replicas", 1)
     exist, updated = live.number("status.replicas"), live.number("status.updatedReplicas")
     available, ready = live.number("status.availableReplicas"), live.number("status.readyReplicas")
     rolled_out = live.number("spec.progressDeadlineSeconds", NO_DEADLINE) == NO_DEADLINE or any(
-        (each.type, each.status, each.reason) == ("Progressing", "True", "NewReplicaSetAvailable")
-        for each in live.conditions
+        (condition.type, condition.status, condition.reason) == ("Progressing", "True", "NewReplicaSetAvailable")
+        for condition in live.conditions
     )
-    return _all_done(
+    return _require_all(
         (exist >= wanted, f"{exist} of {wanted} replicas exist"),
         (updated >= wanted, f"{updated} of {wanted} replicas are updated"),
         (exist <= wanted, f"old replicas still exist: {exist - wanted}"),
@@ -262,14 +264,14 @@ def _deployment(live: _Live) -> Assessment:
     )
 
 
-def _replica_set(live: _Live) -> Assessment:
+def _assess_replica_set(live: _LiveObject) -> ReadinessResult:
     failure = live.condition("ReplicaFailure", "True")
     if failure:
-        return waiting(str(failure))
+        return in_progress(str(failure))
     wanted, exist = live.number("spec.replicas", 1), live.number("status.replicas")
     labelled, available = live.number("status.fullyLabeledReplicas"), live.number("status.availableReplicas")
     ready = live.number("status.readyReplicas")
-    return _all_done(
+    return _require_all(
         (labelled >= wanted, f"{labelled} of {wanted} replicas have all labels"),
         (available >= wanted, f"{available} of {wanted} replicas are available"),
         (ready >= wanted, f"{ready} of {wanted} replicas are ready"),
@@ -277,7 +279,7 @@ def _replica_set(live: _Live) -> Assessment:
     )
 
 
-def _stateful_set(live: _Live) -> Assessment:
+def _assess_stateful_set(live: _LiveObject) -> ReadinessResult:
     if live.text("spec.updateStrategy.type") == "OnDelete":
         return CURRENT
     wanted, exist = live.number("spec.replicas", 1), live.number("status.replicas")
@@ -290,22 +292,22 @@ def _stateful_set(live: _Live) -> Assessment:
     )
     if partition != -1:
         newer = wanted - partition
-        return _all_done(*scaled, (updated >= newer, f"{updated} of {newer} replicas are updated"))
+        return _require_all(*scaled, (updated >= newer, f"{updated} of {newer} replicas are updated"))
     current = live.number("status.currentReplicas")
     same = live.text("status.currentRevision") == live.text("status.updateRevision")
-    return _all_done(
+    return _require_all(
         *scaled,
         (current >= wanted, f"{current} of {wanted} replicas have the current revision"),
         (same, "its rollout has not ended"),
     )
 
 
-def _daemon_set(live: _Live) -> Assessment:
-    observed = all(_find(live.obj, path) is not _Missing.FIELD for path in GENERATIONS)
+def _assess_daemon_set(live: _LiveObject) -> ReadinessResult:
+    observed = all(_field_at(live.obj, path) is not _Missing.FIELD for path in GENERATION_FIELDS)
     wanted, current = live.number("status.desiredNumberScheduled", -1), live.number("status.currentNumberScheduled")
     updated, available = live.number("status.updatedNumberScheduled"), live.number("status.numberAvailable")
     ready = live.number("status.numberReady")
-    return _all_done(
+    return _require_all(
         (observed and wanted != -1, "its controller has not yet seen it"),
         (current >= wanted, f"{current} of {wanted} nodes have a Pod"),
         (updated >= wanted, f"{updated} of {wanted} Pods are updated"),
@@ -314,36 +316,36 @@ def _daemon_set(live: _Live) -> Assessment:
     )
 
 
-def _job(live: _Live) -> Assessment:
-    for each in live.conditions:
-        if each.status == "True" and each.type in ("Complete", "Failed"):
-            return CURRENT if each.type == "Complete" else _failed(str(each))
-    return _all_done((live.text("status.startTime") != "", "it has not started"))
+def _assess_job(live: _LiveObject) -> ReadinessResult:
+    for condition in live.conditions:
+        if condition.status == "True" and condition.type in ("Complete", "Failed"):
+            return CURRENT if condition.type == "Complete" else _failed(str(condition))
+    return _require_all((live.text("status.startTime") != "", "it has not started"))
 
 
-def _definition(live: _Live) -> Assessment:
-    for each in live.conditions:
-        refused = each.type == "Established" and each.status == "False" and each.reason != "Installing"
-        if refused or (each.type == "NamesAccepted" and each.status == "False"):
-            return _failed(str(each))
-        if each.type == "Established" and each.status == "True":
+def _assess_crd(live: _LiveObject) -> ReadinessResult:
+    for condition in live.conditions:
+        refused = condition.type == "Established" and condition.status == "False" and condition.reason != "Installing"
+        if refused or (condition.type == "NamesAccepted" and condition.status == "False"):
+            return _failed(str(condition))
+        if condition.type == "Established" and condition.status == "True":
             return CURRENT
-    return waiting("it is not established")
+    return in_progress("it is not established")
 
 
-GENERATIONS = ("metadata.generation", "status.observedGeneration")
-RULES: dict[tuple[str, str], Callable[[_Live], Assessment]] = {
-    ("", "ConfigMap"): _always,
-    ("", "Secret"): _always,
-    ("", "Service"): _service,
-    ("", "PersistentVolumeClaim"): _claim,
-    ("", "Pod"): _pod,
-    ("apps", "Deployment"): _deployment,
-    ("apps", "ReplicaSet"): _replica_set,
-    ("apps", "StatefulSet"): _stateful_set,
-    ("apps", "DaemonSet"): _daemon_set,
-    ("batch", "Job"): _job,
-    ("batch", "CronJob"): _always,
-    ("policy", "PodDisruptionBudget"): _always,
-    ("apiextensions.k8s.io", "CustomResourceDefinition"): _definition,
+GENERATION_FIELDS = ("metadata.generation", "status.observedGeneration")
+RULES: dict[tuple[str, str], Callable[[_LiveObject], ReadinessResult]] = {
+    ("", "ConfigMap"): _always_current,
+    ("", "Secret"): _always_current,
+    ("", "Service"): _assess_service,
+    ("", "PersistentVolumeClaim"): _assess_pvc,
+    ("", "Pod"): _assess_pod,
+    ("apps", "Deployment"): _assess_deployment,
+    ("apps", "ReplicaSet"): _assess_replica_set,
+    ("apps", "StatefulSet"): _assess_stateful_set,
+    ("apps", "DaemonSet"): _assess_daemon_set,
+    ("batch", "Job"): _assess_job,
+    ("batch", "CronJob"): _always_current,
+    ("policy", "PodDisruptionBudget"): _always_current,
+    ("apiextensions.k8s.io", "CustomResourceDefinition"): _assess_crd,
 }

@@ -6,22 +6,22 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.component.engine.observe.ownership import OwnerId
-from hooks.component.engine.observe.requests import all_of
+from hooks.component.engine.observe.requests import gather_or_fail
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.kinds import CRD, manages
+from hooks.component.model.kinds import CRD, covers_kind
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key, ManagedType, Phase
-from hooks.kube.objects import Objects
+from hooks.kube.objects import DynamicClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import Resource, Resources
+from hooks.meta.resources import ApiResource, ApiResources
 
-MANY = 100
+MAX_SINGLE_GETS = 100
 """So many objects in one Namespace are read with one list."""
-BY_NAME = 4
+MAX_LISTS_BY_NAME = 4
 """So many objects of a kind are asked for by name. For a label, the API server must go through the whole Namespace."""
-FEW = 3
+MAX_NAMESPACE_LISTS = 3
 """So many Namespaces are listed one by one."""
 _RBAC = "rbac.authorization.k8s.io"
 _METADATA_ONLY = frozenset(
@@ -35,25 +35,25 @@ _METADATA_ONLY = frozenset(
 """Kinds without a status. Their content can be large, and only drift, ignored fields and expressions need it."""
 
 
-async def observe(
+async def read_live_objects(
     inventory: Sequence[Item],
     dependents: Mapping[Key, Dependent],
     owner: OwnerId,
-    resources: Resources,
-    objects: Objects,
+    resources: ApiResources,
+    objects: DynamicClient,
     deadline: Deadline,
     *,
-    judged: Iterable[tuple[str, str]] = (),
+    custom_kinds: Iterable[tuple[str, str]] = (),
     absent: Container[Key] = (),
 ) -> dict[Key, Raw] | KubeFailure:
     """Returns the live objects of the inventory, and those that new dependents would replace.
 
-    `judged` are the kinds that have an expression for their readiness. `absent` objects did not exist a moment ago.
+    `custom_kinds` are the kinds that have an expression for their readiness. `absent` objects did not exist a moment ago.
     Those that are still to be created need no list: if one exists now, its creation fails, and it is read then.
     """
     versions = {(item.group, item.kind): item.version for item in inventory}
-    versions |= {(key.group, key.kind): one.version for key, one in dependents.items()}
-    served: dict[tuple[str, str], Resource] = {}
+    versions |= {(key.group, key.kind): obj.version for key, obj in dependents.items()}
+    served: dict[tuple[str, str], ApiResource] = {}
     for (group, kind), version in versions.items():
         resource = resources.find(group, kind, version) or resources.find(group, kind)
         if resource is not None:
@@ -61,33 +61,37 @@ async def observe(
     recorded: dict[tuple[str, str], list[Key]] = {}
     for item in inventory:
         recorded.setdefault((item.group, item.kind), []).append(item.key)
-    compared = {key[:2] for key, one in dependents.items() if one.corrects_drift or one.ignored} | {*judged}
-    reader = _Reader(objects, owner, compared, deadline)
+    compared = {key[:2] for key, obj in dependents.items() if obj.corrects_drift or obj.ignored} | {*custom_kinds}
+    reader = _LiveReader(objects, owner, compared, deadline)
     scheduled = (item for item in inventory if item.phase is Phase.SCHEDULED_FOR_APPLICATION and not item.lastAppliedAt)
     unwritten = {item.key for item in scheduled if item.key in absent and item.key in dependents}
     listed = [kind for kind, keys in recorded.items() if kind in served and not unwritten.issuperset(keys)]
-    lists = await all_of(reader.owned(served[kind], recorded[kind]) for kind in listed)
+    lists = await gather_or_fail(reader.list_owned(served[kind], recorded[kind]) for kind in listed)
     if isinstance(lists, KubeFailure):
         return lists
-    live = {Key.of(found): found for each in lists for found in each}
-    missing = [key for key in _read_singly(inventory, dependents, absent) if key not in live and (key[:2]) in served]
-    singles = await reader.by_name(missing, served)
+    live = {Key.of(found): found for listing in lists for found in listing}
+    missing = [key for key in _keys_to_get(inventory, dependents, absent) if key not in live and (key[:2]) in served]
+    singles = await reader.get_by_name(missing, served)
     if isinstance(singles, KubeFailure):
         return singles
     live |= singles
-    ended = [one for item in inventory if _ended(item, live.get(item.key)) for one in item.managedTypes]
+    ended = [managed for item in inventory if _is_deleted(item, live.get(item.key)) for managed in item.managedTypes]
     for (group, kind), version in versions.items():
-        if group in resources.unavailable and (group, kind) not in served and not manages(ended, group, version, kind):
+        if (
+            group in resources.unavailable
+            and (group, kind) not in served
+            and not covers_kind(ended, group, version, kind)
+        ):
             return KubeFailure(f"the API server cannot say now whether it serves {kind} in {group}")
     return live
 
 
-def _ended(item: Item, live: Raw | None) -> bool:
+def _is_deleted(item: Item, live: Raw | None) -> bool:
     """Says whether the object was deleted. The server of an APIService can be gone by then, with all its objects."""
     return item.since is not None and (live is None or bool(live["metadata"].get("deletionTimestamp")))
 
 
-def _read_singly(
+def _keys_to_get(
     inventory: Sequence[Item], dependents: Mapping[Key, Dependent], absent: Container[Key]
 ) -> Iterable[Key]:
     """Yields the objects whose absence from the lists proves nothing: new ones, and those that lost their label.
@@ -103,53 +107,53 @@ def _read_singly(
             yield key
 
 
-class _Reader(NamedTuple):
+class _LiveReader(NamedTuple):
     """Lists save requests. A ServiceAccount may lack the right to list, and then its objects are read one by one."""
 
-    objects: Objects
+    objects: DynamicClient
     owner: OwnerId
     compared: Container[tuple[str, str]]
     """The kinds whose content is needed."""
     deadline: Deadline
 
-    async def owned(self, resource: Resource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
+    async def list_owned(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
         """Returns at least those of these objects that have the owner label."""
         selector = f"{OWNER_ID}={self.owner.label}"
-        if len(keys) <= BY_NAME and keys[0][:2] != CRD:
-            lists = await all_of(self._list(resource, key.namespace, [key], selector, key.name) for key in keys)
-            return lists if isinstance(lists, KubeFailure) else [one for some in lists for one in some]
+        if len(keys) <= MAX_LISTS_BY_NAME and keys[0][:2] != CRD:
+            lists = await gather_or_fail(self._list(resource, key.namespace, [key], selector, key.name) for key in keys)
+            return lists if isinstance(lists, KubeFailure) else [obj for listing in lists for obj in listing]
         namespaces = sorted({key.namespace for key in keys})
         found: list[Raw] = []
-        for namespace in namespaces if resource.namespaced and len(namespaces) <= FEW else [""]:
+        for namespace in namespaces if resource.namespaced and len(namespaces) <= MAX_NAMESPACE_LISTS else [""]:
             inside = [key for key in keys if namespace in ("", key.namespace)]
-            some = await self._list(resource, namespace, inside, selector)
-            if isinstance(some, KubeFailure):
-                return some
-            found += some
+            listing = await self._list(resource, namespace, inside, selector)
+            if isinstance(listing, KubeFailure):
+                return listing
+            found += listing
         return found
 
-    async def by_name(
-        self, keys: Sequence[Key], served: Mapping[tuple[str, str], Resource]
+    async def get_by_name(
+        self, keys: Sequence[Key], served: Mapping[tuple[str, str], ApiResource]
     ) -> dict[Key, Raw] | KubeFailure:
         """Reads these objects. Where there are many in one Namespace, it reads the whole Namespace instead."""
-        places: dict[tuple[Resource, str], list[Key]] = {}
+        groups: dict[tuple[ApiResource, str], list[Key]] = {}
         for key in keys:
-            places.setdefault((served[key[:2]], key.namespace), []).append(key)
-        lists = await all_of(
-            self._list(resource, namespace, inside) if len(inside) > MANY else self._get(resource, inside)
-            for (resource, namespace), inside in places.items()
+            groups.setdefault((served[key[:2]], key.namespace), []).append(key)
+        lists = await gather_or_fail(
+            self._list(resource, namespace, inside) if len(inside) > MAX_SINGLE_GETS else self._get(resource, inside)
+            for (resource, namespace), inside in groups.items()
         )
         if isinstance(lists, KubeFailure):
             return lists
-        nearby = {Key.of(found): found for each in lists for found in each}
-        return {key: nearby[key] for key in keys if key in nearby}
+        by_key = {Key.of(found): found for listing in lists for found in listing}
+        return {key: by_key[key] for key in keys if key in by_key}
 
     async def _list(
-        self, resource: Resource, namespace: str, keys: Sequence[Key], selector: str = "", name: str = ""
+        self, resource: ApiResource, namespace: str, keys: Sequence[Key], selector: str = "", name: str = ""
     ) -> Sequence[Raw] | KubeFailure:
         kind = resource.group, resource.kind
         if kind == CRD and selector and kind not in self.compared:  # the schemas of a chart can have many megabytes
-            found = await self.objects.outlines(resource, self.deadline, selector)
+            found = await self.objects.list_with_status(resource, self.deadline, selector)
         else:
             small = kind in _METADATA_ONLY and kind not in self.compared
             found = await self.objects.list(
@@ -157,18 +161,22 @@ class _Reader(NamedTuple):
             )
         return await self._get(resource, keys) if isinstance(found, KubeFailure) and found.permanent else found
 
-    async def _get(self, resource: Resource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
-        found = await all_of(self.objects.get(resource, key.namespace, key.name, self.deadline) for key in keys)
-        return found if isinstance(found, KubeFailure) else [one for one in found if one is not None]
+    async def _get(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
+        found = await gather_or_fail(self.objects.get(resource, key.namespace, key.name, self.deadline) for key in keys)
+        return found if isinstance(found, KubeFailure) else [obj for obj in found if obj is not None]
 
 
 async def find_instance(
-    types: Sequence[ManagedType], resources: Resources, objects: Objects, deadline: Deadline, selector: str = ""
+    types: Sequence[ManagedType],
+    resources: ApiResources,
+    objects: DynamicClient,
+    deadline: Deadline,
+    selector: str = "",
 ) -> Key | KubeFailure | None:
     """Returns an object of one of these types that matches the label selector, or None if there is none."""
     for resource in resources:
-        if "list" in resource.verbs and manages(types, resource.group, resource.version, resource.kind):
-            found = await objects.list(resource, deadline, selector=selector, metadata_only=True, most=1)
+        if "list" in resource.verbs and covers_kind(types, resource.group, resource.version, resource.kind):
+            found = await objects.list(resource, deadline, selector=selector, metadata_only=True, limit=1)
             if isinstance(found, KubeFailure):
                 return found
             if found:

@@ -9,29 +9,29 @@ from typing import TypeVar
 from hooks.meta.outcomes import KubeFailure
 
 T = TypeVar("T")
-AT_ONCE = 20
+MAX_CONCURRENT = 20
 
 
-async def side_by_side(calls: Iterable[Awaitable[T]]) -> list[T]:
-    """Returns all results in the order of the calls, of which at most `AT_ONCE` run at the same time."""
-    turn = asyncio.Semaphore(AT_ONCE)
+async def run_concurrently(calls: Iterable[Awaitable[T]]) -> list[T]:
+    """Returns all results in the order of the calls, of which at most `MAX_CONCURRENT` run at the same time."""
+    slots = asyncio.Semaphore(MAX_CONCURRENT)
 
-    async def one(call: Awaitable[T]) -> T:
-        async with turn:
+    async def run_limited(call: Awaitable[T]) -> T:
+        async with slots:
             return await call
 
     waiting = list(calls)
     try:
-        return list(await asyncio.gather(*map(one, waiting)))
+        return list(await asyncio.gather(*map(run_limited, waiting)))
     except asyncio.CancelledError:
         for call in filter(asyncio.iscoroutine, waiting):
             call.close()  # Python warns about each one that never had its turn
         raise
 
 
-async def all_of(calls: Iterable[Awaitable[T | KubeFailure]]) -> list[T] | KubeFailure:
+async def gather_or_fail(calls: Iterable[Awaitable[T | KubeFailure]]) -> list[T] | KubeFailure:
     """Returns all results, or a failure: the first one, unless another asks for a wait."""
-    results = await side_by_side(calls)
-    if failures := [one for one in results if isinstance(one, KubeFailure)]:
-        return max(failures, key=lambda one: (one.throttled, one.retry_after or 0))
-    return [one for one in results if not isinstance(one, KubeFailure)]
+    results = await run_concurrently(calls)
+    if failures := [result for result in results if isinstance(result, KubeFailure)]:
+        return max(failures, key=lambda result: (result.throttled, result.retry_after or 0))
+    return [result for result in results if not isinstance(result, KubeFailure)]

@@ -9,20 +9,20 @@ from functools import partial
 from typing import TypeVar
 
 from hooks.component.engine.read.other_tools import forbids_deletion
-from hooks.component.model.faults import shown
+from hooks.component.model.faults import format_value
 from hooks.component.model.names import DELETE_POLICY
 from hooks.component.model.policies import DeletePolicy, P, read_policy
 from hooks.meta.objects import Raw
 from hooks.meta.times import parse_duration
 
-FIRST, LAST = -32768, 32767
+MIN_WAVE, MAX_WAVE = -32768, 32767
 """Range of waves."""
 
 _INTEGER = re.compile(r"[-+]?[0-9]{1,9}")
 T = TypeVar("T")
 
 
-class Annotations:
+class AnnotationReader:
     """The annotations of one manifest. An empty one counts as absent; `faults` says which ones are wrong."""
 
     def __init__(self, values: Mapping[str, str]) -> None:
@@ -33,10 +33,10 @@ class Annotations:
         return self._read(name, partial(read_policy, type(default)), default)
 
     def flag(self, name: str) -> bool:
-        return self._read(name, _flag, False)
+        return self._read(name, _parse_flag, False)
 
     def order(self, name: str) -> int | None:
-        return self._read(name, _order, None)
+        return self._read(name, _parse_order, None)
 
     def interval(self, name: str, default: timedelta) -> timedelta:
         return self._read(name, read_interval, default)
@@ -48,12 +48,12 @@ class Annotations:
         try:
             value = parse(text)
         except ValueError as error:
-            self.faults.append(f"the annotation {name} is {shown(text)}: {error}")
+            self.faults.append(f"the annotation {name} is {format_value(text)}: {error}")
             return default
         return default if value is None else value
 
 
-def _flag(text: str) -> bool:
+def _parse_flag(text: str) -> bool:
     if text.lower() in ("true", "false"):
         return text.lower() == "true"
     raise ValueError('expected "true" or "false"')
@@ -68,16 +68,18 @@ def own_delete_policy(obj: Raw) -> DeletePolicy | None:
         own = read_policy(DeletePolicy, str((obj["metadata"].get("annotations") or {}).get(DELETE_POLICY, "")))
     except ValueError:
         return DeletePolicy.ORPHAN
-    on_apply, on_delete = (forbids_deletion(obj, case) or bool(own and own.keeps(case)) for case in (False, True))
+    on_apply, on_delete = (
+        forbids_deletion(obj, deleting) or bool(own and own.keeps(deleting)) for deleting in (False, True)
+    )
     if on_apply:
         return DeletePolicy.ORPHAN if on_delete else DeletePolicy.ORPHAN_ON_APPLY
     return DeletePolicy.ORPHAN_ON_DELETE if on_delete else own
 
 
-def _order(text: str) -> int:
-    if _INTEGER.fullmatch(text) and FIRST <= int(text) <= LAST:
+def _parse_order(text: str) -> int:
+    if _INTEGER.fullmatch(text) and MIN_WAVE <= int(text) <= MAX_WAVE:
         return int(text)
-    raise ValueError(f"expected an integer from {FIRST} to {LAST}")
+    raise ValueError(f"expected an integer from {MIN_WAVE} to {MAX_WAVE}")
 
 
 def read_interval(text: str) -> timedelta | None:

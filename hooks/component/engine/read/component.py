@@ -7,22 +7,22 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.component.engine.read.hook_waves import with_operation
-from hooks.component.engine.read.limits import spec_fault
-from hooks.component.engine.read.sap_status import taken_over
-from hooks.component.model.hiding import Hider
+from hooks.component.engine.read.hook_waves import infer_operation
+from hooks.component.engine.read.limits import check_spec_limits
+from hooks.component.engine.read.sap_status import convert_sap_status
+from hooks.component.model.hiding import Redactor
 from hooks.component.model.kinds import selected_types
 from hooks.component.model.names import NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import ComponentStatus, Item, ManagedType, SourceStatus
-from hooks.contract.controller import our_finalizer
+from hooks.contract.controller import finalizer_name
 from hooks.meta.objects import Raw
-from hooks.meta.text import some_of
+from hooks.meta.text import list_first
 from hooks.meta.times import parse_duration
 
-REQUEUE = timedelta(minutes=10)
-SHORTEST = timedelta(seconds=1)
+DEFAULT_REQUEUE = timedelta(minutes=10)
+MIN_INTERVAL = timedelta(seconds=1)
 """Shorter intervals would let one Component keep the operator busy."""
 
 
@@ -32,7 +32,7 @@ class Component(NamedTuple):
     raw: Raw
     spec: ComponentSpec | None
     status: ComponentStatus
-    hider: Hider
+    redactor: Redactor
     """Each step of the pass shows it the secrets that it meets."""
     fault: str = ""
     """What is wrong with the spec. Nothing is applied then, but a deletion goes on."""
@@ -55,7 +55,7 @@ class Component(NamedTuple):
         return str(self.raw["metadata"]["uid"])
 
     @property
-    def as_owner(self) -> Raw:
+    def owner_reference(self) -> Raw:
         return {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "name": self.name, "uid": self.uid}
 
     @property
@@ -67,26 +67,26 @@ class Component(NamedTuple):
         return bool(self.raw["metadata"].get("deletionTimestamp"))
 
     @property
-    def finalizers(self) -> tuple[str, ...]:
+    def foreign_finalizers(self) -> tuple[str, ...]:
         """Finalizers of others. Metacontroller's own one calls this operator, and that of SAP's goes with it."""
         found = self.raw["metadata"].get("finalizers") or ()
-        return tuple(name for name in found if name not in (NAME, our_finalizer(COMPONENT.plural, COMPONENT.group)))
+        return tuple(name for name in found if name not in (NAME, finalizer_name(COMPONENT.plural, COMPONENT.group)))
 
     @property
     def requeue_interval(self) -> timedelta:
-        return read_interval(self.spec.requeueInterval if self.spec else None, REQUEUE)
+        return _parse_interval(self.spec.requeueInterval if self.spec else None, DEFAULT_REQUEUE)
 
     @property
     def retry_after(self) -> float:
         """Seconds between two checks of other Components, in case that their event is lost."""
-        return read_interval(self.spec.retryInterval if self.spec else None, self.requeue_interval).total_seconds()
+        return _parse_interval(self.spec.retryInterval if self.spec else None, self.requeue_interval).total_seconds()
 
     @property
     def timeout(self) -> timedelta:
         """Time in which the objects should become ready."""
-        return read_interval(self.spec.timeout if self.spec else None, self.requeue_interval)
+        return _parse_interval(self.spec.timeout if self.spec else None, self.requeue_interval)
 
-    def kept_source(self, now: datetime) -> SourceStatus | None:
+    def sticky_source(self, now: datetime) -> SourceStatus | None:
         """Returns the version of the source that a sticky Component finishes before it takes a newer one."""
         since, source = self.status.processingSince, self.status.sourceRef
         busy = since is not None and now < since + self.timeout
@@ -97,37 +97,39 @@ class Component(NamedTuple):
         return selected_types((self.spec.additionalManagedTypes or ()) if self.spec else ())
 
 
-class Unreadable(NamedTuple):
+class UnreadableComponent(NamedTuple):
     """The status cannot be read, and with it the inventory. Nothing may be written or deleted."""
 
     raw: Raw
     text: str
 
 
-def read_component(raw: Raw) -> Component | Unreadable:
-    raw = with_operation(taken_over(raw))
+def read_component(raw: Raw) -> Component | UnreadableComponent:
+    raw = infer_operation(convert_sap_status(raw))
     try:
         status = ComponentStatus.model_validate(raw.get("status") or {})
     except ValidationError as error:
-        text = f"the status cannot be read ({_fields(error, 'status')}): restore it from a backup, or correct it"
-        return Unreadable(raw, text)
+        text = (
+            f"the status cannot be read ({_invalid_fields(error, 'status')}): restore it from a backup, or correct it"
+        )
+        return UnreadableComponent(raw, text)
     if hooks := tuple(item for item in status.inventory if item.hook):
         status = status.model_copy(update={"inventory": tuple(item for item in status.inventory if not item.hook)})
     try:
         spec = ComponentSpec.model_validate(raw.get("spec") or {})
     except ValidationError as error:
-        fault = f"the spec is not valid: set or correct {_fields(error, 'spec')}"
-        return Component(raw, None, status, Hider(), fault, hooks)
-    return Component(raw, spec, status, Hider(), spec_fault(spec), hooks)
+        fault = f"the spec is not valid: set or correct {_invalid_fields(error, 'spec')}"
+        return Component(raw, None, status, Redactor(), fault, hooks)
+    return Component(raw, spec, status, Redactor(), check_spec_limits(spec), hooks)
 
 
-def _fields(error: ValidationError, top: str) -> str:
-    return some_of(list(dict.fromkeys(".".join(map(str, (top, *part["loc"]))) for part in error.errors())))
+def _invalid_fields(error: ValidationError, top: str) -> str:
+    return list_first(list(dict.fromkeys(".".join(map(str, (top, *part["loc"]))) for part in error.errors())))
 
 
-def read_interval(text: str | None, default: timedelta) -> timedelta:
+def _parse_interval(text: str | None, default: timedelta) -> timedelta:
     """Reads a duration whose pattern the CRD has checked. Zero means the default."""
     try:
-        return max(parse_duration(text) or default, SHORTEST) if text else default
+        return max(parse_duration(text) or default, MIN_INTERVAL) if text else default
     except ValueError:  # longer than a year, or stored before the CRD had the pattern
         return default

@@ -9,7 +9,7 @@ from hooks.component.engine.read.digest import digest
 from hooks.component.model.names import CONFIRM
 
 
-def confirmed(component: Component) -> list[str]:
+def confirmed_tokens(component: Component) -> list[str]:
     """Returns the values of the annotation, which commas or blanks separate."""
     return component.annotations.get(CONFIRM, "").replace(",", " ").split()
 
@@ -21,12 +21,12 @@ class Confirmation(NamedTuple):
     facts: object
 
     @property
-    def value(self) -> str:
+    def token(self) -> str:
         return f"{self.subject}:{digest(self.facts)[:12]}"
 
     @property
     def advice(self) -> str:
-        return f"annotate the Component with {CONFIRM}={self.value}"
+        return f"annotate the Component with {CONFIRM}={self.token}"
 
-    def given(self, component: Component) -> bool:
-        return self.value in confirmed(component)
+    def is_given(self, component: Component) -> bool:
+        return self.token in confirmed_tokens(component)

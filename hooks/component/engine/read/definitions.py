@@ -9,10 +9,10 @@ from typing import Annotated, Literal, NamedTuple
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from hooks.component.engine.read.manifest import Manifest
-from hooks.component.model.kinds import API_SERVICE, CRD, manages
+from hooks.component.model.kinds import API_SERVICE, CRD, covers_kind
 from hooks.component.model.status import ManagedType
-from hooks.meta.resources import Resources
-from hooks.meta.text import some_of
+from hooks.meta.resources import ApiResources
+from hooks.meta.text import list_first
 
 
 class Scope(Enum):
@@ -24,7 +24,7 @@ class Scope(Enum):
     """The kind will exist only when objects of the set are ready. Its manifests keep the Namespace that they name."""
 
 
-class Definition(NamedTuple):
+class KindDefinition(NamedTuple):
     """What a CustomResourceDefinition or an APIService of the set defines."""
 
     managed: ManagedType
@@ -40,61 +40,65 @@ class UnknownKind(NamedTuple):
     """True if the API server cannot say now whether it serves the kind."""
 
 
-class _Part(BaseModel):
+class _StrictModel(BaseModel):
     model_config = ConfigDict(strict=True, extra="ignore")
 
 
 _Group = Annotated[str, Field(pattern="^[a-z0-9][-.a-z0-9]*$")]  # not * and *.example.com: these are for selectors
 
 
-class _Names(_Part):
+class _Names(_StrictModel):
     kind: str = Field(pattern="^[A-Za-z][-A-Za-z0-9]*$")
 
 
-class _Version(_Part):
+class _Version(_StrictModel):
     name: str
     served: bool = True
 
 
-class _Crd(_Part):
+class _Crd(_StrictModel):
     group: _Group
     names: _Names
     scope: Literal["Namespaced", "Cluster"]
     versions: list[_Version]
 
 
-class _ApiService(_Part):
+class _ApiService(_StrictModel):
     group: _Group
     version: str = Field(pattern="^[a-z0-9][-a-z0-9]*$")
 
 
-def read_definition(manifest: Manifest) -> Definition | str | None:
+def read_kind_definition(manifest: Manifest) -> KindDefinition | str | None:
     """Returns what the object defines, or its fault. None means that it defines no kind."""
-    of, spec = (manifest.group, manifest.kind), manifest.raw.get("spec")
+    group_kind, spec = (manifest.group, manifest.kind), manifest.raw.get("spec")
     try:
-        if of == CRD:
+        if group_kind == CRD:
             crd = _Crd.model_validate(spec)
             served = tuple(version.name for version in crd.versions if version.served)
-            return Definition(ManagedType(group=crd.group, version="*", kind=crd.names.kind), Scope(crd.scope), served)
-        if of == API_SERVICE:
+            return KindDefinition(
+                ManagedType(group=crd.group, version="*", kind=crd.names.kind), Scope(crd.scope), served
+            )
+        if group_kind == API_SERVICE:
             service = _ApiService.model_validate(spec)
-            return Definition(ManagedType(group=service.group, version=service.version, kind="*"), Scope.UNKNOWN)
+            return KindDefinition(ManagedType(group=service.group, version=service.version, kind="*"), Scope.UNKNOWN)
     except ValidationError as error:
         fields = dict.fromkeys(".".join(("spec", *map(str, part["loc"]))) for part in error.errors())
-        return f"the object does not say which kinds it defines: set or correct {some_of(list(fields))}"
+        return f"the object does not say which kinds it defines: set or correct {list_first(list(fields))}"
     return None
 
 
-class Kinds:
+class KnownKinds:
     """All kinds that the objects of a set can have. Definitions in the set take precedence over the API server."""
 
-    def __init__(self, resources: Resources, defined: Iterable[Definition], additional: Sequence[ManagedType]) -> None:
+    def __init__(
+        self, resources: ApiResources, defined: Iterable[KindDefinition], additional: Sequence[ManagedType]
+    ) -> None:
         self._resources = resources
-        self._defined: dict[tuple[str, str], Definition] = {}
-        self._later = list(additional)
+        self._defined: dict[tuple[str, str], KindDefinition] = {}
+        self._pending = list(additional)
         for found in defined:
             if found.scope is Scope.UNKNOWN:
-                self._later.append(found.managed)
+                self._pending.append(found.managed)
             else:
                 self._defined[found.managed.group, found.managed.kind] = found
 
@@ -112,7 +116,7 @@ class Kinds:
         found = self._resources.find(group, kind, version)
         if found is not None:
             return Scope.NAMESPACED if found.namespaced else Scope.CLUSTER
-        if manages(self._later, group, version, kind):
+        if covers_kind(self._pending, group, version, kind):
             return Scope.UNKNOWN
         api_version = f"{group}/{version}" if group else version
         if group in self._resources.unavailable:

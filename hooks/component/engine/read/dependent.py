@@ -37,14 +37,14 @@ class Dependent(NamedTuple):
     """The manifest is never applied, and its object is given up: another Component has it, or it is to be skipped."""
     shared: bool = False
     """A definition from a chart's folder `crds`. If another Component has it, this one only uses it."""
-    held: bool = False
+    tracks_result: bool = False
     """A Job or Pod that gets a finalizer, so that nothing removes it before its result is stored."""
     ignored: tuple[Pointer, ...] = ()
     """The fields that keep their live values."""
     create_only: bool = False
     """The object is created if it is missing, but never updated."""
 
-    def annotated(self, annotations: dict[str, str]) -> Dependent:
+    def with_annotations(self, annotations: dict[str, str]) -> Dependent:
         """Returns it with further annotations, which are no part of its digest."""
         meta = self.body["metadata"]
         return self._replace(body={**self.body, "metadata": meta | {"annotations": meta["annotations"] | annotations}})

@@ -10,19 +10,19 @@ from hashlib import sha256
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.meta.objects import Raw
 
-ONCE = "__once__"
+ONCE_DIGEST = "__once__"
 """Digest of an object that is written only once, whatever its manifest says."""
 
-_canonical = json.JSONEncoder(sort_keys=True, separators=(",", ":"), check_circular=False).encode
-_WHOLE = re.compile(r"[:,\[]-?[0-9.]+(?:\.0|e\+)")
+_canonical_json = json.JSONEncoder(sort_keys=True, separators=(",", ":"), check_circular=False).encode
+_WHOLE_FLOAT = re.compile(r"[:,\[]-?[0-9.]+(?:\.0|e\+)")
 """Finds whole numbers that are written as fractions, and some other text."""
 
 
 def digest(value: object) -> str:
     """Returns the digest of a JSON value. The order of keys does not matter, and 1.0 is the same number as 1."""
-    text = _canonical([value])
-    if (".0" in text or "e+" in text) and _WHOLE.search(text):
-        text = _canonical(json.loads(text, parse_float=_number))
+    text = _canonical_json([value])
+    if (".0" in text or "e+" in text) and _WHOLE_FLOAT.search(text):
+        text = _canonical_json(json.loads(text, parse_float=_parse_number))
     return sha256(text.encode()).hexdigest()
 
 
@@ -32,7 +32,7 @@ def object_digest(body: Raw, policy: ReconcilePolicy, component: str) -> str:
     `component` is the digest of the Component.
     """
     if policy is ReconcilePolicy.ONCE:
-        return ONCE
+        return ONCE_DIGEST
     if policy is ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE:
         return f"{digest(body)}@{component}"
     return digest(body)
@@ -54,6 +54,6 @@ def component_digest(component: Raw, references: Mapping[str, str]) -> str:
     )
 
 
-def _number(text: str) -> int | float:
+def _parse_number(text: str) -> int | float:
     number = float(text)
     return int(number) if number.is_integer() else number

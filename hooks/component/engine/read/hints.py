@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from hooks.component.model.names import STATUS_HINT
-from hooks.component.model.policies import kebab
+from hooks.component.model.policies import to_kebab
 from hooks.meta.text import one_line
 
-_QUOTED = 200
+_MAX_QUOTE_LENGTH = 200
 """Characters of a wrong hint that a message repeats."""
-EXPECTED = "expected a comma-separated list of has-observed-generation, has-ready-condition and conditions=A;B"
+SYNTAX_ADVICE = "expected a comma-separated list of has-observed-generation, has-ready-condition and conditions=A;B"
 
 
 class HintFault(NamedTuple):
@@ -19,7 +19,7 @@ class HintFault(NamedTuple):
     text: str
 
 
-class Hints(NamedTuple):
+class StatusHints(NamedTuple):
     observed_generation: bool = False
     """The controller sets `status.observedGeneration`, so the object is not ready without it."""
     ready_condition: bool = False
@@ -34,12 +34,12 @@ def check_hints(text: str) -> str | None:
     return hints.text if isinstance(hints, HintFault) else None
 
 
-def read_hints(text: str) -> Hints | HintFault:
-    hints = Hints()
+def read_hints(text: str) -> StatusHints | HintFault:
+    hints = StatusHints()
     for hint in filter(None, map(str.strip, text.split(","))):
         name, has_value, value = hint.partition("=")
         conditions = tuple(filter(None, map(str.strip, value.split(";"))))
-        match kebab(name.strip()), bool(has_value), bool(conditions):
+        match to_kebab(name.strip()), bool(has_value), bool(conditions):
             case "has-observed-generation", False, _:
                 hints = hints._replace(observed_generation=True)
             case "has-ready-condition", False, _:
@@ -47,5 +47,7 @@ def read_hints(text: str) -> Hints | HintFault:
             case "conditions", _, True:
                 hints = hints._replace(conditions=hints.conditions + conditions)
             case _:
-                return HintFault(f'the annotation {STATUS_HINT} contains "{one_line(hint, _QUOTED)}": {EXPECTED}')
+                return HintFault(
+                    f'the annotation {STATUS_HINT} contains "{one_line(hint, _MAX_QUOTE_LENGTH)}": {SYNTAX_ADVICE}'
+                )
     return hints

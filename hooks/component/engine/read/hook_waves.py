@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
 
-from hooks.component.engine.read.digest import ONCE, component_digest
+from hooks.component.engine.read.digest import ONCE_DIGEST, component_digest
 from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.status import (
@@ -25,16 +25,16 @@ from hooks.component.model.status import (
 from hooks.meta.objects import Raw
 from hooks.meta.times import parse_time
 
-PENDING = "pending"
+HOOKS_PENDING = "pending"
 """In `storedHooks`: the Secret may exist, but does not have the hooks of this operation yet."""
 _SUCCEEDED = (Phase.READY, Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
-_OF_HOOKS = (ReconcilePolicy.ONCE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE)
+_HOOK_POLICIES = (ReconcilePolicy.ONCE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE)
 
 
-def with_operation(component: Raw) -> Raw:
+def infer_operation(component: Raw) -> Raw:
     """Returns the Component with the operation that its present revision is, if it has applied anything."""
     status = component.get("status") or {}
-    stale = status["operation"] if _is_outdated(status) else None
+    stale = status["operation"] if _is_operation_outdated(status) else None
     status = {name: value for name, value in status.items() if name != "operation" or not stale}
     installed = bool(status.get("appliedGeneration") or status.get("lastAppliedAt"))
     revision = status.get("revision")
@@ -47,12 +47,14 @@ def with_operation(component: Raw) -> Raw:
         "revision": revision,
         "startedAt": status.get("revisedAt"),
         "processingDigest": status.get("processingDigest"),
-        "storedHooks": stale and stale.get("storedHooks") and PENDING,  # their Secret must still be replaced or deleted
+        "storedHooks": stale
+        and stale.get("storedHooks")
+        and HOOKS_PENDING,  # their Secret must still be replaced or deleted
     }
-    return {**component, "status": status | {"operation": {name: one for name, one in operation.items() if one}}}
+    return {**component, "status": status | {"operation": {name: value for name, value in operation.items() if value}}}
 
 
-def _is_outdated(status: Raw) -> bool:
+def _is_operation_outdated(status: Raw) -> bool:
     """Says whether an operator without operations has worked since this one was stored, and has left it behind."""
     operation, version = status.get("operation"), status.get("processingDigest")
     if (
@@ -85,34 +87,38 @@ def is_only_resumed(component: Raw, references: Mapping[str, str]) -> bool:
     if not last or last.get("digest") or not status.get("appliedGeneration"):
         return False
     meta = component["metadata"] | {"generation": status["appliedGeneration"]}
-    without = {name: value for name, value in spec.items() if name != "suspend"}
-    earlier = [component | {"metadata": meta, "spec": one} for one in (without, without | {"suspend": False})]
+    base = {name: value for name, value in spec.items() if name != "suspend"}
+    earlier = [component | {"metadata": meta, "spec": variant} for variant in (base, base | {"suspend": False})]
     with suppress(RecursionError):  # from values with hundreds of levels
-        digests = (digest(one, references) for one in earlier for digest in (component_digest, sap_digest))
+        digests = (digest(variant, references) for variant in earlier for digest in (component_digest, sap_digest))
         return last.get("processingDigest") in digests
     return False
 
 
-def is_wave_of_hook(item: Item) -> bool:
+def is_legacy_hook(item: Item) -> bool:
     """Says whether a record has the policy and the wave that such an operator gives to hooks."""
-    return item.reconcilePolicy in _OF_HOOKS and item.applyOrder != 0
+    return item.reconcilePolicy in _HOOK_POLICIES and item.applyOrder != 0
 
 
-def as_hooks(
+def convert_hook_records(
     inventory: Iterable[Item], hooks: Container[tuple[str, str]], objects: Container[Key], last: Operation
 ) -> list[Item]:
     """Returns the records that belong to hooks, with their runs. `hooks` has the kind and the name of each."""
     found = (item for item in inventory if (item.kind, item.name) in hooks and item.key not in objects)
     old = not last.digest  # then a patch can have given a hook any policy
-    return [_as_hook(one, last) for one in found if one.since is None and (old or one.reconcilePolicy in _OF_HOOKS)]
+    return [
+        _convert_hook_record(item, last)
+        for item in found
+        if item.since is None and (old or item.reconcilePolicy in _HOOK_POLICIES)
+    ]
 
 
-def _as_hook(item: Item, last: Operation) -> Item:
+def _convert_hook_record(item: Item, last: Operation) -> Item:
     # An upgrade that has not been rendered yet still has the records of the installation.
-    of_install = item.digest == ONCE and last.type is OperationType.INSTALL
-    present = of_install or (item.standsFor or item.digest).endswith(last.processingDigest or "-")
+    of_install = item.digest == ONCE_DIGEST and last.type is OperationType.INSTALL
+    current = of_install or (item.standsFor or item.digest).endswith(last.processingDigest or "-")
     result = HookResult.SUCCEEDED if item.phase in _SUCCEEDED else None
-    run = HookRun(operation=last.revision if present else 0, result=result)
+    run = HookRun(operation=last.revision if current else 0, result=result)
     # Such an operator obeys `hook-succeeded` only after the last wave of the event.
-    unpurged = present and item.phase is Phase.READY and last.stage is not OperationStage.DONE
+    unpurged = current and item.phase is Phase.READY and last.stage is not OperationStage.DONE
     return item.model_copy(update={"hook": run, "phase": Phase.CREATING if unpurged else item.phase})

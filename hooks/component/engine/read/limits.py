@@ -6,45 +6,49 @@ import json
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from hooks.component.archive import LONGEST, MIB
+from hooks.component.archive import MAX_PATH_LENGTH, MIB
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.pointers import pointer_faults
-from hooks.component.model.faults import Fault, invalid, shown
+from hooks.component.model.faults import Fault, format_value, invalid
 from hooks.component.model.spec import ComponentSpec, DataRef, ObjectRef
 from hooks.component.model.status import Item, Phase, Readiness
-from hooks.meta.nesting import DEPTH, too_deep
+from hooks.meta.nesting import MAX_DEPTH, is_too_deep
 from hooks.meta.objects import Raw
 
-STORED = 3 * MIB // 2
+ETCD_MAX_BYTES = 3 * MIB // 2
 """Bytes of one object in etcd, by its default."""
-RESERVE = 32 * 2**10
+RESERVED_BYTES = 32 * 2**10
 """Bytes for the rest of the status, with its longest message, and for etcd's own needs."""
-_LATER = {"phase": Phase.UPDATING, "status": Readiness.IN_PROGRESS, "lastAppliedAt": "2000-01-01T00:00:00.000000Z"}
+_IN_PROGRESS_FIELDS = {
+    "phase": Phase.UPDATING,
+    "status": Readiness.IN_PROGRESS,
+    "lastAppliedAt": "2000-01-01T00:00:00.000000Z",
+}
 """What a record has while its object is on its way."""
 
 
-def spec_fault(spec: ComponentSpec) -> str:
+def check_spec_limits(spec: ComponentSpec) -> str:
     """Says which limit the spec exceeds; returns an empty text if none."""
-    if too_deep(spec.values):
-        return f"spec.values has more than {DEPTH} levels of lists and objects: use fewer levels"
-    if len(spec.path or "") > LONGEST:
-        return f"spec.path has more than {LONGEST} characters: shorten it"
-    for field, name in _names(spec):
+    if is_too_deep(spec.values):
+        return f"spec.values has more than {MAX_DEPTH} levels of lists and objects: use fewer levels"
+    if len(spec.path or "") > MAX_PATH_LENGTH:
+        return f"spec.path has more than {MAX_PATH_LENGTH} characters: shorten it"
+    for field, name in _referenced_names(spec):
         if "/" in name:
             hint = (
                 "write the Namespace in the field namespace"
                 if "sourceRef" in field
                 else "name a Secret in this Namespace"
             )
-            return f"{field} is {shown(name)}, but a name has no /: {hint}"
-    judged = [rule.judges for rule in spec.healthCheckExprs or ()]
-    for index, kind in enumerate(judged):
-        if kind in judged[:index]:
-            return f"spec.healthCheckExprs[{index}] is a second rule for {shown(kind[1])}: join the two"
+            return f"{field} is {format_value(name)}, but a name has no /: {hint}"
+    kinds = [rule.group_kind for rule in spec.healthCheckExprs or ()]
+    for index, kind in enumerate(kinds):
+        if kind in kinds[:index]:
+            return f"spec.healthCheckExprs[{index}] is a second rule for {format_value(kind[1])}: join the two"
     return next(pointer_faults(spec.ignoreFields or ()), "")
 
 
-def _names(spec: ComponentSpec) -> Iterator[tuple[str, str]]:
+def _referenced_names(spec: ComponentSpec) -> Iterator[tuple[str, str]]:
     for kind, source in spec.sourceRef:
         if isinstance(source, ObjectRef):
             yield from ((f"spec.sourceRef.{kind}.{part}", name or "") for part, name in source)
@@ -59,37 +63,37 @@ def _names(spec: ComponentSpec) -> Iterator[tuple[str, str]]:
             yield f"spec.{field}.secretRef.name", part.secretRef.name
 
 
-def size_fault(component: Raw, inventory: Sequence[Item], dependents: Sequence[Dependent]) -> Fault | None:
+def check_status_size(component: Raw, inventory: Sequence[Item], dependents: Sequence[Dependent]) -> Fault | None:
     """Says if etcd would refuse the Component with the records of these dependents, and of those still to be deleted.
 
     The API server leaves out `managedFields` if an object is too large with them.
     """
-    dependents = [one for one in dependents if not one.moved]
-    wanted, meta = {one.key for one in dependents}, component["metadata"]
+    dependents = [dependent for dependent in dependents if not dependent.moved]
+    wanted, meta = {dependent.key for dependent in dependents}, component["metadata"]
     applied = component["status"].get("appliedGeneration") == meta.get("generation")
     if applied and wanted <= {item.key for item in inventory}:  # it has been stored like that
         return None
-    rest = _bytes({**component, "metadata": {**meta, "managedFields": None}, "status": None})
+    rest = _json_size({**component, "metadata": {**meta, "managedFields": None}, "status": None})
     dropped = [item.model_dump(mode="json", exclude_defaults=True) for item in inventory if item.key not in wanted]
-    records = _bytes([*map(_record, dependents), *dropped])
-    if rest + records + RESERVE <= STORED:
+    records = _json_size([*map(_estimate_record, dependents), *dropped])
+    if rest + records + RESERVED_BYTES <= ETCD_MAX_BYTES:
         return None
     return invalid(
         f"the list of {len(wanted) + len(dropped)} objects needs {records >> 10} KiB in the status, and the rest of "
-        f"the Component has {rest >> 10} KiB, but both can have {(STORED - RESERVE) >> 10} KiB: "
+        f"the Component has {rest >> 10} KiB, but both can have {(ETCD_MAX_BYTES - RESERVED_BYTES) >> 10} KiB: "
         "use several Components, or move spec.values to a Secret in spec.valuesFrom"
     )
 
 
-def _record(one: Dependent) -> Raw:
-    policies = {"adoption": one.adoption, "reconcile": one.reconcile, "update": one.update, "delete": one.delete}
-    record = one.key._asdict() | {f"{name}Policy": policy for name, policy in policies.items()} | _LATER
-    record |= {"version": one.version, "applyOrder": one.apply_order, "deleteOrder": one.delete_order}
-    types = [kind.model_dump() for kind in one.managed_types]
-    return record | {"digest": one.digest} | ({"managedTypes": types} if types else {})
+def _estimate_record(obj: Dependent) -> Raw:
+    policies = {"adoption": obj.adoption, "reconcile": obj.reconcile, "update": obj.update, "delete": obj.delete}
+    record = obj.key._asdict() | {f"{name}Policy": policy for name, policy in policies.items()} | _IN_PROGRESS_FIELDS
+    record |= {"version": obj.version, "applyOrder": obj.apply_order, "deleteOrder": obj.delete_order}
+    types = [kind.model_dump() for kind in obj.managed_types]
+    return record | {"digest": obj.digest} | ({"managedTypes": types} if types else {})
 
 
-def _bytes(value: Any) -> int:
+def _json_size(value: Any) -> int:
     """Returns the length in Go's JSON, which writes three characters as escapes."""
     text = json.dumps(value, separators=(",", ":"), ensure_ascii=False)
     return len(text.encode(errors="replace")) + 5 * sum(map(text.count, "<>&"))

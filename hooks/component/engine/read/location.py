@@ -10,7 +10,7 @@ from hooks.component.model.names import CLUSTER
 LOCAL = "local"
 
 
-class Location(NamedTuple):
+class ClusterLocation(NamedTuple):
     server: str
     """The URL of the API server, or `LOCAL`."""
     cluster_id: str
@@ -19,28 +19,28 @@ class Location(NamedTuple):
     """NAME/UID of the Secret with the kubeconfig, if the spec says that the cluster goes with it."""
 
 
-def has_moved(component: Component, now: Location) -> bool:
+def has_moved(component: Component, location: ClusterLocation) -> bool:
     """Says whether the objects are in another cluster. A new address alone is no move, nor is a rebuilt cluster."""
     status = component.status
     has_objects = bool(status.inventory or component.hooks)
-    return has_objects and status.cluster not in (None, now.server) and status.clusterID != now.cluster_id
+    return has_objects and status.cluster not in (None, location.server) and status.clusterID != location.cluster_id
 
 
-def is_secret_of_objects(component: Component, name: str) -> bool:
+def is_cluster_secret(component: Component, name: str) -> bool:
     """Says whether this Secret led to the objects. The absence of another one, after a typo, proves nothing."""
     status = component.status
     return status.cluster != LOCAL and (status.clusterSecret or name).partition("/")[0] == name
 
 
-def refuse_move(component: Component, now: Location) -> str | None:
+def check_move(component: Component, location: ClusterLocation) -> str | None:
     """Says what the user must do, unless an annotation confirms the new cluster, or the old one is gone."""
     before = component.status.clusterSecret
-    if before and before != now.secret and is_secret_of_objects(component, now.secret.partition("/")[0]):
+    if before and before != location.secret and is_cluster_secret(component, location.secret.partition("/")[0]):
         return None
-    if component.annotations.get(CLUSTER) == now.server:
+    if component.annotations.get(CLUSTER) == location.server:
         return None
     return (
-        f"the objects are in cluster {component.status.cluster}, but the spec now leads to cluster {now.server}: "
-        f"restore spec.kubeConfig and its Secret, or set the annotation {CLUSTER} to {now.server} "
+        f"the objects are in cluster {component.status.cluster}, but the spec now leads to cluster {location.server}: "
+        f"restore spec.kubeConfig and its Secret, or set the annotation {CLUSTER} to {location.server} "
         "to leave the old objects behind"
     )

@@ -10,22 +10,22 @@ from base64 import b64encode
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from hooks.component.model.faults import shown
+from hooks.component.model.faults import format_value
 from hooks.component.model.names import DIGEST, OWNER_ID
 from hooks.component.model.status import Key
 from hooks.meta.objects import Raw
 
 _SECRET = ("", "Secret")
-_DATA = {("", "ConfigMap"): ("data",), _SECRET: ("data", "stringData")}
+_STRING_MAPS = {("", "ConfigMap"): ("data",), _SECRET: ("data", "stringData")}
 """Fields with texts in the kinds where people forget the quotes most often."""
 _API_VERSION = re.compile(r"(?:([a-z0-9][-.a-z0-9]{0,252})/)?([a-z0-9][-a-z0-9]{0,62})")
 _KIND = re.compile(r"[A-Za-z][-A-Za-z0-9]{0,62}")
 _NAMESPACE = re.compile(r"[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?")
-_OF_THE_SERVER = frozenset(
+_SERVER_METADATA = frozenset(
     ("creationTimestamp", "deletionTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid")
 )
 """Metadata that only the API server sets. Manifests have it if somebody exported them from a cluster."""
-_OWN_MARKS = frozenset((OWNER_ID, DIGEST))
+_OWN_METADATA = frozenset((OWNER_ID, DIGEST))
 
 
 class Manifest(NamedTuple):
@@ -49,15 +49,15 @@ class Manifest(NamedTuple):
         Its labels and annotations are always objects. A Secret has all its values in `data`: keys that the manifest
         drops from `stringData` would stay in the live object.
         """
-        metadata = {key: value for key, value in self.raw["metadata"].items() if key not in _OF_THE_SERVER}
-        metadata["labels"] = _without_marks(metadata.get("labels"))
+        metadata = {key: value for key, value in self.raw["metadata"].items() if key not in _SERVER_METADATA}
+        metadata["labels"] = _without_own_keys(metadata.get("labels"))
         metadata["annotations"] = self.annotations
         metadata.pop("namespace", None)
         if namespace:
             metadata["namespace"] = namespace
         body = {**self.raw, "metadata": metadata}
         if (self.group, self.kind) == _SECRET and "stringData" in body:
-            plain = _texts(body.pop("stringData"))
+            plain = _string_map(body.pop("stringData"))
             encoded = {key: b64encode(text.encode(errors="replace")).decode() for key, text in plain.items()}
             body["data"] = {**(body.get("data") or {}), **encoded}
         return body
@@ -66,62 +66,64 @@ class Manifest(NamedTuple):
 def read_manifest(raw: object, position: int) -> Manifest | list[str]:
     """Returns the manifest, or its faults. `position` is its number in the set, for objects without a name."""
     if not isinstance(raw, dict):
-        return [f"the object at position {position} is {shown(raw)}: write one with apiVersion, kind and metadata"]
+        return [
+            f"the object at position {position} is {format_value(raw)}: write one with apiVersion, kind and metadata"
+        ]
     api_version, kind, meta = raw.get("apiVersion"), raw.get("kind"), raw.get("metadata")
     parts = _API_VERSION.fullmatch(api_version) if isinstance(api_version, str) else None
     group = "" if parts is None else parts[1] or ""
     faults = [*_type_faults(api_version, parts is not None, kind), *_metadata_faults(meta)]
-    for field in _DATA.get((group, str(kind)), ()):
-        faults += _wrong_texts(field, raw.get(field), secret=True)
+    for field in _STRING_MAPS.get((group, str(kind)), ()):
+        faults += _string_map_faults(field, raw.get(field), secret=True)
     if faults or parts is None or not isinstance(meta, dict):
-        return [f"{_what(kind, meta, position)}: {fault}" for fault in faults]
-    namespace, annotations = meta.get("namespace") or "", _without_marks(meta.get("annotations"))
+        return [f"{_describe_object(kind, meta, position)}: {fault}" for fault in faults]
+    namespace, annotations = meta.get("namespace") or "", _without_own_keys(meta.get("annotations"))
     return Manifest(raw, group, parts[2], str(kind), namespace, meta["name"], annotations)
 
 
 def _type_faults(api_version: object, valid: bool, kind: object) -> Iterator[str]:
     if not valid:
-        yield f"apiVersion is {shown(api_version)}: write a version such as v1 or apps/v1"
+        yield f"apiVersion is {format_value(api_version)}: write a version such as v1 or apps/v1"
     if not _matches(_KIND, kind):
-        yield f"kind is {shown(kind)}: write a kind such as ConfigMap"
+        yield f"kind is {format_value(kind)}: write a kind such as ConfigMap"
 
 
 def _metadata_faults(meta: object) -> Iterator[str]:
     if not isinstance(meta, dict):
-        yield f"metadata is {shown(meta)}: write an object with a name"
+        yield f"metadata is {format_value(meta)}: write an object with a name"
         return
     if meta.get("generateName"):
         yield "metadata.generateName is set: write metadata.name instead, since each pass needs the same object"
     elif not _is_name(meta.get("name")):
-        yield f"metadata.name is {shown(meta.get('name'))}: write a text without / and %, in quotes if it is a number"
+        yield f"metadata.name is {format_value(meta.get('name'))}: write a text without / and %, in quotes if it is a number"
     if meta.get("namespace") not in (None, "") and not _has_namespace(meta):
         yield (
-            f"metadata.namespace is {shown(meta['namespace'])}: write up to 63 lower-case letters, digits and hyphens, "
+            f"metadata.namespace is {format_value(meta['namespace'])}: write up to 63 lower-case letters, digits and hyphens, "
             "in quotes if it is a number"
         )
     for field in ("labels", "annotations"):
-        yield from _wrong_texts(f"metadata.{field}", meta.get(field))
+        yield from _string_map_faults(f"metadata.{field}", meta.get(field))
 
 
-def _wrong_texts(field: str, value: object, secret: bool = False) -> Iterator[str]:
+def _string_map_faults(field: str, value: object, secret: bool = False) -> Iterator[str]:
     """Finds values that are no texts. The messages do not contain secret ones."""
     if value is None:
         return
     if not isinstance(value, dict):
-        yield f"{field} is {'no object' if secret else shown(value)}: write an object with texts as values"
+        yield f"{field} is {'no object' if secret else format_value(value)}: write an object with texts as values"
         return
     for key, item in value.items():
         if not isinstance(item, str) and item is not None:
-            yield f"{field} has {'no text' if secret else shown(item)} for {shown(key)}: write the value in quotes"
+            yield f"{field} has {'no text' if secret else format_value(item)} for {format_value(key)}: write the value in quotes"
 
 
-def _texts(value: dict[str, str | None] | None) -> dict[str, str]:
+def _string_map(value: dict[str, str | None] | None) -> dict[str, str]:
     """Returns the value of a field whose values are texts. Kubernetes reads null as an empty text."""
     return {key: text or "" for key, text in (value or {}).items()}
 
 
-def _without_marks(value: dict[str, str | None] | None) -> dict[str, str]:
-    return {key: text for key, text in _texts(value).items() if key not in _OWN_MARKS}
+def _without_own_keys(value: dict[str, str | None] | None) -> dict[str, str]:
+    return {key: text for key, text in _string_map(value).items() if key not in _OWN_METADATA}
 
 
 def _is_name(value: object) -> bool:
@@ -134,13 +136,13 @@ def _matches(pattern: re.Pattern[str], value: object) -> bool:
     return isinstance(value, str) and pattern.fullmatch(value) is not None
 
 
-def _what(kind: object, meta: object, position: int) -> str:
+def _describe_object(kind: object, meta: object, position: int) -> str:
     """Names an object that has faults, as far as its fields allow it."""
-    known = str(kind) if _matches(_KIND, kind) else "object"
+    label = str(kind) if _matches(_KIND, kind) else "object"
     meta = meta if isinstance(meta, dict) else {}
     if not _is_name(meta.get("name")):
-        return f"{known} at position {position}"
-    return str(Key("", known, meta["namespace"] if _has_namespace(meta) else "", meta["name"]))
+        return f"{label} at position {position}"
+    return str(Key("", label, meta["namespace"] if _has_namespace(meta) else "", meta["name"]))
 
 
 def _has_namespace(meta: Raw) -> bool:

@@ -5,36 +5,36 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from hooks.component.model.faults import shown
+from hooks.component.model.faults import format_value
 from hooks.component.model.spec import IgnoredFields
 from hooks.component.model.status import Key
 
 Pointer = tuple[str, ...]
 _POINTER = re.compile(r"(/([^/~]|~[01])+)+")
-_OWN = re.compile(r"/(\*|apiVersion|kind|metadata(?!/(labels|annotations)(/|$)))(/.*)?")
+_RESERVED_PATHS = re.compile(r"/(\*|apiVersion|kind|metadata(?!/(labels|annotations)(/|$)))(/.*)?")
 
 
 def pointer_faults(rules: Iterable[IgnoredFields]) -> Iterator[str]:
     for index, rule in enumerate(rules):
         for path in rule.paths:
-            field = f"spec.ignoreFields[{index}].paths has {shown(path)}"
+            field = f"spec.ignoreFields[{index}].paths has {format_value(path)}"
             if not _POINTER.fullmatch(path):
                 yield f"{field}: write a JSON pointer such as /spec/replicas, with ~1 for a / in a key"
-            elif _OWN.fullmatch(path):
+            elif _RESERVED_PATHS.fullmatch(path):
                 yield f"{field}, which the operator needs: name a label, an annotation, or a field outside of metadata"
 
 
 def pointers_for(key: Key, rules: Iterable[IgnoredFields]) -> tuple[Pointer, ...]:
     """Returns the fields of this object that the rules name."""
     return tuple(
-        _pointer(path, key)
+        _parse_pointer(path, key)
         for rule in rules
         if all(getattr(rule, field) in (None, value) for field, value in key._asdict().items())
         for path in rule.paths
     )
 
 
-def _pointer(path: str, key: Key) -> Pointer:
+def _parse_pointer(path: str, key: Key) -> Pointer:
     """A Secret is written and stored with all its values in `data`."""
     first, *rest = (step.replace("~1", "/").replace("~0", "~") for step in path.split("/")[1:])
     return ("data" if (*key[:2], first) == ("", "Secret", "stringData") else first, *rest)

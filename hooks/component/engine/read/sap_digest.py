@@ -9,11 +9,11 @@ from contextlib import suppress
 from datetime import timedelta
 from typing import Any
 
-from hooks.component.model.gojson import Struct, sha256
+from hooks.component.model.gojson import GoStruct, go_digest
 from hooks.meta.objects import Raw
 from hooks.meta.times import format_duration, parse_duration
 
-_ORDER = {
+_FIELD_ORDER = {
     "spec": "namespace name kubeConfig serviceAccountName suspend requeueInterval retryInterval timeout adoptionPolicy "
     "updatePolicy deletePolicy missingNamespacesPolicy additionalManagedTypes reapplyInterval sourceRef digest "
     "revision sticky path values valuesFrom decryption postBuild dependencies",
@@ -27,41 +27,43 @@ _ORDER = {
     "images": "name newName newTag digest",
 }
 """The fields of its Go types, in their order."""
-_REFERENCE = "namespace name key"
-_AS_GIVEN = ("values", "substitute", "additionalManagedTypes")
+_REFERENCE_FIELDS = "namespace name key"
+_VERBATIM_FIELDS = ("values", "substitute", "additionalManagedTypes")
 _DURATIONS = ("requeueInterval", "retryInterval", "timeout", "reapplyInterval")
-_POINTERS = ("values", "postBuild", "target")
+_POINTER_FIELDS = ("values", "postBuild", "target")
 """Fields that Go also writes if they are empty."""
-_PATHS = {"source": "spec.sourceRef", "spec.kubeConfig": "spec.clientSpec.kubeConfig.secretRef"}
+_REFERENCE_PATHS = {"source": "spec.sourceRef", "spec.kubeConfig": "spec.clientSpec.kubeConfig.secretRef"}
 
 
 def sap_digest(component: Raw, references: Mapping[str, str]) -> str:
     """Takes the arguments of `component_digest`."""
     meta = component["metadata"]
-    return sha256(
+    return go_digest(
         {
             "generation": meta.get("generation"),
             "annotations": meta.get("annotations") or None,
-            "spec": _typed("spec", component.get("spec")),
-            **{_reference(field): digest for field, digest in references.items()},
+            "spec": _as_go_value("spec", component.get("spec")),
+            **{_reference_key(field): digest for field, digest in references.items()},
         }
     )
 
 
-def _reference(field: str) -> str:
+def _reference_key(field: str) -> str:
     """Converts `spec.valuesFrom[0]` to `refs:["ValuesFrom","0"]`."""
-    steps = re.findall(r"\w+", _PATHS.get(field, field))[1:]
+    steps = re.findall(r"\w+", _REFERENCE_PATHS.get(field, field))[1:]
     return "refs:" + json.dumps([step[0].upper() + step[1:] for step in steps], separators=(",", ":"))
 
 
-def _typed(field: str, value: Any) -> Any:
-    if field in _AS_GIVEN:
+def _as_go_value(field: str, value: Any) -> Any:
+    if field in _VERBATIM_FIELDS:
         return value
     if isinstance(value, list):
-        return [_typed(field, one) for one in value]
+        return [_as_go_value(field, item) for item in value]
     if isinstance(value, dict):
-        given = (name for name in _ORDER.get(field, _REFERENCE).split() if value.get(name) is not None)
-        return Struct({name: _typed(name, value[name]) for name in given if value[name] or name in _POINTERS})
+        names = (name for name in _FIELD_ORDER.get(field, _REFERENCE_FIELDS).split() if value.get(name) is not None)
+        return GoStruct(
+            {name: _as_go_value(name, value[name]) for name in names if value[name] or name in _POINTER_FIELDS}
+        )
     if field in _DURATIONS:
         with suppress(ValueError):
             span = parse_duration(value)

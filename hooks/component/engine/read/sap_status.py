@@ -11,14 +11,14 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import ONCE, component_digest
+from hooks.component.engine.read.digest import ONCE_DIGEST, component_digest
 from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.names import NAME
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy, read_policy
 from hooks.component.model.status import ComponentStatus, Item, Key, Phase, SourceStatus, State
 from hooks.meta.objects import Raw
 
-_POLICIES = {
+_DEFAULT_POLICIES = {
     "adoptionPolicy": AdoptionPolicy.IF_UNOWNED,
     "reconcilePolicy": ReconcilePolicy.ON_OBJECT_CHANGE,
     "updatePolicy": UpdatePolicy.SSA_OVERRIDE,
@@ -33,7 +33,7 @@ def is_from_sap(component: Raw) -> bool:
     return NAME in finalizers and "releaseService" not in status
 
 
-def taken_over(component: Raw) -> Raw:
+def convert_sap_status(component: Raw) -> Raw:
     """Returns the Component with its status in our words, if SAP's operator wrote that status last."""
     status = component.get("status") or {}
     if not is_from_sap(component):
@@ -43,7 +43,7 @@ def taken_over(component: Raw) -> Raw:
         "releaseService": NAME,
         "processingDigest": status.get("lastProcessingDigest"),  # it counts a revision later than it notes the digest
         "revision": status.get("revision") or (1 if status.get("lastAppliedAt") else None),
-        "inventory": [_record(item, rendered) for item in status.get("inventory") or ()] or None,
+        "inventory": [_convert_record(item, rendered) for item in status.get("inventory") or ()] or None,
     }
     return {**component, "status": {name: value for name, value in (status | changes).items() if value is not None}}
 
@@ -55,20 +55,20 @@ def _rendered_version(status: Raw) -> str | None:
     return digest if named or status.get("state") == State.READY or status.get("processingSince") else None
 
 
-def _record(stored: Raw, rendered: str | None) -> Raw:
+def _convert_record(stored: Raw, rendered: str | None) -> Raw:
     item: Raw = {"group": "", "digest": "", "applyOrder": 0, "deleteOrder": 0}
     item |= {name: value for name, value in stored.items() if value}
-    for name, default in _POLICIES.items():
+    for name, default in _DEFAULT_POLICIES.items():
         with suppress(ValueError):  # the caller names the field
             item[name] = str(read_policy(type(default), item.get(name, "")) or default)
     # An object with random content never leaves these phases there. It must agree with the objects that follow it.
     unsettled = item.get("phase") in (Phase.CREATING, Phase.UPDATING) and item["updatePolicy"] != UpdatePolicy.RECREATE
-    if rendered and item["digest"] not in ("", ONCE) and not unsettled:
+    if rendered and item["digest"] not in ("", ONCE_DIGEST) and not unsettled:
         item["standsFor"] = rendered
     return item
 
 
-def continued_source(status: ComponentStatus, source: SourceStatus) -> SourceStatus:
+def keep_sap_source_digest(status: ComponentStatus, source: SourceStatus) -> SourceStatus:
     """Keeps the stored digest for the same file behind a URL. SAP's operator has the target of a redirect in it."""
     stored = status.sourceRef
     if status.releaseService != NAME or not (stored and stored.artifact and source.artifact):
@@ -77,7 +77,7 @@ def continued_source(status: ComponentStatus, source: SourceStatus) -> SourceSta
     return source.model_copy(update={"digest": stored.digest}) if same else source
 
 
-def continued_digest(component: Raw, status: ComponentStatus, references: Mapping[str, str]) -> str:
+def effective_digest(component: Raw, status: ComponentStatus, references: Mapping[str, str]) -> str:
     """Returns the digest of a Component: that of SAP's operator until the first change, so that the revision stays."""
     if status.releaseService == NAME:
         with suppress(RecursionError):  # from values with hundreds of levels
@@ -86,10 +86,10 @@ def continued_digest(component: Raw, status: ComponentStatus, references: Mappin
     return component_digest(component, references)
 
 
-def inherit(dependents: Iterable[Dependent], inventory: Iterable[Item], component: str) -> dict[Key, Dependent]:
+def inherit_digests(dependents: Iterable[Dependent], inventory: Iterable[Item], component: str) -> dict[Key, Dependent]:
     """Returns the dependents by key, the unchanged ones with their stored digest. `component` is the present digest."""
-    wanted = {one.key: one for one in dependents}
+    wanted = {obj.key: obj for obj in dependents}
     for item in inventory:
-        if item.digest and (one := wanted.get(item.key)) and item.standsFor in (component, one.digest):
-            wanted[item.key] = one._replace(digest=item.digest, stands_for=one.digest)
+        if item.digest and (obj := wanted.get(item.key)) and item.standsFor in (component, obj.digest):
+            wanted[item.key] = obj._replace(digest=item.digest, stands_for=obj.digest)
     return wanted

@@ -8,17 +8,17 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from hooks.component.engine.read import other_tools
-from hooks.component.engine.read.annotations import Annotations, own_delete_policy, read_interval
-from hooks.component.engine.read.definitions import Definition, Kinds, Scope, UnknownKind, read_definition
+from hooks.component.engine.read.annotations import AnnotationReader, own_delete_policy, read_interval
+from hooks.component.engine.read.definitions import KindDefinition, KnownKinds, Scope, UnknownKind, read_kind_definition
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import object_digest
 from hooks.component.engine.read.hints import check_hints
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.pointers import pointers_for
 from hooks.component.model import names
-from hooks.component.model.faults import Fault, invalid, shown
-from hooks.component.model.helm import annotations_of, words
-from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, has_time_to_live, manages, selected_types
+from hooks.component.model.faults import Fault, format_value, invalid
+from hooks.component.model.helm import annotation_values, annotations_of
+from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, covers_kind, has_ttl, selected_types
 from hooks.component.model.policies import (
     AdoptionPolicy,
     DeletePolicy,
@@ -30,16 +30,16 @@ from hooks.component.model.policies import (
 from hooks.component.model.spec import ComponentSpec, IgnoredFields
 from hooks.component.model.status import Item, Key, ManagedType
 from hooks.meta.objects import Raw
-from hooks.meta.resources import Resources
-from hooks.meta.text import some_of
+from hooks.meta.resources import ApiResources
+from hooks.meta.text import list_first
 
-MOST = 3500
+MAX_OBJECTS = 3500
 """Objects in an inventory. etcd refuses a Component with about 3,700."""
 
-REAPPLY = timedelta(hours=1)
+DEFAULT_REAPPLY = timedelta(hours=1)
 
 
-class Defaults(NamedTuple):
+class DependentDefaults(NamedTuple):
     """What the Component says about all its dependents."""
 
     namespace: str
@@ -57,19 +57,19 @@ class Defaults(NamedTuple):
 
 def read_defaults(
     spec: ComponentSpec, namespace: str, component_digest: str, annotations: Mapping[str, str] | None = None
-) -> Defaults | Fault:
+) -> DependentDefaults | Fault:
     """Returns the defaults of a Component in this Namespace. The CRD has checked all fields but `reapplyInterval`."""
     text = spec.reapplyInterval or "0"
     try:
-        interval = read_interval(text) or REAPPLY
+        interval = read_interval(text) or DEFAULT_REAPPLY
     except ValueError as error:
-        return invalid(f"spec.reapplyInterval is {shown(text)}: {error}")
-    read = Annotations(annotations or {})
-    drift = read.policy(names.DRIFT, DriftPolicy.REAPPLY)
-    read.policy(names.PRUNE, PrunePolicy.AUTOMATIC)
-    if read.faults:
-        return invalid(*read.faults)
-    return Defaults(
+        return invalid(f"spec.reapplyInterval is {format_value(text)}: {error}")
+    reader = AnnotationReader(annotations or {})
+    drift = reader.policy(names.DRIFT, DriftPolicy.REAPPLY)
+    reader.policy(names.PRUNE, PrunePolicy.AUTOMATIC)
+    if reader.faults:
+        return invalid(*reader.faults)
+    return DependentDefaults(
         namespace=spec.namespace or namespace,
         component_digest=component_digest,
         adoption=spec.adoptionPolicy or AdoptionPolicy.IF_UNOWNED,
@@ -83,18 +83,20 @@ def read_defaults(
 
 
 def read_dependents(
-    objects: Sequence[Raw], defaults: Defaults, resources: Resources, others: Sequence[Raw] = ()
+    objects: Sequence[Raw], defaults: DependentDefaults, resources: ApiResources, others: Sequence[Raw] = ()
 ) -> tuple[Dependent, ...] | Fault:
     """Returns the dependents in the order of the manifests, or all faults. The objects can be any JSON.
 
     `others` are applied apart from them, and may define their kinds.
     """
-    if len(objects) > MOST:
-        return invalid(f"the manifests have {len(objects)} objects: use several Components with at most {MOST} each")
-    manifests, faults = _read(objects)
-    defining, _ = _read([one for one in others if one.get("kind") in (CRD[1], API_SERVICE[1])])
+    if len(objects) > MAX_OBJECTS:
+        return invalid(
+            f"the manifests have {len(objects)} objects: use several Components with at most {MAX_OBJECTS} each"
+        )
+    manifests, faults = _read_manifests(objects)
+    defining, _ = _read_manifests([obj for obj in others if obj.get("kind") in (CRD[1], API_SERVICE[1])])
     definitions = [definition for _, definition in (*defining, *manifests) if definition]
-    kinds = Kinds(resources, definitions, defaults.additional_types)
+    kinds = KnownKinds(resources, definitions, defaults.additional_types)
     dependents: list[Dependent] = []
     valid: list[Dependent] = []
     unavailable: list[str] = []
@@ -103,33 +105,33 @@ def read_dependents(
         if isinstance(scope, UnknownKind):
             (unavailable if scope.retry else faults).append(f"{manifest}: {scope.text}")
             scope = Scope.UNKNOWN
-        dependent, wrong = _dependent(manifest, scope, definition, defaults)
+        dependent, errors = _build_dependent(manifest, scope, definition, defaults)
         dependents.append(dependent)
-        if wrong:
-            faults += [f"{manifest}: {fault}" for fault in wrong]
+        if errors:
+            faults += [f"{manifest}: {fault}" for fault in errors]
         else:
             valid.append(dependent)
-    faults += _duplicates(dependents)
-    faults += _misplaced(valid)
+    faults += _duplicate_faults(dependents)
+    faults += _order_faults(valid)
     if faults or unavailable:
         return invalid(*(faults or unavailable))
     return tuple(dependents)
 
 
-def check_against(inventory: Sequence[Item], dependents: Sequence[Dependent], home: str = "") -> Fault | None:
+def check_pruning(inventory: Sequence[Item], dependents: Sequence[Dependent], own_namespace: str = "") -> Fault | None:
     """Compares the set with the stored inventory, whose other objects will be deleted.
 
-    `home` is the Namespace of the Component.
+    `own_namespace` is the Namespace of the Component.
     """
     wanted = {dependent.key for dependent in dependents}
     dropped = [item for item in inventory if item.key not in wanted]
-    members = _Members(dependents)
+    index = _MemberIndex(dependents)
     faults = []
     for item in dropped:
         if item.deletePolicy.keeps(deleting=False):
             continue
-        kept = [str(member.key) for member in members.of(item.key, item.managedTypes)]
-        if item.key == (*NAMESPACE, "", home):
+        kept = [str(member.key) for member in index.members_of(item.key, item.managedTypes)]
+        if item.key == (*NAMESPACE, "", own_namespace):
             faults.append(
                 f"{item.key} is no longer in the manifests, but this Component is in it and would be deleted too: "
                 f"add it again, with the annotation {names.DELETE_POLICY} set to orphan if you want to remove it later"
@@ -137,12 +139,12 @@ def check_against(inventory: Sequence[Item], dependents: Sequence[Dependent], ho
         elif kept:
             faults.append(
                 f"{item.key} is no longer in the manifests, but objects that need it are: "
-                f"add it again, or remove {some_of(kept)}"
+                f"add it again, or remove {list_first(kept)}"
             )
-    if len(wanted) + len(dropped) > MOST:
+    if len(wanted) + len(dropped) > MAX_OBJECTS:
         faults.append(
             f"{len(wanted)} objects in the manifests and {len(dropped)} that are still to be deleted are too many: "
-            f"change fewer objects at once, so that both are at most {MOST}"
+            f"change fewer objects at once, so that both are at most {MAX_OBJECTS}"
         )
     return invalid(*faults) if faults else None
 
@@ -154,7 +156,7 @@ def check_argo_hooks(inventory: Sequence[Item], dependents: Sequence[Dependent],
     """
     recorded, faults = {item.key for item in inventory}, []
     for dependent in dependents:
-        events = words(dependent.body, other_tools.ARGO_HOOK)
+        events = annotation_values(dependent.body, other_tools.ARGO_HOOK)
         if not events or dependent.moved or dependent.key in recorded:
             continue
         hook = f"{dependent.key} is a hook of Argo CD ({other_tools.ARGO_HOOK}), but would be applied with all others"
@@ -165,16 +167,16 @@ def check_argo_hooks(inventory: Sequence[Item], dependents: Sequence[Dependent],
     return invalid(*faults) if faults else None
 
 
-def _read(objects: Sequence[Raw]) -> tuple[list[tuple[Manifest, Definition | None]], list[str]]:
+def _read_manifests(objects: Sequence[Raw]) -> tuple[list[tuple[Manifest, KindDefinition | None]], list[str]]:
     """Returns the valid manifests with the kinds that they define, and the faults of the others."""
-    manifests: list[tuple[Manifest, Definition | None]] = []
+    manifests: list[tuple[Manifest, KindDefinition | None]] = []
     faults: list[str] = []
     for position, raw in enumerate(objects, 1):
         manifest = read_manifest(raw, position)
         if not isinstance(manifest, Manifest):
             faults += manifest
             continue
-        definition = read_definition(manifest)
+        definition = read_kind_definition(manifest)
         if isinstance(definition, str):
             faults.append(f"{manifest}: {definition}")
             definition = None
@@ -182,77 +184,77 @@ def _read(objects: Sequence[Raw]) -> tuple[list[tuple[Manifest, Definition | Non
     return manifests, faults
 
 
-def _dependent(
-    manifest: Manifest, scope: Scope, definition: Definition | None, defaults: Defaults
+def _build_dependent(
+    manifest: Manifest, scope: Scope, definition: KindDefinition | None, defaults: DependentDefaults
 ) -> tuple[Dependent, list[str]]:
     """Returns the dependent, and what is wrong with its annotations."""
     namespace = manifest.namespace or (defaults.namespace if scope is Scope.NAMESPACED else "")
     if scope is Scope.CLUSTER:
         namespace = ""
     key = Key(manifest.group, manifest.kind, namespace, manifest.name)
-    read = Annotations(manifest.annotations)
+    reader = AnnotationReader(manifest.annotations)
     body = manifest.body(namespace)
-    reconcile = read.policy(names.RECONCILE_POLICY, ReconcilePolicy.ON_OBJECT_CHANGE)
-    purge_order = read.order(names.PURGE_ORDER)
+    reconcile = reader.policy(names.RECONCILE_POLICY, ReconcilePolicy.ON_OBJECT_CHANGE)
+    purge_order = reader.order(names.PURGE_ORDER)
     if purge_order is not None and key[:2] in (NAMESPACE, CRD, API_SERVICE):
-        read.faults.append(f"objects of this kind cannot have the annotation {names.PURGE_ORDER}: remove it")
+        reader.faults.append(f"objects of this kind cannot have the annotation {names.PURGE_ORDER}: remove it")
     if hint_fault := check_hints(manifest.annotations.get(names.STATUS_HINT, "")):
-        read.faults.append(hint_fault)
+        reader.faults.append(hint_fault)
     try:
         digest = object_digest(body, reconcile, defaults.component_digest)
     except RecursionError:
         digest = ""
-        read.faults.append("its lists and objects contain each other in too many levels: use fewer levels")
-    corrects = read.policy(names.DRIFT, defaults.drift) is DriftPolicy.CORRECT
-    held = key[:2] == JOB and has_time_to_live(body)
-    delete = read.policy(names.DELETE_POLICY, defaults.delete)
+        reader.faults.append("its lists and objects contain each other in too many levels: use fewer levels")
+    corrects = reader.policy(names.DRIFT, defaults.drift) is DriftPolicy.CORRECT
+    tracks_result = key[:2] == JOB and has_ttl(body)
+    delete = reader.policy(names.DELETE_POLICY, defaults.delete)
     dependent = Dependent(
         key=key,
         version=manifest.version,
         body=body,
         digest=digest,
-        adoption=read.policy(names.ADOPTION_POLICY, defaults.adoption),
+        adoption=reader.policy(names.ADOPTION_POLICY, defaults.adoption),
         reconcile=reconcile,
-        update=read.policy(names.UPDATE_POLICY, other_tools.update_policy(body) or defaults.update),
+        update=reader.policy(names.UPDATE_POLICY, other_tools.update_policy(body) or defaults.update),
         delete=own_delete_policy(body) or delete,
-        apply_order=read.order(names.APPLY_ORDER) or 0,
-        delete_order=read.order(names.DELETE_ORDER) or 0,
+        apply_order=reader.order(names.APPLY_ORDER) or 0,
+        delete_order=reader.order(names.DELETE_ORDER) or 0,
         purge_order=purge_order,
-        reapply_interval=read.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
+        reapply_interval=reader.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
         managed_types=(definition.managed,) if definition else (),
-        corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not held,
-        moved=read.flag(names.MOVED) or other_tools.is_skipped(body),
-        held=held,
+        corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not tracks_result,
+        moved=reader.flag(names.MOVED) or other_tools.is_skipped(body),
+        tracks_result=tracks_result,
         ignored=pointers_for(key, defaults.ignored),
         create_only=other_tools.is_create_only(body),
     )
-    return dependent, read.faults
+    return dependent, reader.faults
 
 
-def _duplicates(dependents: Sequence[Dependent]) -> Iterator[str]:
+def _duplicate_faults(dependents: Sequence[Dependent]) -> Iterator[str]:
     for key, count in Counter(dependent.key for dependent in dependents).items():
         if count > 1:
             yield f"{key} is a duplicate object, {count} times in the manifests: remove or rename all but one"
 
 
-def _misplaced(dependents: Sequence[Dependent]) -> Iterator[str]:
+def _order_faults(dependents: Sequence[Dependent]) -> Iterator[str]:
     """Finds objects that would be applied before, or deleted after, their Namespace or the definition of their kind."""
-    members = _Members(dependents)
-    for first in dependents:
-        for member in members.of(first.key, first.managed_types):
-            if member.apply_order < first.apply_order:
+    index = _MemberIndex(dependents)
+    for container in dependents:
+        for member in index.members_of(container.key, container.managed_types):
+            if member.apply_order < container.apply_order:
                 yield (
-                    f"{member.key} needs {first.key}, but has apply order {member.apply_order}: "
-                    f"set its annotation {names.APPLY_ORDER} to at least {first.apply_order}"
+                    f"{member.key} needs {container.key}, but has apply order {member.apply_order}: "
+                    f"set its annotation {names.APPLY_ORDER} to at least {container.apply_order}"
                 )
-            if member.delete_order > first.delete_order:
+            if member.delete_order > container.delete_order:
                 yield (
-                    f"{member.key} needs {first.key}, but has delete order {member.delete_order}: "
-                    f"set its annotation {names.DELETE_ORDER} to at most {first.delete_order}"
+                    f"{member.key} needs {container.key}, but has delete order {member.delete_order}: "
+                    f"set its annotation {names.DELETE_ORDER} to at most {container.delete_order}"
                 )
 
 
-class _Members:
+class _MemberIndex:
     """Finds the dependents that cannot exist without another object."""
 
     def __init__(self, dependents: Sequence[Dependent]) -> None:
@@ -262,11 +264,11 @@ class _Members:
             self._in_namespace[dependent.key.namespace].append(dependent)
             self._of_kind[dependent.key.group, dependent.version, dependent.key.kind].append(dependent)
 
-    def of(self, key: Key, managed_types: Sequence[ManagedType]) -> Iterator[Dependent]:
+    def members_of(self, key: Key, managed_types: Sequence[ManagedType]) -> Iterator[Dependent]:
         """Yields what is in the Namespace, or has a kind that the object defines."""
         if key[:2] == NAMESPACE:
             yield from self._in_namespace.get(key.name, ())
         if managed_types:
             for kind, members in self._of_kind.items():
-                if manages(managed_types, *kind):
+                if covers_kind(managed_types, *kind):
                     yield from members

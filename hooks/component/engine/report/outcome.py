@@ -5,23 +5,23 @@ from __future__ import annotations
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.component.engine.decide.operation import UNINSTALLED
+from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.location import Location, has_moved, refuse_move
-from hooks.component.model.faults import Cause, Fault
+from hooks.component.engine.read.location import ClusterLocation, check_move, has_moved
+from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Item, Key, Operation, Reason, Revision, SourceStatus, State
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import NAMED, sentence
+from hooks.meta.text import MAX_LISTED, capitalize
 
-AT_ONCE = 0.01
+REQUEUE_NOW = 0.01
 """Seconds until a pass that only needs the stored status. Metacontroller ignores 0."""
-_NAMED_FOR_CONSENT = 10
+_MAX_CONSENT_TOKENS = 10
 """Objects that one message names for a confirmation. So many fit, also with the longest names."""
-RETRY = 10.0
+RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
-WITHOUT_HOOKS = "To delete the Component without its hooks, set spec.skipHooks to true"
+SKIP_HOOKS_ADVICE = "To delete the Component without its hooks, set spec.skipHooks to true"
 
 
 class Attempt(NamedTuple):
@@ -35,9 +35,9 @@ class Outcome(NamedTuple):
     state: State
     reason: Reason
     message: str
-    after: float | None = None
+    requeue_after: float | None = None
     """Seconds until the next pass; None if they follow from the state."""
-    at: datetime | None = None
+    requeue_at: datetime | None = None
     """Time of the next pass, if nothing can happen before."""
     inventory: tuple[Item, ...] | None = None
     """The new inventory; None if it stays as it is."""
@@ -50,11 +50,11 @@ class Outcome(NamedTuple):
     """The objects that it waits for, unless it waits for something else too."""
     attempt: Attempt | None = None
     """None if the pass ended before it knew them."""
-    location: Location | None = None
+    location: ClusterLocation | None = None
     """The cluster of the new inventory."""
-    awaited: tuple[str, ...] = ()
+    blockers: tuple[str, ...] = ()
     """The Components that must all go before this one, as `namespace/name`."""
-    corrected: frozenset[Key] = frozenset()
+    drift_corrected: frozenset[Key] = frozenset()
     """The dependents with `drift: correct`."""
     fingerprint: str | None = None
     """Of the seed that the render used; None if the stored one stays."""
@@ -65,9 +65,9 @@ class Outcome(NamedTuple):
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes. The status still records those before it."""
     history: tuple[Revision, ...] | None = None
-    request: str | None = None
+    rollback_request: str | None = None
     """The new history, and the request for a rollback that is handled now; None if they stay."""
-    restarts: bool = False
+    resets_timeout: bool = False
     """The time that `spec.timeout` limits begins again."""
 
 
@@ -75,121 +75,138 @@ Result = Outcome | KubeFailure
 
 SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, "Nothing is applied while spec.suspend is true")
 RESTARTING = Outcome(
-    State.PROCESSING, Reason.RESTARTING, "The Component or something that it refers to has changed", AT_ONCE
+    State.PROCESSING, Reason.RESTARTING, "The Component or something that it refers to has changed", REQUEUE_NOW
 )
-MOVED = RESTARTING._replace(message="The objects in the previous cluster are left behind", inventory=(), hooks=())
-STORING = Outcome(State.PROCESSING, Reason.PROCESSING, "The list of objects is stored before they are written", AT_ONCE)
-GONE = Outcome(State.DELETING, Reason.DELETION_PROCESSING, "All objects are deleted")
+CLUSTER_CHANGED = RESTARTING._replace(
+    message="The objects in the previous cluster are left behind", inventory=(), hooks=()
+)
+STORE_FIRST = Outcome(
+    State.PROCESSING, Reason.PROCESSING, "The list of objects is stored before they are written", REQUEUE_NOW
+)
+DELETED = Outcome(State.DELETING, Reason.DELETION_PROCESSING, "All objects are deleted")
 
 
 def failed(text: str) -> Outcome:
-    return Outcome(State.ERROR, Reason.ERROR, sentence(text))
+    return Outcome(State.ERROR, Reason.ERROR, capitalize(text))
 
 
 def retrying(text: str, after: float) -> Outcome:
     """Returns the outcome of a pass for which something is missing that the Component refers to."""
-    return Outcome(State.PENDING, Reason.RETRYING, sentence(text), after)
+    return Outcome(State.PENDING, Reason.RETRYING, capitalize(text), after)
 
 
-def stopped(fault: Fault | KubeFailure) -> Result:
+def fault_result(fault: Fault | KubeFailure) -> Result:
     """Returns the result of a pass that ends at this fault."""
     if isinstance(fault, KubeFailure):
         return fault
-    if fault.reason is Cause.REFUSED:
+    if fault.cause is FaultCause.REFUSED:
         return failed(fault.text)
-    if fault.reason is Cause.CLUSTER_UNAVAILABLE:
-        return failed(fault.text)._replace(after=RETRY)
-    return retrying(fault.text, RETRY)
+    if fault.cause is FaultCause.CLUSTER_UNAVAILABLE:
+        return failed(fault.text)._replace(requeue_after=RETRY_DELAY)
+    return retrying(fault.text, RETRY_DELAY)
 
 
-def with_stale_source(outcome: Outcome, why: str, revision: str, outdated: bool) -> Outcome:
+def with_stale_source(outcome: Outcome, cause: str, revision: str, outdated: bool) -> Outcome:
     """Returns the outcome of a pass that has used the last version of a source. With an outdated one, none is ready."""
-    message = f"The source is stale, so revision {revision} stays in use: {why}. {outcome.message}"
+    message = f"The source is stale, so revision {revision} stays in use: {cause}. {outcome.message}"
     if outdated and outcome.state is State.READY:
         outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
-    looks_again = outdated and outcome.state is not State.PROCESSING
-    return outcome._replace(message=message, after=min(outcome.after or RETRY, RETRY) if looks_again else outcome.after)
+    polls = outdated and outcome.state is not State.PROCESSING
+    return outcome._replace(
+        message=message,
+        requeue_after=min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if polls else outcome.requeue_after,
+    )
 
 
-def moved(component: Component, location: Location) -> Outcome | None:
+def check_cluster_change(component: Component, location: ClusterLocation) -> Outcome | None:
     """Returns the outcome of a pass whose cluster is not the one of the inventory."""
     if not has_moved(component, location):
         return None
-    if refusal := refuse_move(component, location):
+    if refusal := check_move(component, location):
         return failed(refusal)
     last = component.status.operation  # its Secret stays beside the Component, and must not be forgotten
-    return MOVED._replace(operation=UNINSTALLED.model_copy(update={"storedHooks": last and last.storedHooks}))
+    return CLUSTER_CHANGED._replace(
+        operation=NO_OPERATION.model_copy(update={"storedHooks": last and last.storedHooks})
+    )
 
 
 def deletion_pending(text: str, after: float) -> Outcome:
     """Returns the outcome of a deletion that waits for something outside of its own objects."""
-    return Outcome(State.DELETION_PENDING, Reason.DELETION_RETRYING, sentence(text), after)
+    return Outcome(State.DELETION_PENDING, Reason.DELETION_RETRYING, capitalize(text), after)
 
 
-def after_apply(plan: Plan) -> Outcome:
+def apply_outcome(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that applied manifests."""
     if plan.done:
         count = sum(item.since is None for item in plan.inventory)
         text = "The manifests have no objects" if not count else f"All objects are ready ({count})"
         outcome = Outcome(State.READY, Reason.READY, text)
     else:
-        outcome = _unfinished(State.PROCESSING, Reason.PROCESSING, plan)
-    if text := _about_kept_data(plan, "pruned"):
+        outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
+    if text := _describe_kept_data(plan, "pruned"):
         outcome = outcome._replace(message=f"{outcome.message}. {text}", unconfirmed=text)
     return outcome._replace(inventory=plan.inventory)
 
 
-def _about_kept_data(plan: Plan, deletion: str) -> str:
+def _describe_kept_data(plan: Plan, verb: str) -> str:
     """Says which data is kept, and how to confirm its deletion. The text ends with the value for the annotation."""
-    sentences, words = [listed(plan.remarks)] if plan.remarks else [], plan.unconfirmed
-    if words:
-        more = f" ({len(words) - _NAMED_FOR_CONSENT} more follow)" if len(words) > _NAMED_FOR_CONSENT else ""
+    sentences, tokens = [join_messages(plan.remarks)] if plan.remarks else [], plan.unconfirmed
+    if tokens:
+        more = f" ({len(tokens) - _MAX_CONSENT_TOKENS} more follow)" if len(tokens) > _MAX_CONSENT_TOKENS else ""
         sentences.append(
-            f"Objects with data wait for consent before they are {deletion}{more}. To delete them with their data, "
-            f"annotate the Component with {CONFIRM}={','.join(words[:_NAMED_FOR_CONSENT])}"
+            f"Objects with data wait for consent before they are {verb}{more}. To delete them with their data, "
+            f"annotate the Component with {CONFIRM}={','.join(tokens[:_MAX_CONSENT_TOKENS])}"
         )
     return ". ".join(sentences)
 
 
-def after_removal(plan: Plan) -> Outcome:
+def deletion_outcome(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that deleted objects."""
     if plan.done:
         return (
-            blocked(_about_kept_data(plan, "deleted"))._replace(inventory=plan.inventory) if plan.unconfirmed else GONE
+            deletion_blocked(_describe_kept_data(plan, "deleted"))._replace(inventory=plan.inventory)
+            if plan.unconfirmed
+            else DELETED
         )
-    return _unfinished(State.DELETING, Reason.DELETION_PROCESSING, plan)._replace(inventory=plan.inventory)
+    return _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan)._replace(inventory=plan.inventory)
 
 
-def during_hooks(plan: Plan, deleting: bool = False) -> Outcome:
+def hooks_outcome(plan: Plan, deleting: bool = False) -> Outcome:
     """Returns the outcome of a pass that ended among the hooks of an event."""
     if not deleting:
-        return _unfinished(State.PROCESSING, Reason.PROCESSING, plan)._replace(hooks=plan.inventory)
+        return _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)._replace(hooks=plan.inventory)
     if plan.faults:
-        outcome = blocked(f"{listed(plan.faults).rstrip('.')}. {WITHOUT_HOOKS}")._replace(throttled=plan.throttled)
+        outcome = deletion_blocked(f"{join_messages(plan.faults).rstrip('.')}. {SKIP_HOOKS_ADVICE}")._replace(
+            throttled=plan.throttled
+        )
     else:
-        outcome = _unfinished(State.DELETING, Reason.DELETION_PROCESSING, plan._replace(held_back=WITHOUT_HOOKS))
+        outcome = _unfinished_outcome(
+            State.DELETING, Reason.DELETION_PROCESSING, plan._replace(held_back=SKIP_HOOKS_ADVICE)
+        )
     return outcome._replace(hooks=plan.inventory)
 
 
-def blocked(text: str) -> Outcome:
+def deletion_blocked(text: str) -> Outcome:
     """Returns the outcome of a pass that may not delete anything yet."""
     return Outcome(State.DELETING, Reason.DELETION_BLOCKED, f"Deletion blocked: {text}")
 
 
-def _unfinished(state: State, reason: Reason, plan: Plan) -> Outcome:
+def _unfinished_outcome(state: State, reason: Reason, plan: Plan) -> Outcome:
     if plan.faults:
-        return failed(listed(plan.faults))._replace(throttled=plan.throttled)
+        return failed(join_messages(plan.faults))._replace(throttled=plan.throttled)
     if plan.throttled:
-        return Outcome(state, reason, sentence(listed(plan.waits)), throttled=plan.throttled)
-    if plan.store:
-        return STORING._replace(state=state, reason=reason)
+        return Outcome(state, reason, capitalize(join_messages(plan.waits)), throttled=plan.throttled)
+    if plan.must_store:
+        return STORE_FIRST._replace(state=state, reason=reason)
     if plan.waits:
-        text = ". ".join(filter(None, (sentence(listed(plan.waits)).rstrip("."), plan.held_back)))
+        text = ". ".join(filter(None, (capitalize(join_messages(plan.waits)).rstrip("."), plan.held_back)))
         return Outcome(state, reason, text, waits_for_objects=True, unready=plan.unready)
-    return Outcome(state, reason, "Waiting until the deleted objects are certain to stay away", at=plan.settled_at)
+    return Outcome(
+        state, reason, "Waiting until the deleted objects are certain to stay away", requeue_at=plan.settled_at
+    )
 
 
-def listed(texts: tuple[str, ...]) -> str:
+def join_messages(texts: tuple[str, ...]) -> str:
     texts = tuple(dict.fromkeys(texts))
-    more = len(texts) - NAMED
-    return "; ".join((*texts[:NAMED], *((f"and {more} more",) if more > 0 else ())))
+    more = len(texts) - MAX_LISTED
+    return "; ".join((*texts[:MAX_LISTED], *((f"and {more} more",) if more > 0 else ())))

@@ -8,42 +8,44 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from typing import Any
 
-from hooks.component.engine.read.component import Component, Unreadable
-from hooks.component.engine.report.outcome import AT_ONCE, Attempt, Outcome
+from hooks.component.engine.read.component import Component, UnreadableComponent
+from hooks.component.engine.report.outcome import REQUEUE_NOW, Attempt, Outcome
 from hooks.component.model.names import RECONCILE_AT
-from hooks.component.model.spec import Part
+from hooks.component.model.spec import ApiModel
 from hooks.component.model.status import Phase, Reason, State
 from hooks.contract.replies import SyncReply
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import conditions_by_type
 from hooks.meta.objects import Raw
 from hooks.meta.text import one_line
 from hooks.meta.times import format_duration, format_precise, format_time, parse_time
 from hooks.runtime.requeue import jitter
 
-LONGEST = 4096
+MAX_MESSAGE_LENGTH = 4096
 """Characters of a message."""
-LONGEST_REQUEST = 256
+MAX_RECONCILE_AT_LENGTH = 256
 """Characters of the annotation reconcile-at that count."""
-SLOWEST_POLL = 10.0
-_READY = {State.READY: "True", State.ERROR: "False"}
+MAX_POLL_DELAY = 10.0
+_READY_STATUS = {State.READY: "True", State.ERROR: "False"}
 
 
-def report(component: Component | Unreadable, outcome: Outcome, now: datetime, announced: bool = False) -> SyncReply:
-    """Returns the status and the seconds until the next pass. `announced`: the end of the wait will start one."""
+def build_reply(
+    component: Component | UnreadableComponent, outcome: Outcome, now: datetime, watched: bool = False
+) -> SyncReply:
+    """Returns the status and the seconds until the next pass. `watched`: the end of the wait will start one."""
     before: Raw = component.raw.get("status") or {}
-    asked = _reconcile_at(component.raw)
-    if asked not in (None, before.get("lastHandledReconcileAt")) and isinstance(component, Component):
+    requested = _reconcile_at(component.raw)
+    if requested not in (None, before.get("lastHandledReconcileAt")) and isinstance(component, Component):
         outcome = _with_due_objects(component, outcome)
-    changes = attempted(before, outcome.attempt, now) | _inventory(component, outcome)
-    changes["lastHandledReconcileAt"] = asked
+    changes = attempt_fields(before, outcome.attempt, now) | _record_fields(component, outcome)
+    changes["lastHandledReconcileAt"] = requested
     deleting = component.raw["metadata"].get("deletionTimestamp")
     changes["processingSince"] = since = None if deleting else _processing_since({**before, **changes}, outcome, now)
     if isinstance(component, Component):
-        outcome = _timed_out(outcome, parse_time(since), component.timeout, now)
+        outcome = _apply_timeout(outcome, parse_time(since), component.timeout, now)
     changes |= {
         "observedGeneration": component.raw["metadata"].get("generation", 0),
         "state": str(outcome.state),
-        "conditions": [_condition(before, outcome, now)],
+        "conditions": [_ready_condition(before, outcome, now)],
     }
     if outcome.fingerprint is not None:
         changes["keyFingerprint"] = outcome.fingerprint
@@ -51,19 +53,19 @@ def report(component: Component | Unreadable, outcome: Outcome, now: datetime, a
         changes |= {"cluster": outcome.location.server, "clusterID": outcome.location.cluster_id or None}
         changes["clusterSecret"] = outcome.location.secret or None
     if outcome.state is State.READY:
-        changes |= _ready(component.raw, {**before, **changes})
+        changes |= _applied_fields(component.raw, {**before, **changes})
     status = {name: value for name, value in {**before, **changes}.items() if value is not None}
     if status != before:
         status["lastObservedAt"] = format_precise(now)
         if outcome.state is State.READY:
             status["lastAppliedAt"] = format_time(now)
-    after = _next_pass(component, status, outcome, now, announced)
+    after = _requeue_delay(component, status, outcome, now, watched)
     if since and isinstance(component, Component) and outcome.reason is not Reason.TIMEOUT:
-        after = min(after, component.timeout.total_seconds() - _since(since, now) + AT_ONCE)
+        after = min(after, component.timeout.total_seconds() - _seconds_since(since, now) + REQUEUE_NOW)
     return SyncReply(status=status, resyncAfterSeconds=after)
 
 
-def attempted(before: Raw, attempt: Attempt | None, now: datetime) -> Raw:
+def attempt_fields(before: Raw, attempt: Attempt | None, now: datetime) -> Raw:
     """Returns the fields about the version that the pass worked with."""
     if attempt is None:
         return {}
@@ -81,7 +83,7 @@ def attempted(before: Raw, attempt: Attempt | None, now: datetime) -> Raw:
 
 
 def _reconcile_at(raw: Raw) -> str | None:
-    return (raw["metadata"].get("annotations") or {}).get(RECONCILE_AT, "")[:LONGEST_REQUEST] or None
+    return (raw["metadata"].get("annotations") or {}).get(RECONCILE_AT, "")[:MAX_RECONCILE_AT_LENGTH] or None
 
 
 def _with_due_objects(component: Component, outcome: Outcome) -> Outcome:
@@ -92,25 +94,25 @@ def _with_due_objects(component: Component, outcome: Outcome) -> Outcome:
     return outcome._replace(inventory=tuple(marked))
 
 
-def _inventory(component: Component | Unreadable, outcome: Outcome) -> Raw:
+def _record_fields(component: Component | UnreadableComponent, outcome: Outcome) -> Raw:
     """Returns inventory, history and operation if they have changed. Otherwise they stay as they are stored."""
     if not isinstance(component, Component):
         return {}
     changes: Raw = {}
     if outcome.history is not None:
-        changes["history"] = [_dumped(entry) for entry in outcome.history] or None
-    if outcome.request is not None:
-        changes["rollbackRequest"] = outcome.request or None
+        changes["history"] = [_dump(entry) for entry in outcome.history] or None
+    if outcome.rollback_request is not None:
+        changes["rollbackRequest"] = outcome.rollback_request or None
     if (operation := outcome.operation) is not None and operation != component.status.operation:
-        changes["operation"] = _dumped(operation) | {"stage": str(operation.stage)}
+        changes["operation"] = _dump(operation) | {"stage": str(operation.stage)}
     inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
     hooks = component.hooks if outcome.hooks is None else outcome.hooks
     if (inventory, hooks) != (component.status.inventory, component.hooks):
-        changes["inventory"] = [_dumped(item) for item in (*inventory, *hooks)] or None
+        changes["inventory"] = [_dump(item) for item in (*inventory, *hooks)] or None
     return changes
 
 
-def _dumped(part: Part) -> Raw:
+def _dump(part: ApiModel) -> Raw:
     return part.model_dump(mode="json", exclude_defaults=True)
 
 
@@ -118,11 +120,11 @@ def _processing_since(status: Raw, outcome: Outcome, now: datetime) -> Any:
     """Returns the time since when objects are applied but not ready."""
     if outcome.state is State.READY or outcome.reason is Reason.SUSPENDED:
         return None
-    earlier = None if outcome.restarts else status.get("processingSince")
+    earlier = None if outcome.resets_timeout else status.get("processingSince")
     return earlier or (format_time(now) if outcome.waits_for_objects else None)
 
 
-def _timed_out(outcome: Outcome, since: datetime | None, timeout: timedelta, now: datetime) -> Outcome:
+def _apply_timeout(outcome: Outcome, since: datetime | None, timeout: timedelta, now: datetime) -> Outcome:
     """Returns the outcome with the reason Timeout if the objects should be ready by now. The operator continues."""
     if since is None or now < since + timeout or outcome.state is State.READY:
         return outcome
@@ -131,20 +133,20 @@ def _timed_out(outcome: Outcome, since: datetime | None, timeout: timedelta, now
     return outcome._replace(state=state, reason=Reason.TIMEOUT, message=message)
 
 
-def _condition(before: Raw, outcome: Outcome, now: datetime) -> Raw:
-    old = by_type(before.get("conditions")).get("Ready", {})
-    status = _READY.get(outcome.state, "Unknown")
+def _ready_condition(before: Raw, outcome: Outcome, now: datetime) -> Raw:
+    old = conditions_by_type(before.get("conditions")).get("Ready", {})
+    status = _READY_STATUS.get(outcome.state, "Unknown")
     same = old.get("status") == status and old.get("lastTransitionTime")
     return {
         "type": "Ready",
         "status": status,
         "reason": str(outcome.reason),
-        "message": one_line(outcome.message, LONGEST),
+        "message": one_line(outcome.message, MAX_MESSAGE_LENGTH),
         "lastTransitionTime": same or format_time(now),
     }
 
 
-def _ready(raw: Raw, status: Raw) -> Raw:
+def _applied_fields(raw: Raw, status: Raw) -> Raw:
     return {
         "appliedGeneration": raw["metadata"].get("generation"),
         "lastAppliedDigest": status.get("lastAttemptedDigest"),
@@ -152,47 +154,47 @@ def _ready(raw: Raw, status: Raw) -> Raw:
     }
 
 
-def _next_pass(
-    component: Component | Unreadable, status: Raw, outcome: Outcome, now: datetime, announced: bool
+def _requeue_delay(
+    component: Component | UnreadableComponent, status: Raw, outcome: Outcome, now: datetime, watched: bool
 ) -> float:
     """Returns the seconds until the next pass: short ones after a change, then longer ones."""
-    if outcome.after is not None:
-        return outcome.after
-    if outcome.at is not None:
-        return max((outcome.at - now).total_seconds(), AT_ONCE)
+    if outcome.requeue_after is not None:
+        return outcome.requeue_after
+    if outcome.requeue_at is not None:
+        return max((outcome.requeue_at - now).total_seconds(), REQUEUE_NOW)
     if outcome.state is State.READY and isinstance(component, Component):
-        if component.kept_source(now):  # a newer version may be waiting, and its event is over
-            return AT_ONCE
+        if component.sticky_source(now):  # a newer version may be waiting, and its event is over
+            return REQUEUE_NOW
         after = component.requeue_interval.total_seconds()
     else:
-        lasting = _since(status["conditions"][0].get("lastTransitionTime"), now)
+        in_state_for = _seconds_since(status["conditions"][0].get("lastTransitionTime"), now)
         if outcome.state is State.ERROR and not outcome.waits_for_objects:
-            after = retry_after(lasting)
-        elif announced:
-            after = SLOWEST_POLL
+            after = error_backoff(in_state_for)
+        elif watched:
+            after = MAX_POLL_DELAY
         else:
-            after = poll_after(_since(status.get("lastObservedAt"), now), lasting)
+            after = poll_delay(_seconds_since(status.get("lastObservedAt"), now), in_state_for)
             after += 1.0 if outcome.reason is Reason.DELETION_BLOCKED else 0.0
         if isinstance(component, Component):
             after = min(after, component.requeue_interval.total_seconds())
     return round(after * (1.01 + 0.04 * jitter(str(component.raw["metadata"]["uid"]))), 3)
 
 
-def _since(time: Any, now: datetime) -> float:
+def _seconds_since(time: Any, now: datetime) -> float:
     """Returns the seconds since a time in the status."""
     return (now - (parse_time(time) or now)).total_seconds()
 
 
-def poll_after(quiet: float, lasting: float) -> float:
-    """Returns the seconds until the next check of the objects, if nothing has changed for `quiet` seconds.
+def poll_delay(unchanged_for: float, in_state_for: float) -> float:
+    """Returns the seconds until the next check of the objects, if nothing has changed for `unchanged_for` seconds.
 
     After a longer time in the same state, news must not lead to many passes: each reads all objects.
     """
-    if quiet < 16:
-        return min(max(quiet, lasting / 20, 0.05), 1.0)
-    return 2.0 if quiet < 76 else SLOWEST_POLL
+    if unchanged_for < 16:
+        return min(max(unchanged_for, in_state_for / 20, 0.05), 1.0)
+    return 2.0 if unchanged_for < 76 else MAX_POLL_DELAY
 
 
-def retry_after(quiet: float) -> float:
-    """Returns the seconds until the next attempt after an error that has lasted for `quiet` seconds."""
-    return min(max(quiet, 1.0), 300.0)
+def error_backoff(failing_for: float) -> float:
+    """Returns the seconds until the next attempt after an error that has lasted for `failing_for` seconds."""
+    return min(max(failing_for, 1.0), 300.0)

@@ -16,60 +16,64 @@ from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from hooks.component.render.helm.stream import EXPONENT, Stream
-from hooks.component.render.job import Job, Reads
+from hooks.component.render.helm.stream import RSA_EXPONENT, RandomStream
+from hooks.component.render.job import RenderContext, RenderJob
 
-Key = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey | ed25519.Ed25519PrivateKey
-Pair = dict[str, str]
-"""`Cert` and `Key` as PEM."""
+PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey | ed25519.Ed25519PrivateKey
+CertAndKey = dict[str, str]
+"""`Cert` and `PrivateKey` as PEM."""
 
 DAY = 86400
-CLOCK_ERROR = 300
+BACKDATE_SECONDS = 300
 """Seconds for which a certificate is valid before it is issued."""
 
 
-class Issuer:
+class CertificateIssuer:
     """Makes the result of one call."""
 
-    def __init__(self, stream: Stream, job: Job, reads: Reads) -> None:
+    def __init__(self, stream: RandomStream, job: RenderJob, context: RenderContext) -> None:
         self._stream = stream
         self._job = job
-        self._reads = reads
+        self._context = context
 
     def functions(self) -> dict[str, Callable[..., Any]]:
         return {
-            "genPrivateKey": self._private_key,
+            "genPrivateKey": self._generate_key,
             "encryptAES": self._encrypt,
             "genCA": lambda name, days: self._issue(name, None, days),
             "genCAWithKey": lambda name, days, key: self._issue(name, None, days, key),
-            "genSelfSignedCert": lambda name, ips, dns, days: self._issue(name, _hosts(ips, dns), days),
+            "genSelfSignedCert": lambda name, ips, dns, days: self._issue(name, _alt_names(ips, dns), days),
             "genSelfSignedCertWithKey": lambda name, ips, dns, days, key: self._issue(
-                name, _hosts(ips, dns), days, key
+                name, _alt_names(ips, dns), days, key
             ),
-            "genSignedCert": lambda name, ips, dns, days, ca: self._issue(name, _hosts(ips, dns), days, None, _ca(ca)),
+            "genSignedCert": lambda name, ips, dns, days, ca: self._issue(
+                name, _alt_names(ips, dns), days, None, _read_ca(ca)
+            ),
             "genSignedCertWithKey": lambda name, ips, dns, days, ca, key: self._issue(
-                name, _hosts(ips, dns), days, key, _ca(ca)
+                name, _alt_names(ips, dns), days, key, _read_ca(ca)
             ),
         }
 
-    def _private_key(self, kind: str) -> str:
+    def _generate_key(self, kind: str) -> str:
         if kind in ("", "rsa"):  # Helm uses 4096 bits, but the search for such primes can take longer than a render may
-            return _pem(self._rsa(3072))
+            return _to_pem(self._generate_rsa(3072))
         if kind == "ecdsa":
-            return _pem(ec.derive_private_key(1 + self._stream.below(ec.SECP256R1().group_order - 1), ec.SECP256R1()))
+            return _to_pem(
+                ec.derive_private_key(1 + self._stream.int_below(ec.SECP256R1().group_order - 1), ec.SECP256R1())
+            )
         if kind == "ed25519":
-            return _pem(ed25519.Ed25519PrivateKey.from_private_bytes(self._stream.read(32)))
+            return _to_pem(ed25519.Ed25519PrivateKey.from_private_bytes(self._stream.read(32)))
         raise ValueError(f'the type "{kind}" is not supported: use rsa, ecdsa or ed25519')
 
-    def _rsa(self, bits: int) -> Key:
+    def _generate_rsa(self, bits: int) -> PrivateKey:
         return _rsa_key(self._stream.prime(bits // 2), self._stream.prime(bits // 2))
 
     def _encrypt(self, password: str, text: str) -> str:
         if not text:
             return ""
-        start, padder = self._stream.read(16), padding.PKCS7(128).padder()
-        cipher = Cipher(algorithms.AES(password.encode().ljust(32, b"\0")[:32]), modes.CBC(start)).encryptor()
-        return b64encode(start + cipher.update(padder.update(text.encode()) + padder.finalize())).decode()
+        iv, padder = self._stream.read(16), padding.PKCS7(128).padder()
+        cipher = Cipher(algorithms.AES(password.encode().ljust(32, b"\0")[:32]), modes.CBC(iv)).encryptor()
+        return b64encode(iv + cipher.update(padder.update(text.encode()) + padder.finalize())).decode()
 
     def _issue(
         self,
@@ -77,10 +81,10 @@ class Issuer:
         hosts: list[x509.GeneralName] | None,
         days: int,
         pem: str | None = None,
-        ca: tuple[x509.Certificate, Key] | None = None,
-    ) -> Pair:
+        ca: tuple[x509.Certificate, PrivateKey] | None = None,
+    ) -> CertAndKey:
         """Returns a certificate for these hosts; without a list of hosts, that of a CA."""
-        key = self._rsa(2048) if pem is None else _read_key(pem)
+        key = self._generate_rsa(2048) if pem is None else _read_key(pem)
         subject = _subject(name)
         issuer, signer = (ca[0].subject, ca[1]) if ca else (subject, key)
         start, end = self._validity(days)
@@ -93,7 +97,7 @@ class Issuer:
         signed = builder.sign(
             signer, algorithm, ecdsa_deterministic=isinstance(signer, ec.EllipticCurvePrivateKey) or None
         )
-        return {"Cert": signed.public_bytes(serialization.Encoding.PEM).decode(), "Key": _pem(key)}
+        return {"Cert": signed.public_bytes(serialization.Encoding.PEM).decode(), "Key": _to_pem(key)}
 
     def _validity(self, days: int) -> tuple[datetime, datetime]:
         """The first certificate begins with the Component, and each later one at two thirds of the one before."""
@@ -101,8 +105,8 @@ class Issuer:
             raise ValueError("the number of days must be a whole number of at least 1")
         period = days * DAY * 2 // 3
         start = self._job.created + max(0, self._job.now - self._job.created) // period * period
-        self._reads.valid_until(start + period)
-        return datetime.fromtimestamp(start - CLOCK_ERROR, UTC), datetime.fromtimestamp(start + days * DAY, UTC)
+        self._context.expire_at(start + period)
+        return datetime.fromtimestamp(start - BACKDATE_SECONDS, UTC), datetime.fromtimestamp(start + days * DAY, UTC)
 
 
 def _subject(name: str) -> x509.Name:
@@ -111,29 +115,31 @@ def _subject(name: str) -> x509.Name:
     return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, short)] if short else [])
 
 
-def _hosts(ips: list[str] | None, dns: list[str] | None) -> list[x509.GeneralName]:
-    if not all(isinstance(given, list | None) for given in (ips, dns)):
+def _alt_names(ips: list[str] | None, dns: list[str] | None) -> list[x509.GeneralName]:
+    if not all(isinstance(names, list | None) for names in (ips, dns)):
         raise ValueError("the IP addresses and the DNS names must be lists")
     return [*map(x509.DNSName, dns or ()), *(x509.IPAddress(ip_address(ip)) for ip in ips or ())]
 
 
 def _extensions(
-    key: Key, hosts: list[x509.GeneralName] | None, ca: x509.Certificate | None
+    key: PrivateKey, hosts: list[x509.GeneralName] | None, ca: x509.Certificate | None
 ) -> list[x509.ExtensionType]:
     unused = ("content_commitment", "data_encipherment", "key_agreement", "crl_sign", "encipher_only", "decipher_only")
     usage = {"digital_signature": True, "key_encipherment": True, "key_cert_sign": hosts is None}
-    of_ca = [one.value for one in ca.extensions if isinstance(one.value, x509.SubjectKeyIdentifier)] if ca else []
+    ca_ids = (
+        [entry.value for entry in ca.extensions if isinstance(entry.value, x509.SubjectKeyIdentifier)] if ca else []
+    )
     return [
         x509.KeyUsage(**usage, **dict.fromkeys(unused, False)),
         x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH]),
         x509.BasicConstraints(ca=hosts is None, path_length=None),
         x509.SubjectKeyIdentifier.from_public_key(key.public_key()),
-        *map(x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier, of_ca),
+        *map(x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier, ca_ids),
         *([x509.SubjectAlternativeName(hosts)] if hosts else []),
     ]
 
 
-def _ca(pair: Any) -> tuple[x509.Certificate, Key]:
+def _read_ca(pair: Any) -> tuple[x509.Certificate, PrivateKey]:
     match pair:
         case {"Cert": str(certificate), "Key": str(key)}:
             return x509.load_pem_x509_certificate(certificate.encode()), _read_key(key)
@@ -141,20 +147,20 @@ def _ca(pair: Any) -> tuple[x509.Certificate, Key]:
 
 
 @lru_cache(128)
-def _rsa_key(p: int, q: int) -> Key:
-    d = rsa.rsa_recover_private_exponent(EXPONENT, p, q)
-    public = rsa.RSAPublicNumbers(EXPONENT, p * q)
+def _rsa_key(p: int, q: int) -> PrivateKey:
+    d = rsa.rsa_recover_private_exponent(RSA_EXPONENT, p, q)
+    public = rsa.RSAPublicNumbers(RSA_EXPONENT, p * q)
     return rsa.RSAPrivateNumbers(p, q, d, d % (p - 1), d % (q - 1), rsa.rsa_crt_iqmp(p, q), public).private_key()
 
 
-def _read_key(pem: str) -> Key:
+def _read_key(pem: str) -> PrivateKey:
     key = serialization.load_pem_private_key(str(pem).encode(), None)
-    if not isinstance(key, Key):
+    if not isinstance(key, PrivateKey):
         raise ValueError("the key must be of the type rsa, ecdsa or ed25519")
     return key
 
 
-def _pem(key: Key) -> str:
+def _to_pem(key: PrivateKey) -> str:
     forms = serialization.PrivateFormat
     form = forms.PKCS8 if isinstance(key, ed25519.Ed25519PrivateKey) else forms.TraditionalOpenSSL
     return key.private_bytes(serialization.Encoding.PEM, form, serialization.NoEncryption()).decode()

@@ -12,29 +12,29 @@ from typing import Any
 from hooks.component.archive import unpack
 from hooks.component.render.documents import is_blank, read_map, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes, as_text, below
-from hooks.component.render.helm.chart_hooks import translated
-from hooks.component.render.helm.dialect import SERVED, Dialect
-from hooks.component.render.helm.engine import Engine
+from hooks.component.render.files import as_bytes, as_text, files_below
+from hooks.component.render.helm.chart_hooks import translate_annotations
+from hooks.component.render.helm.dialect import SERVED_PREFIX, Dialect
+from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.helm.functions import api_versions
-from hooks.component.render.helm.ignore import not_helmignored
-from hooks.component.render.job import Job, Reads
-from hooks.reading.text import as_utf8, decoded, normalized, plain
+from hooks.component.render.helm.ignore import apply_helmignore
+from hooks.component.render.job import RenderContext, RenderJob
+from hooks.reading.text import as_utf8, decode_text, normalize_bytes, normalize_text
 
-CHART = "Chart.yaml"
-DEPTH = 20
+CHART_FILE = "Chart.yaml"
+MAX_SUBCHART_DEPTH = 20
 """Levels of subcharts. An archive can contain itself."""
 
-_VERSION_CHECK = "templates/~operator"
+_VERSION_CHECK_PATH = "templates/~operator"
 """Helm's commands check the version, but its engine does not. It renders the files in reverse order of their names."""
-_CHECK_VERSION = b"""
+_VERSION_CHECK_TEMPLATE = b"""
 {{- $wanted := .Chart.KubeVersion }}{{ $found := .Capabilities.KubeVersion.Version }}
 {{- if and $wanted (not (semverCompare $wanted $found)) }}
 {{- fail (printf "kubeVersion in Chart.yaml is %s, but the cluster has %s" $wanted $found) }}
 {{- end }}"""
-_FIRST = "templates/" + "~/" * 3 * DEPTH + "operator"
+_FIRST_TEMPLATE_PATH = "templates/" + "~/" * 3 * MAX_SUBCHART_DEPTH + "operator"
 """The engine renders the deepest file first, and all subcharts share one `.Release`."""
-_NOTES = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "IsUpgrade" false }}%b
+_NOTES_WRAPPER = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "IsUpgrade" false }}%b
 {{ $_ := set .Release "IsUpgrade" $__was }}"""
 """The notes may refuse values, but not an upgrade as such. Some ask for the passwords, lest Helm generate new ones."""
 _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
@@ -43,51 +43,53 @@ _CRDS = re.compile(r"(charts/[^/]+/)*crds/")
 _DRAFT = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
 
 
-def chart_files(job: Job) -> dict[str, bytes]:
+def chart_files(job: RenderJob) -> dict[str, bytes]:
     """Returns the files that Helm would load, by their path in the chart."""
-    files = below(job.files, job.folder)
-    return files if job.packaged else not_helmignored(files)
+    files = files_below(job.files, job.folder)
+    return files if job.packaged else apply_helmignore(files)
 
 
 def render_chart(
-    job: Job, own: Mapping[str, bytes], values: dict[str, Any], reads: Reads, engine: Engine
+    job: RenderJob, chart: Mapping[str, bytes], values: dict[str, Any], context: RenderContext, engine: HelmEngine
 ) -> list[dict[str, Any]]:
     """Returns the CRDs and the objects of the templates."""
-    served, installs = api_versions(reads), job.release == 1 and job.takeover is None
+    served, installs = api_versions(context), job.release == 1 and job.takeover is None
     options = {
         "name": job.name,
         "namespace": job.namespace,
         "revision": job.release,
         "is_install": installs,
         "is_upgrade": not installs,
-        "kube_version": reads.ask("version")["gitVersion"],
-        "api_versions": [*served, *(SERVED + name for name in served)],
+        "kube_version": context.ask("version")["gitVersion"],
+        "api_versions": [*served, *(SERVED_PREFIX + name for name in served)],
     }
 
     def origin(path: str) -> str | None:
-        return None if path == _VERSION_CHECK else posixpath.join(job.folder, path)
+        return None if path == _VERSION_CHECK_PATH else posixpath.join(job.folder, path)
 
-    dialect = Dialect(job, reads)
-    files = _prepared(own, job.folder, (), dialect)
-    reads.blank = all(is_blank(decoded(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
+    dialect = Dialect(job, context)
+    files = _prepare_chart(chart, job.folder, (), dialect)
+    context.blank = all(is_blank(decode_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
     if job.service:
-        files[_FIRST] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
-    texts = engine.render({**files, _VERSION_CHECK: _CHECK_VERSION}, values, options, dialect, origin)
+        files[_FIRST_TEMPLATE_PATH] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
+    texts = engine.render({**files, _VERSION_CHECK_PATH: _VERSION_CHECK_TEMPLATE}, values, options, dialect, origin)
     outputs = {path: text for path, text in texts.items() if not path.endswith("NOTES.txt")}
-    definitions = {f"the output of {origin(path)}": f"{text}\n" for path, text in outputs.items() if _CRDS.match(path)}
+    crd_texts = {f"the output of {origin(path)}": f"{text}\n" for path, text in outputs.items() if _CRDS.match(path)}
     manifests = {
-        f"the output of {origin(path)}": _trimmed(text) for path, text in outputs.items() if not _CRDS.match(path)
+        f"the output of {origin(path)}": _trim_documents(text)
+        for path, text in outputs.items()
+        if not _CRDS.match(path)
     }
     # Subcharts often bring the same definition, and Helm creates the first.
     first: dict[tuple[str, str], dict[str, Any]] = {}
-    for one in read_objects(definitions):
-        meta = one.get("metadata")
-        first.setdefault((one["kind"], str(meta.get("name") if isinstance(meta, dict) else None)), one)
-    reads.crds = [name for kind, name in first if kind == "CustomResourceDefinition"]
-    return translated([*first.values(), *read_objects(manifests)], job.rollback_hooks)
+    for crd in read_objects(crd_texts):
+        meta = crd.get("metadata")
+        first.setdefault((crd["kind"], str(meta.get("name") if isinstance(meta, dict) else None)), crd)
+    context.crds = [name for kind, name in first if kind == "CustomResourceDefinition"]
+    return translate_annotations([*first.values(), *read_objects(manifests)], job.rollback_hooks)
 
 
-def _trimmed(text: str) -> str:
+def _trim_documents(text: str) -> str:
     """Removes the blanks around separators as Helm does. Empty lines move behind them, so that line numbers stay."""
     first = text.lstrip(whitespace)
     documents = re.split(r"(?m)^---", first)
@@ -103,12 +105,14 @@ def _trimmed(text: str) -> str:
     return "".join(parts)
 
 
-def _prepared(files: Mapping[str, bytes], folder: str, parents: tuple[str, ...], dialect: Dialect) -> dict[str, bytes]:
+def _prepare_chart(
+    files: Mapping[str, bytes], folder: str, parents: tuple[str, ...], dialect: Dialect
+) -> dict[str, bytes]:
     """Returns the files of a chart with rewritten templates, and with all subcharts as folders."""
-    if CHART not in files or len(parents) > DEPTH:
-        raise BadInput(f"{folder} has no {CHART}, or is nested too deeply: remove it from the folder charts")
-    meta = _read(files, folder, CHART) | _read(files, folder, "requirements.yaml")
-    _read(files, folder, "values.yaml")  # the engine's own error does not say which chart it means
+    if CHART_FILE not in files or len(parents) > MAX_SUBCHART_DEPTH:
+        raise BadInput(f"{folder} has no {CHART_FILE}, or is nested too deeply: remove it from the folder charts")
+    meta = _read_yaml(files, folder, CHART_FILE) | _read_yaml(files, folder, "requirements.yaml")
+    _read_yaml(files, folder, "values.yaml")  # the engine's own error does not say which chart it means
     names = (*parents, str(meta.get("name")))  # unlike the name of an archive, these stay in a new version
     prepared = {}
     for path, content in files.items():
@@ -117,31 +121,31 @@ def _prepared(files: Mapping[str, bytes], folder: str, parents: tuple[str, ...],
                 text = dialect.rewrite(
                     "/".join((*names, path)), as_text(as_utf8(content)), posixpath.join(folder, path)
                 )
-                prepared[path] = _NOTES % as_bytes(text) if path == "templates/NOTES.txt" else as_bytes(text)
+                prepared[path] = _NOTES_WRAPPER % as_bytes(text) if path == "templates/NOTES.txt" else as_bytes(text)
         elif path == "values.schema.json" and content.strip():
-            prepared[path] = _local_schema(posixpath.join(folder, path), content)
-        elif path in (CHART, "values.yaml"):
-            prepared[path] = normalized(content)
+            prepared[path] = _without_external_refs(posixpath.join(folder, path), content)
+        elif path in (CHART_FILE, "values.yaml"):
+            prepared[path] = normalize_bytes(content)
         elif not path.startswith("charts/"):
             prepared[path] = content
     present = set()
-    for number, (where, subchart) in enumerate(_subcharts(files, folder).items()):
-        inner = _prepared(subchart, where, names, dialect)
+    for number, (location, subchart) in enumerate(_find_subcharts(files, folder).items()):
+        inner = _prepare_chart(subchart, location, names, dialect)
         prepared |= {f"charts/{number:04}/{path}": content for path, content in inner.items()}
-        present.add(str(_read(subchart, where, CHART).get("name")))
+        present.add(str(_read_yaml(subchart, location, CHART_FILE).get("name")))
     if not parents:
-        _check_installable(meta, present, posixpath.join(folder, CHART))
+        _check_installable(meta, present, posixpath.join(folder, CHART_FILE))
     return prepared
 
 
-def _read(files: Mapping[str, bytes], folder: str, name: str) -> dict[str, Any]:
+def _read_yaml(files: Mapping[str, bytes], folder: str, name: str) -> dict[str, Any]:
     return read_map(posixpath.join(folder, name), files[name]) if name in files else {}
 
 
-def _subcharts(files: Mapping[str, bytes], folder: str) -> dict[str, dict[str, bytes]]:
+def _find_subcharts(files: Mapping[str, bytes], folder: str) -> dict[str, dict[str, bytes]]:
     """Returns the files of each folder and each archive in `charts`, by its path in the source."""
     found: dict[str, dict[str, bytes]] = {}
-    for path, content in below(files, "charts").items():
+    for path, content in files_below(files, "charts").items():
         entry, _, inner = path.partition("/")
         where = posixpath.join(folder, "charts", entry)
         if entry.startswith(("_", ".")):
@@ -160,24 +164,25 @@ def _check_installable(meta: dict[str, Any], present: set[str], file: str) -> No
     if meta.get("type") == "library":
         raise BadInput(f"{file}: a library chart cannot be installed; name a chart that uses it in spec.path")
     declared = meta.get("dependencies")
-    for one in declared if isinstance(declared, list) else ():
-        if isinstance(one, dict) and str(one.get("name")) not in present:
+    for entry in declared if isinstance(declared, list) else ():
+        if isinstance(entry, dict) and str(entry.get("name")) not in present:
             raise BadInput(
-                f'{file}: the dependency "{one.get("name")}" is not in the folder charts: add it with '
+                f'{file}: the dependency "{entry.get("name")}" is not in the folder charts: add it with '
                 "`helm dependency build`, or use a HelmChart of Flux as the source"
             )
 
 
-def _local_schema(path: str, content: bytes) -> bytes:
+def _without_external_refs(path: str, content: bytes) -> bytes:
     """Removes references to other documents, which the engine would read from the network or from this machine."""
 
-    def foreign(key: str, value: Any) -> bool:
+    def is_external(key: str, value: Any) -> bool:
         refers = key in ("$ref", "$dynamicRef", "$recursiveRef", "$schema") and isinstance(value, str)
         return refers and not value.startswith("#") and not _DRAFT.fullmatch(value)
 
     try:
         schema = json.loads(
-            plain(content), object_pairs_hook=lambda pairs: dict(one for one in pairs if not foreign(*one))
+            normalize_text(content),
+            object_pairs_hook=lambda pairs: dict(pair for pair in pairs if not is_external(*pair)),
         )
     except ValueError as error:
         raise BadInput(f"{path} is no valid JSON: {error}") from None

@@ -15,18 +15,20 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.helm.dialect import Dialect
 from hooks.component.render.helm.gateway import Gateway
 
-HELPERS = "templates/_operator"
+HELPERS_PATH = "templates/_operator"
 
-_PLACE = re.compile(r"(?:^|\(|template: )[^\s/:(\"]+/((?:templates|charts)/[^:\n]+):(\d+)(?::\d+)?\)?:?", re.MULTILINE)
-_NOISE = re.compile(r"\A.*(?:executing \".*?\" at <.*?>:|gotpl:\d+(?::\d+)?:)|error calling lookup:", re.DOTALL)
-_DELIBERATE = re.compile(r"execution error at|error calling lookup:")
+_ERROR_LOCATION = re.compile(
+    r"(?:^|\(|template: )[^\s/:(\"]+/((?:templates|charts)/[^:\n]+):(\d+)(?::\d+)?\)?:?", re.MULTILINE
+)
+_ERROR_NOISE = re.compile(r"\A.*(?:executing \".*?\" at <.*?>:|gotpl:\d+(?::\d+)?:)|error calling lookup:", re.DOTALL)
+_DELIBERATE_ERROR = re.compile(r"execution error at|error calling lookup:")
 
 
 class BadTemplate(BadInput):
     """The text does not work as a template. It has not called `fail`, and no function of the operator has refused."""
 
 
-class Engine:
+class HelmEngine:
     def __init__(self, gateway: Gateway) -> None:
         self._gateway = gateway
         kubeconfig = {
@@ -50,13 +52,13 @@ class Engine:
         """
         self._gateway.function = dialect.call
         try:
-            with Chart.load_archive(_packed({**files, HELPERS: dialect.helpers.encode()})) as chart:
+            with Chart.load_archive(_pack_chart({**files, HELPERS_PATH: dialect.helpers.encode()})) as chart:
                 handles = self._config._raw(), chart._raw()  # noqa: SLF001 - `Config.render` takes no capabilities
                 texts = _native.call_string("helm_render_with_config", *handles, *map(json.dumps, (values, options)))
                 crds = {crd["filename"]: crd["data"] for crd in chart.crds}  # rendering removes disabled subcharts
         except HelmError as error:
-            kind = BadInput if _DELIBERATE.search(str(error)) else BadTemplate
-            raise kind(_in_plain_words(str(error), origin)) from None
+            kind = BadInput if _DELIBERATE_ERROR.search(str(error)) else BadTemplate
+            raise kind(_simplify_error(str(error), origin)) from None
         finally:
             self._gateway.function = None
         return {path.partition("/")[2]: text for path, text in (crds | json.loads(texts)).items()}
@@ -69,7 +71,7 @@ def as_yaml(objects: Sequence[Mapping[str, Any]]) -> list[str]:
     template = b"{{range .Values.objects}}{{mustFromJson . | mustToYaml | toJson}}\n{{end}}"
     files = {"Chart.yaml": b"{apiVersion: v2, name: objects, version: 1.0.0}", "templates/lines": template}
     try:
-        with Chart.load_archive(_packed(files)) as chart:
+        with Chart.load_archive(_pack_chart(files)) as chart:
             (lines,) = chart.render({"objects": [json.dumps(obj) for obj in objects]}).values()
     except HelmError:
         raise BadInput("an object cannot be written as YAML: remove its control characters") from None
@@ -77,7 +79,7 @@ def as_yaml(objects: Sequence[Mapping[str, Any]]) -> list[str]:
     return [f"{json.loads(line)}\n" for line in lines.split("\n") if line]
 
 
-def _packed(files: Mapping[str, bytes]) -> bytes:
+def _pack_chart(files: Mapping[str, bytes]) -> bytes:
     archive = io.BytesIO()
     with tarfile.open(fileobj=archive, mode="w:gz", compresslevel=0) as tar:
         for path, content in files.items():
@@ -87,11 +89,11 @@ def _packed(files: Mapping[str, bytes]) -> bytes:
     return archive.getvalue()
 
 
-def _in_plain_words(error: str, origin: Callable[[str], str | None]) -> str:
+def _simplify_error(error: str, origin: Callable[[str], str | None]) -> str:
     """Reduces the engine's stack of calls to the user's innermost and outermost place, and the cause."""
-    found = list(_PLACE.finditer(error))
-    cause = " ".join(_NOISE.sub("", error[found[-1].end() :] if found else error).split())
-    places = [f"{name}, line {one[2]}" for one in found if one[1] != HELPERS and (name := origin(one[1]))]
+    found = list(_ERROR_LOCATION.finditer(error))
+    cause = " ".join(_ERROR_NOISE.sub("", error[found[-1].end() :] if found else error).split())
+    places = [f"{name}, line {match[2]}" for match in found if match[1] != HELPERS_PATH and (name := origin(match[1]))]
     if not places:
         return cause
     return f"{places[-1]}: {cause}" + (f" (called from {places[0]})" if places[0] != places[-1] else "")

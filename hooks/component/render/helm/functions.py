@@ -14,48 +14,51 @@ from textwrap import indent
 from typing import Any
 
 from hooks.component.render.fault import BadInput
-from hooks.component.render.job import HOME, UNAVAILABLE, Reads, group_is_down
+from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, RenderContext, group_down_error
 from hooks.component.render.parser import parse
 from hooks.reading.fault import ParseFault
 
-Table = dict[str, Callable[..., Any]]
-KNOWN = "operatorKnownAPI"
+FunctionTable = dict[str, Callable[..., Any]]
+CHECK_API_FUNCTION = "operatorKnownAPI"
 _GLOB = {"**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")", ",": "|"}
 
 
-def of_charts(reads: Reads) -> Table:
-    return _common(reads) | {"lookup": partial(_helm_lookup, reads), KNOWN: partial(_known, reads)}
+def chart_functions(context: RenderContext) -> FunctionTable:
+    return _common_functions(context) | {
+        "lookup": partial(_helm_lookup, context),
+        CHECK_API_FUNCTION: partial(_check_api, context),
+    }
 
 
-def of_templates(reads: Reads, files: Mapping[str, bytes]) -> Table:
-    return _common(reads) | {
-        "component": lambda: _component(reads.ask("component")),
-        "kubernetesVersion": lambda: _version(reads.ask("version")),
-        "apiResources": partial(all_apis, reads),
+def template_functions(context: RenderContext, files: Mapping[str, bytes]) -> FunctionTable:
+    return _common_functions(context) | {
+        "component": lambda: _go_component(context.ask("component")),
+        "kubernetesVersion": lambda: _go_version(context.ask("version")),
+        "apiResources": partial(read_all_apis, context),
         "listFiles": partial(_list_files, files),
         "existsFile": lambda path: posixpath.normpath(path) in files,
         "readFile": partial(_read_file, files),
         "fromYaml": _from_yaml,
-        "fromYamlArray": partial(_array, _from_yaml),
-        "fromJsonArray": partial(_array, _from_json),
+        "fromYamlArray": partial(_parse_array, _from_yaml),
+        "fromJsonArray": partial(_parse_array, _from_json),
     }
 
 
-def _common(reads: Reads) -> Table:
-    lookup, must, listed = (partial(function, reads) for function in (_lookup, _must_lookup, _lookup_list))
+def _common_functions(context: RenderContext) -> FunctionTable:
+    lookup, must, list_all = (partial(function, context) for function in (_lookup, _must_lookup, _lookup_list))
     return {
-        "lookup": partial(_here, lookup),
-        "mustLookup": partial(_here, must),
-        "lookupList": partial(_here, listed),
-        "localLookup": partial(_home, lookup),
-        "mustLocalLookup": partial(_home, must),
-        "localLookupList": partial(_home, listed),
-        "lookupWithKubeConfig": partial(_there, lookup),
-        "mustLookupWithKubeConfig": partial(_there, must),
-        "lookupListWithKubeConfig": partial(_there, listed),
+        "lookup": partial(_in_target_cluster, lookup),
+        "mustLookup": partial(_in_target_cluster, must),
+        "lookupList": partial(_in_target_cluster, list_all),
+        "localLookup": partial(_in_local_cluster, lookup),
+        "mustLocalLookup": partial(_in_local_cluster, must),
+        "localLookupList": partial(_in_local_cluster, list_all),
+        "lookupWithKubeConfig": partial(_in_remote_cluster, lookup),
+        "mustLookupWithKubeConfig": partial(_in_remote_cluster, must),
+        "lookupListWithKubeConfig": partial(_in_remote_cluster, list_all),
         "mustFromYaml": _from_yaml,
-        "mustFromYamlArray": partial(_array, _from_yaml),
-        "mustFromJsonArray": partial(_array, _from_json),
+        "mustFromYamlArray": partial(_parse_array, _from_yaml),
+        "mustFromJsonArray": partial(_parse_array, _from_json),
         "bitwiseShiftLeft": lambda by, number: _int64(_unsigned(number) << min(_unsigned(by), 64)),
         "bitwiseShiftRight": lambda by, number: _int64(_unsigned(number) >> _unsigned(by)),
         "bitwiseAnd": partial(_bitwise, operator.and_),
@@ -66,104 +69,108 @@ def _common(reads: Reads) -> Table:
     }
 
 
-def _here(read: Callable[..., Any], api_version: str, kind: str, namespace: str, which: str) -> Any:
-    return read(api_version, kind, namespace, which, "")
+def _in_target_cluster(read: Callable[..., Any], api_version: str, kind: str, namespace: str, name: str) -> Any:
+    return read(api_version, kind, namespace, name, "")
 
 
-def _home(read: Callable[..., Any], api_version: str, kind: str, namespace: str, which: str) -> Any:
-    return read(api_version, kind, namespace, which, HOME)
+def _in_local_cluster(read: Callable[..., Any], api_version: str, kind: str, namespace: str, name: str) -> Any:
+    return read(api_version, kind, namespace, name, LOCAL_CLUSTER)
 
 
-def _there(read: Callable[..., Any], api_version: str, kind: str, namespace: str, which: str, kubeconfig: str) -> Any:
+def _in_remote_cluster(
+    read: Callable[..., Any], api_version: str, kind: str, namespace: str, name: str, kubeconfig: str
+) -> Any:
     if not kubeconfig:
         raise BadInput("the kubeconfig is empty")
-    return read(api_version, kind, namespace, which, kubeconfig)
+    return read(api_version, kind, namespace, name, kubeconfig)
 
 
-def _lookup(reads: Reads, *arguments: str) -> Any:
-    return reads.ask("object", *arguments) or {}
+def _lookup(context: RenderContext, *arguments: str) -> Any:
+    return context.ask("object", *arguments) or {}
 
 
-def _must_lookup(reads: Reads, api_version: str, kind: str, namespace: str, name: str, kubeconfig: str) -> Any:
-    found = reads.ask("object", api_version, kind, namespace, name, kubeconfig)
+def _must_lookup(
+    context: RenderContext, api_version: str, kind: str, namespace: str, name: str, kubeconfig: str
+) -> Any:
+    found = context.ask("object", api_version, kind, namespace, name, kubeconfig)
     if not found:
         raise BadInput(f"{kind} {posixpath.join(namespace, name)} does not exist")
     return found
 
 
-def _lookup_list(reads: Reads, *arguments: str) -> Any:
-    return reads.ask("list", *arguments)
+def _lookup_list(context: RenderContext, *arguments: str) -> Any:
+    return context.ask("list", *arguments)
 
 
-def _helm_lookup(reads: Reads, api_version: str, kind: str, namespace: str, name: str) -> Any:
+def _helm_lookup(context: RenderContext, api_version: str, kind: str, namespace: str, name: str) -> Any:
     """Returns a list for an empty name, and nothing for an unknown kind of a known API, as Helm does."""
-    served = api_versions(reads)
-    if api_version in served and _known(reads, f"{api_version}/{kind}") not in served:
+    served = api_versions(context)
+    if api_version in served and _check_api(context, f"{api_version}/{kind}") not in served:
         return {}
     if name:
-        return _lookup(reads, api_version, kind, namespace, name, "")
-    items = _lookup_list(reads, api_version, kind, namespace, "", "")
+        return _lookup(context, api_version, kind, namespace, name, "")
+    items = _lookup_list(context, api_version, kind, namespace, "", "")
     return {"apiVersion": api_version, "kind": f"{kind}List", "items": items}
 
 
-def api_versions(reads: Reads) -> list[str]:
+def api_versions(context: RenderContext) -> list[str]:
     """Returns what the cluster serves, in the forms `apps/v1` and `apps/v1/Deployment`."""
-    groups = _served(reads)
-    kinds = [f"{group['GroupVersion']}/{one['Kind']}" for group in groups for one in group["APIResources"]]
+    groups = _served_groups(context)
+    kinds = [f"{group['GroupVersion']}/{kind['Kind']}" for group in groups for kind in group["APIResources"]]
     return [*(group["GroupVersion"] for group in groups), *kinds]
 
 
-def _served(reads: Reads) -> list[Any]:
-    return [group for group in reads.ask("resources") if UNAVAILABLE not in group]
+def _served_groups(context: RenderContext) -> list[Any]:
+    return [group for group in context.ask("resources") if UNAVAILABLE not in group]
 
 
-def unavailable(reads: Reads) -> list[str]:
-    return [group[UNAVAILABLE] for group in reads.ask("resources") if UNAVAILABLE in group]
+def unavailable_groups(context: RenderContext) -> list[str]:
+    return [group[UNAVAILABLE] for group in context.ask("resources") if UNAVAILABLE in group]
 
 
-def all_apis(reads: Reads) -> list[Any]:
+def read_all_apis(context: RenderContext) -> list[Any]:
     """Returns the whole list. Nobody can tell which of its entries a template looks for, so the hooks are warned."""
-    reads.unavailable = unavailable(reads)
-    return _served(reads)
+    context.unavailable = unavailable_groups(context)
+    return _served_groups(context)
 
 
-def _known(reads: Reads, api: str) -> str:
+def _check_api(context: RenderContext, api: str) -> str:
     """Returns its argument if the cluster can say whether it serves this API version or kind."""
     group = api.partition("/")[0]
-    if group in unavailable(reads) and api not in api_versions(reads):
-        raise group_is_down(group)
+    if group in unavailable_groups(context) and api not in api_versions(context):
+        raise group_down_error(group)
     return api
 
 
-def _version(info: dict[str, Any]) -> Any:
-    return {**_go_names(info), "String": info["gitVersion"]}
+def _go_version(info: dict[str, Any]) -> Any:
+    return {**_to_go_names(info), "String": info["gitVersion"]}
 
 
-def _component(raw: dict[str, Any]) -> Any:
+def _go_component(raw: dict[str, Any]) -> Any:
     """Returns the Component with the field names of its Go type, which embeds the metadata."""
-    named = _go_names(raw)
-    meta = named.pop("Metadata")
-    return {**named, **meta, "ObjectMeta": meta}
+    fields = _to_go_names(raw)
+    meta = fields.pop("Metadata")
+    return {**fields, **meta, "ObjectMeta": meta}
 
 
-def _go_names(value: Any) -> Any:
+def _to_go_names(value: Any) -> Any:
     if isinstance(value, list):
-        return [_go_names(item) for item in value]
+        return [_to_go_names(item) for item in value]
     if not isinstance(value, dict):
         return value
     special, maps = {"uid": "UID", "apiVersion": "APIVersion"}, ("labels", "annotations", "values", "substitute")
     return {
-        special.get(key, key[:1].upper() + key[1:]): item if key in maps else _go_names(item)
+        special.get(key, key[:1].upper() + key[1:]): item if key in maps else _to_go_names(item)
         for key, item in value.items()
     }
 
 
 def _list_files(files: Mapping[str, bytes], pattern: str) -> list[str]:
-    def translated(part: str) -> str:
+    def to_regex(part: str) -> str:
         return part.replace("[!", "[^") if part.startswith("[") else _GLOB.get(part, re.escape(part[-1]))
 
     try:
-        wanted = re.compile("".join(map(translated, re.findall(r"\*\*|\[[^\]]+\]|\\?.", pattern))))
+        wanted = re.compile("".join(map(to_regex, re.findall(r"\*\*|\[[^\]]+\]|\\?.", pattern))))
     except re.error:
         raise BadInput(f'"{pattern}" is no valid pattern') from None
     return sorted(filter(wanted.fullmatch, files))
@@ -194,7 +201,7 @@ def _with_floats(value: Any) -> Any:
     return _from_json(json.dumps(value))
 
 
-def _array(read: Callable[[str], Any], text: str) -> Any:
+def _parse_array(read: Callable[[str], Any], text: str) -> Any:
     found = read(text)
     if not isinstance(found, list | None):
         raise BadInput("the text is no list")

@@ -19,7 +19,7 @@ from hooks.component.render.fault import BadInput
 
 CALL = ' | mustToJson | b64enc | replace "/" "_" | lookup "v1" "Call" "" | dig "result" ""'
 """Template code that turns a list, the name of a function and its arguments, into the result."""
-_KINDS = {"kind": "APIResourceList", "groupVersion": "v1", "resources": [{"name": "calls", "kind": "Call"}]}
+_DISCOVERY = {"kind": "APIResourceList", "groupVersion": "v1", "resources": [{"name": "calls", "kind": "Call"}]}
 
 
 class Gateway:
@@ -55,7 +55,7 @@ class Gateway:
 
     def _respond(self, path: bytes) -> tuple[int, dict[str, Any]]:
         if not path:
-            return 200, _KINDS
+            return 200, _DISCOVERY
         assert self.function is not None, "only a running render calls functions"
         try:
             result = self.function(*json.loads(urlsafe_b64decode(path.removeprefix(b"/calls/"))))

@@ -8,11 +8,11 @@ from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
-from hooks.component.render.files import not_ignored
-from hooks.reading.text import BOM, decoded
+from hooks.component.render.files import apply_ignore_file
+from hooks.reading.text import BOM, decode_text
 
-FILE = ".helmignore"
-_PART = re.compile(r"\[(\^?)((?:(?:\\.|[^\\\]-])(?:-(?:\\.|[^\\\]-]))?)+)\]|\\.|.", re.DOTALL)
+HELMIGNORE = ".helmignore"
+_PATTERN_ELEMENT = re.compile(r"\[(\^?)((?:(?:\\.|[^\\\]-])(?:-(?:\\.|[^\\\]-]))?)+)\]|\\.|.", re.DOTALL)
 """One element of a pattern of Go's `filepath.Match`."""
 
 
@@ -28,39 +28,39 @@ class _Rule(NamedTuple):
         return bool(matches and (is_folder or not self.only_folders)) != self.negated
 
 
-def not_helmignored(files: Mapping[str, bytes]) -> dict[str, bytes]:
+def apply_helmignore(files: Mapping[str, bytes]) -> dict[str, bytes]:
     """Returns the files that Helm loads from the folder of a chart. The file of a subchart has no effect.
 
     Where Helm could not load the chart at all, the author has meant the rules of `.gitignore`.
     """
-    lines = map(str.strip, decoded(files.get(FILE, b"")).removeprefix(BOM).split("\n"))
+    lines = map(str.strip, decode_text(files.get(HELMIGNORE, b"")).removeprefix(BOM).split("\n"))
     try:
-        rules = [_rule(line) for line in lines if line and not line.startswith("#")]
+        rules = [_parse_rule(line) for line in lines if line and not line.startswith("#")]
     except (ValueError, re.error):
-        return not_ignored(files, FILE, trim=True)
+        return apply_ignore_file(files, HELMIGNORE, trim=True)
 
     @cache
-    def ignored(path: str, is_folder: bool) -> bool:
-        above = posixpath.dirname(path)
-        return any(rule.ignores(path, is_folder) for rule in rules) or (bool(above) and ignored(above, True))
+    def is_ignored(path: str, is_folder: bool) -> bool:
+        parent = posixpath.dirname(path)
+        return any(rule.ignores(path, is_folder) for rule in rules) or (bool(parent) and is_ignored(parent, True))
 
-    if ignored("Chart.yaml", False):
-        return not_ignored(files, FILE, trim=True)
-    return {path: content for path, content in files.items() if not ignored(path, False)}
+    if is_ignored("Chart.yaml", False):
+        return apply_ignore_file(files, HELMIGNORE, trim=True)
+    return {path: content for path, content in files.items() if not is_ignored(path, False)}
 
 
-def _rule(line: str) -> _Rule:
+def _parse_rule(line: str) -> _Rule:
     if "**" in line:
         raise ValueError(line)
     text = line.removeprefix("!").removesuffix("/")
-    pattern = re.compile("".join(map(_translated, _PART.finditer(text.removeprefix("/")))))
+    pattern = re.compile("".join(map(_to_regex, _PATTERN_ELEMENT.finditer(text.removeprefix("/")))))
     return _Rule(pattern, line.startswith("!"), line.endswith("/"), "/" in text)
 
 
-def _translated(part: re.Match[str]) -> str:
+def _to_regex(part: re.Match[str]) -> str:
     if part[2]:
         members = re.findall(r"\\.|.", part[2])
-        return f"[{part[1]}{''.join(one if one == '-' else re.escape(one[-1]) for one in members)}]"
+        return f"[{part[1]}{''.join(char if char == '-' else re.escape(char[-1]) for char in members)}]"
     if part[0] in ("[", "\\"):
         raise ValueError(part.string)
     return {"*": "[^/]*", "?": "[^/]"}.get(part[0], re.escape(part[0][-1]))

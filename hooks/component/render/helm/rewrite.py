@@ -14,12 +14,12 @@ DELIMITERS = ("{{", "}}")
 _SPACE = r"[ \t\r\n]"
 _WORD = r""""(?:[^"\\\n]|\\.)*+"|`[^`]*`|'(?:[^'\\\n]|\\.)*+'|[\w.$]+|."""
 _KEYWORDS = frozenset({"if", "else", "range", "with"})
-_NAMING = frozenset({"template", "block"})
+_NAMING_KEYWORDS = frozenset({"template", "block"})
 """Keywords whose pipeline begins after the name of a template."""
-_COSTLY = re.compile("range|include|template|block|tpl|repeat|until|seq|n?indent|print|cat|rand|gen")
+_SLOW_CALLS = re.compile("range|include|template|block|tpl|repeat|until|seq|n?indent|print|cat|rand|gen")
 
 
-class Form(NamedTuple):
+class Replacement(NamedTuple):
     """What replaces the name of a function, and what follows its arguments."""
 
     head: str
@@ -28,12 +28,15 @@ class Form(NamedTuple):
     """Follows the tail if the name is the whole action: it replaces the method String of a Go type."""
 
 
-Forms = Callable[[str], Form | None]
+FindReplacement = Callable[[str], Replacement | None]
 """Returns the form for the name of a function, or for a method such as `.Files.Get`; None if the call stays."""
 
 
 def rewrite(
-    text: str, forms: Forms, delimiters: tuple[str, str] = DELIMITERS, trace: Callable[[int], str] | None = None
+    text: str,
+    find_replacement: FindReplacement,
+    delimiters: tuple[str, str] = DELIMITERS,
+    trace: Callable[[int], str] | None = None,
 ) -> str:
     """Returns the template with the usual delimiters and the new calls. The engine reports errors of syntax.
 
@@ -41,60 +44,60 @@ def rewrite(
     """
     left, right = map(re.escape, delimiters)
     opening = re.compile(rf"{left}((?:-{_SPACE})?(?:/\*.*?(?:\*/|\Z))?)", re.DOTALL)
-    word = re.compile(rf"(?P<trim>{_SPACE}-|){right}|{_WORD}", re.DOTALL)
-    parts, at = [], 0
+    token_pattern = re.compile(rf"(?P<trim>{_SPACE}-|){right}|{_WORD}", re.DOTALL)
+    parts, position = [], 0
     blocks: list[str] = []
-    while start := opening.search(text, at):
-        parts += [_literal(text[at : start.start()]), "{{", start[1]]
-        words, at, end = [], start.end(), ""
-        for found in word.finditer(text, at):
-            at = found.end()
+    while start := opening.search(text, position):
+        parts += [_escape_literal(text[position : start.start()]), "{{", start[1]]
+        tokens, position, end = [], start.end(), ""
+        for found in token_pattern.finditer(text, position):
+            position = found.end()
             if found["trim"] is not None:
                 end = found["trim"] + "}}"
                 break
-            words.append(found[0])
-        if trace and _worth_tracing([one for one in words if not one.isspace()], blocks):
+            tokens.append(found[0])
+        if trace and _should_trace([token for token in tokens if not token.isspace()], blocks):
             parts += [trace(text.count("\n", 0, start.start()) + 1), "}}{{"]
-        parts += [_action(words, forms), end]
-    return "".join([*parts, _literal(text[at:])])
+        parts += [_rewrite_action(tokens, find_replacement), end]
+    return "".join([*parts, _escape_literal(text[position:])])
 
 
-def _worth_tracing(words: list[str], blocks: list[str]) -> bool:
+def _should_trace(tokens: list[str], blocks: list[str]) -> bool:
     """Judges an action, and keeps the list of open blocks up to date."""
-    first, repeated = "".join(words[:1]), any(block not in ("if", "with") for block in blocks)
+    first, repeated = "".join(tokens[:1]), any(block not in ("if", "with") for block in blocks)
     if first == "end":
         del blocks[-1:]
     elif first in ("if", "with", "range", "define", "block"):
         blocks.append(first)
-    return not repeated and first != "else" and any(map(_COSTLY.match, words))
+    return not repeated and first != "else" and any(map(_SLOW_CALLS.match, tokens))
 
 
-def _literal(text: str) -> str:
+def _escape_literal(text: str) -> str:
     """Quotes the braces that would open an action."""
     return re.sub(r"\{(?=\{|\Z)", '{{"{"}}', text)
 
 
-def _action(words: list[str], forms: Forms) -> str:
+def _rewrite_action(tokens: list[str], find_replacement: FindReplacement) -> str:
     """Rewrites what stands between two delimiters."""
     parts = []
     tails = [""]  # of the open command at each level of parentheses
     begins, previous = True, ""  # whether the next word is the first of a command
-    for word in words:
-        written = word
-        if word == "(":
+    for token in tokens:
+        written = token
+        if token == "(":
             tails.append("")
-        elif word in ("|", ")"):
-            written, tails[-1] = tails[-1] + word, ""
-            if word == ")" and len(tails) > 1:
+        elif token in ("|", ")"):
+            written, tails[-1] = tails[-1] + token, ""
+            if token == ")" and len(tails) > 1:
                 tails.pop()
-        elif begins and (form := forms(word)):
-            written, tails[-1] = form.head, form.tail + form.printed * ("".join(words).strip() == word)
-        elif word[0].isalpha():  # a call without arguments, such as `printf "%s" name` or `component.Name`
-            name, dot, fields = word.partition(".")
-            if form := forms(name):
-                written = f"({form.head}{form.tail}){dot}{fields}"
+        elif begins and (new := find_replacement(token)):
+            written, tails[-1] = new.head, new.tail + new.printed * ("".join(tokens).strip() == token)
+        elif token[0].isalpha():  # a call without arguments, such as `printf "%s" name` or `component.Name`
+            name, dot, fields = token.partition(".")
+            if new := find_replacement(name):
+                written = f"({new.head}{new.tail}){dot}{fields}"
         parts.append(written)
-        if not word.isspace():
-            begins = word in ("(", "|", "=") or word in _KEYWORDS or previous in _NAMING
-            previous = word
+        if not token.isspace():
+            begins = token in ("(", "|", "=") or token in _KEYWORDS or previous in _NAMING_KEYWORDS
+            previous = token
     return "".join([*parts, tails[-1]])

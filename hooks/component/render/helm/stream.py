@@ -7,12 +7,12 @@ from hashlib import shake_256
 from itertools import compress, count
 from math import isqrt
 
-EXPONENT = 65537
-_WINDOW = 8192
-_SIEVE = 2**18
+RSA_EXPONENT = 65537
+_WINDOW_SIZE = 8192
+_SIEVE_LIMIT = 2**18
 
 
-class Stream:
+class RandomStream:
     def __init__(self, seed: bytes) -> None:
         self._seed = seed
         self._reads = count()
@@ -22,32 +22,32 @@ class Stream:
             raise ValueError("the length must not be negative")
         return shake_256(self._seed + next(self._reads).to_bytes(8)).digest(length)
 
-    def below(self, limit: int) -> int:
+    def int_below(self, limit: int) -> int:
         """Returns a number from 0 up to the limit. With 128 more bits than needed, the bias is negligible."""
         return int.from_bytes(self.read(limit.bit_length() // 8 + 17)) % limit
 
     def prime(self, bits: int) -> int:
         """Returns a prime for an RSA key of twice as many bits. OpenSSL cannot generate one from a seed."""
-        return _next_prime(self.below(2**bits) | 3 << (bits - 2))
+        return _next_prime(self.int_below(2**bits) | 3 << (bits - 2))
 
 
 @lru_cache(256)
 def _next_prime(start: int) -> int:
     """One Fermat test is enough for a random number of this size. OpenSSL checks the finished key again."""
     while True:
-        open_ = bytearray([1]) * _WINDOW
+        candidates = bytearray([1]) * _WINDOW_SIZE
         for small in _small_primes():
             first = -start % small
-            open_[first::small] = bytes(len(range(first, _WINDOW, small)))
-        for number in compress(count(start), open_):
-            if number % EXPONENT != 1 and pow(2, number - 1, number) == 1:
+            candidates[first::small] = bytes(len(range(first, _WINDOW_SIZE, small)))
+        for number in compress(count(start), candidates):
+            if number % RSA_EXPONENT != 1 and pow(2, number - 1, number) == 1:
                 return number
-        start += _WINDOW
+        start += _WINDOW_SIZE
 
 
 @cache
 def _small_primes() -> tuple[int, ...]:
-    prime = bytearray([0, 0]) + bytearray([1]) * (_SIEVE - 2)
-    for number in range(2, isqrt(_SIEVE)):
-        prime[number * number :: number] = bytes(len(range(number * number, _SIEVE, number)))
+    prime = bytearray([0, 0]) + bytearray([1]) * (_SIEVE_LIMIT - 2)
+    for number in range(2, isqrt(_SIEVE_LIMIT)):
+        prime[number * number :: number] = bytes(len(range(number * number, _SIEVE_LIMIT, number)))
     return tuple(compress(count(), prime))

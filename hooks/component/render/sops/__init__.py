@@ -13,22 +13,25 @@ _MARKER = b"ENC[AES256_GCM,data:"
 
 class Keyring(NamedTuple):
     keys: Mapping[str, bytes]
-    opened: list[str]
+    plaintexts: list[str]
     """Gets each value that the keys have decrypted."""
 
 
-def decrypt(files: Mapping[str, bytes], keys: Mapping[str, bytes], opened: list[str] | None = None) -> dict[str, bytes]:
+def decrypt(
+    files: Mapping[str, bytes], keys: Mapping[str, bytes], plaintexts: list[str] | None = None
+) -> dict[str, bytes]:
     """Returns all files, SOPS documents as plain text. `keys` is the data of the Secret. Raises BadInput."""
-    ring = Keyring(keys, [] if opened is None else opened)
+    ring = Keyring(keys, [] if plaintexts is None else plaintexts)
     return {
-        name: _plain(name, content, ring) if _MARKER in as_utf8(content) else content for name, content in files.items()
+        name: _decrypt_file(name, content, ring) if _MARKER in as_utf8(content) else content
+        for name, content in files.items()
     }
 
 
-def _plain(name: str, content: bytes, keys: Keyring) -> bytes:
+def _decrypt_file(name: str, content: bytes, keys: Keyring) -> bytes:
     from hooks.component.render.sops import formats  # noqa: PLC0415 - most workers never need its large libraries
 
     try:
-        return formats.decrypted(name, content, keys)
+        return formats.decrypt_document(name, content, keys)
     except BadInput as fault:
         raise BadInput(f"{name}: {fault}") from None

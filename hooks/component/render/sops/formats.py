@@ -11,8 +11,8 @@ from typing import Any
 
 from hooks.component.render.fault import BadInput
 from hooks.component.render.sops import Keyring, yaml_files
-from hooks.component.render.sops.cipher import Cipher, Comment, Path, is_metadata, raw
-from hooks.reading.text import BOM, decoded
+from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, is_metadata, to_bytes
+from hooks.reading.text import BOM, decode_text
 
 _INI_ENTRY = re.compile(
     r"""\s*(?: [;\#][ ]*(?P<comment>.*)
@@ -22,30 +22,30 @@ _INI_ENTRY = re.compile(
 )
 
 
-def decrypted(name: str, content: bytes, keys: Keyring) -> bytes:
+def decrypt_document(name: str, content: bytes, keys: Keyring) -> bytes:
     """Returns the plain content, or the same content if it is no SOPS document."""
-    text = decoded(content).removeprefix(BOM).replace("\r\n", "\n")
-    for read, suffixes, sign in (
-        (_json, (".json",), r'(?s)\A\s*\{.*"sops"\s*:'),
-        (yaml_files.decrypted, (".yaml", ".yml"), r"(?m)^sops:"),
-        (_ini, (".ini",), r"(?m)^\[sops\]$"),
-        (_dotenv, (".env",), r"(?m)^sops_(mac|lastmodified)="),
+    text = decode_text(content).removeprefix(BOM).replace("\r\n", "\n")
+    for read, suffixes, marker in (
+        (_decrypt_json, (".json",), r'(?s)\A\s*\{.*"sops"\s*:'),
+        (yaml_files.decrypt_yaml, (".yaml", ".yml"), r"(?m)^sops:"),
+        (_decrypt_ini, (".ini",), r"(?m)^\[sops\]$"),
+        (_decrypt_dotenv, (".env",), r"(?m)^sops_(mac|lastmodified)="),
     ):
         try:
-            if re.search(sign, text) and (plain := read(text, keys)) is not None:
-                return raw(plain)
+            if re.search(marker, text) and (plain := read(text, keys)) is not None:
+                return to_bytes(plain)
         except (ValueError, RecursionError):
             if name.endswith(suffixes):  # any other file may be a page that shows an example
                 raise BadInput("the SOPS document is malformed; restore it, and edit it only with sops") from None
     return content
 
 
-def _json(text: str, keys: Keyring) -> str | None:
+def _decrypt_json(text: str, keys: Keyring) -> str | None:
     tree = json.loads(text)
     if not is_metadata(tree.get("sops")):
         return None
-    with Cipher(tree.pop("sops"), keys) as cipher:
-        plain = _tree(tree, (), cipher)
+    with DocumentCipher(tree.pop("sops"), keys) as cipher:
+        plain = _decrypt_tree(tree, (), cipher)
     if list(plain) == ["data"] and isinstance(plain["data"], str):
         return plain["data"]
     written = json.dumps(plain, indent=2, ensure_ascii=False)
@@ -53,49 +53,51 @@ def _json(text: str, keys: Keyring) -> str | None:
     return re.sub("[\x7f-\x9f\u2028\u2029]", lambda found: f"\\u{ord(found[0]):04x}", written) + "\n"
 
 
-def _tree(value: Any, path: Path, cipher: Cipher) -> Any:
+def _decrypt_tree(value: Any, path: KeyPath, cipher: DocumentCipher) -> Any:
     if isinstance(value, dict):
-        return {key: _tree(item, (*path, key), cipher) for key, item in value.items()}
+        return {key: _decrypt_tree(item, (*path, key), cipher) for key, item in value.items()}
     if isinstance(value, list):
-        items = (_tree(item, path, cipher) for item in value)
+        items = (_decrypt_tree(item, path, cipher) for item in value)
         return [item for item in items if not isinstance(item, Comment)]
-    return cipher.value(value, path)
+    return cipher.decrypt_value(value, path)
 
 
-def _dotenv(text: str, keys: Keyring) -> str:
+def _decrypt_dotenv(text: str, keys: Keyring) -> str:
     lines = [line for line in text.split("\n") if line]
     fields = dict(line.split("=", 1) for line in lines if not line.startswith("#"))
     metadata = {key.removeprefix("sops_"): value for key, value in fields.items() if key.startswith("sops_")}
     plain = []
-    with Cipher(metadata, keys) as cipher:
+    with DocumentCipher(metadata, keys) as cipher:
         for line in lines:
             if line.startswith("#"):
-                plain.append("#" + cipher.comment(line[1:], [()]))
+                plain.append("#" + cipher.decrypt_comment(line[1:], [()]))
             elif not line.startswith("sops_"):
                 key, stored = line.split("=", 1)
-                value = cipher.value(stored.replace("\\n", "\n"), (key,))
+                value = cipher.decrypt_value(stored.replace("\\n", "\n"), (key,))
                 plain.append(f"{key}={value}")
     return "".join(line.replace("\n", "\\n") + "\n" for line in plain)
 
 
-def _ini(text: str, keys: Keyring) -> str | None:
+def _decrypt_ini(text: str, keys: Keyring) -> str | None:
     entries = _ini_entries(text.rstrip() + "\n")
-    metadata = {_bare(entry["key"]): _bare(entry["value"]) for at, entry in entries if at == "sops" and entry["key"]}
+    metadata = {
+        _unquote(entry["key"]): _unquote(entry["value"]) for name, entry in entries if name == "sops" and entry["key"]
+    }
     if not is_metadata(metadata):
         return None
     sections = {(section,) for section, _ in entries}
     plain = []
-    with Cipher(metadata, keys) as cipher:
+    with DocumentCipher(metadata, keys) as cipher:
         for section, entry in entries:
             if section == "sops":
                 continue
             line = entry[0]
             if entry["comment"]:
-                comment = re.sub(r"\n(?![;#])", "\n; ", cipher.comment(entry["comment"], sections))
+                comment = re.sub(r"\n(?![;#])", "\n; ", cipher.decrypt_comment(entry["comment"], sections))
                 line = line.removesuffix(entry["comment"] + "\n") + comment + "\n"
             elif entry["key"]:
-                value = cipher.value(_bare(entry["value"]), (section, _bare(entry["key"])))
-                line = line.removesuffix(entry["value"] + "\n") + _ini_quoted(str(value)) + "\n"
+                value = cipher.decrypt_value(_unquote(entry["value"]), (section, _unquote(entry["key"])))
+                line = line.removesuffix(entry["value"] + "\n") + _quote_ini(str(value)) + "\n"
             plain.append(line)
     return "".join(plain)
 
@@ -112,12 +114,12 @@ def _ini_entries(text: str) -> list[tuple[str, re.Match[str]]]:
     return entries
 
 
-def _bare(text: str) -> str:
+def _unquote(text: str) -> str:
     quoted = re.fullmatch(r'(?s)("""|`|"(?=[^"]*"\Z))(.*)\1', text.strip())
     return quoted[2] if quoted else text.strip()
 
 
-def _ini_quoted(value: str) -> str:
+def _quote_ini(value: str) -> str:
     if "\n" in value or "`" in value:
         return f'"""{value}"""'
     if "#" in value or ";" in value:

@@ -11,51 +11,53 @@ import pysequoia
 from pysequoia.packet import PacketPile, Tag
 
 from hooks.component.render.fault import BadInput
-from hooks.reading.text import normalized
+from hooks.reading.text import normalize_bytes
 
-_COPY = re.compile(r"(key_groups__list_\d+__map_|)(\w+?)__list_\d+__map_enc")
+_ENCRYPTED_KEY_FIELD = re.compile(r"(key_groups__list_\d+__map_|)(\w+?)__list_\d+__map_enc")
 _PGP_KEY = re.compile(rb"-{5}BEGIN PGP PRIVATE KEY BLOCK-{5}.*?-{5}END PGP PRIVATE KEY BLOCK-{5}", re.DOTALL)
-_SECRET = "the Secret of spec.decryption.secretRef"  # noqa: S105 - words of a message
+_SECRET_LABEL = "the Secret of spec.decryption.secretRef"  # noqa: S105 - words of a message
 
 
-def data_key(metadata: Mapping[str, str], keys: Mapping[str, bytes]) -> bytes:
+def decrypt_data_key(metadata: Mapping[str, str], keys: Mapping[str, bytes]) -> bytes:
     """Returns the key of the values. The metadata have a copy for each recipient, or a share for each key group."""
     groups: dict[str, bytes | None] = {}
-    for field, sealed in metadata.items():
-        if (copy := _COPY.fullmatch(field)) and not groups.get(copy[1]):
-            groups[copy[1]] = _opened(copy[2], sealed.encode(), keys)
+    for field, encrypted in metadata.items():
+        if (copy := _ENCRYPTED_KEY_FIELD.fullmatch(field)) and not groups.get(copy[1]):
+            groups[copy[1]] = _try_keys(copy[2], encrypted.encode(), keys)
     shares = [share for share in groups.values() if share]
     if not shares:
-        raise BadInput(_no_key(metadata))
+        raise BadInput(_no_key_message(metadata))
     if len(groups) == 1:
         return shares[0]
     needed = int(metadata.get("shamir_threshold", 0)) or len(groups)
     if len(shares) < needed:
-        raise BadInput(f"the file needs keys of {needed} key groups, but {_SECRET} has {len(shares)}; add the others")
-    return _combined(shares)
+        raise BadInput(
+            f"the file needs keys of {needed} key groups, but {_SECRET_LABEL} has {len(shares)}; add the others"
+        )
+    return _combine_shares(shares)
 
 
-def _no_key(metadata: Mapping[str, str]) -> str:
+def _no_key_message(metadata: Mapping[str, str]) -> str:
     recipients = [text[:70] for field, text in metadata.items() if field.endswith(("__map_recipient", "__map_fp"))]
     if not recipients:
         return "the file has no age or PGP recipient, and other key services are not supported; add one with sops"
     return (
-        f"no key in {_SECRET} decrypts the file; add the private key of {' or '.join(recipients[:3])},"
+        f"no key in {_SECRET_LABEL} decrypts the file; add the private key of {' or '.join(recipients[:3])},"
         " not expired and without a passphrase, under a name that ends in .agekey (age) or .asc (PGP)"
     )
 
 
-def _opened(service: str, sealed: bytes, keys: Mapping[str, bytes]) -> bytes | None:
+def _try_keys(service: str, encrypted: bytes, keys: Mapping[str, bytes]) -> bytes | None:
     """Tries each key. An unusable one is skipped: another may fit, and the libraries' errors may quote it."""
     for name, content in keys.items():
         if service == "age" and name.endswith(".agekey"):
-            for line in re.findall(rb"(?m)^[ \t]*(AGE-SECRET-KEY-\w+)", normalized(content)):
+            for line in re.findall(rb"(?m)^[ \t]*(AGE-SECRET-KEY-\w+)", normalize_bytes(content)):
                 with suppress(pyrage.IdentityError, pyrage.DecryptError, OSError):
-                    return bytes(pyrage.decrypt(sealed, [pyrage.x25519.Identity.from_str(line.decode())]))
+                    return bytes(pyrage.decrypt(encrypted, [pyrage.x25519.Identity.from_str(line.decode())]))
         if service == "pgp" and name.endswith(".asc"):
-            for key in _pgp_keys(normalized(content)):
+            for key in _pgp_keys(normalize_bytes(content)):
                 with suppress(BaseException):  # a damaged message causes a Rust panic, which is no Exception
-                    return pysequoia.decrypt(sealed, key.decryptor()).bytes
+                    return pysequoia.decrypt(encrypted, key.decryptor()).bytes
     return None
 
 
@@ -75,19 +77,19 @@ def _subkeys(key: pysequoia.Tsk) -> Iterator[pysequoia.Tsk]:
             yield pysequoia.Tsk.from_packets([private if part.key_id == private.key_id else part for part in public])
 
 
-def _combined(shares: list[bytes]) -> bytes:
+def _combine_shares(shares: list[bytes]) -> bytes:
     """Interpolates Shamir's shares at zero. The last byte of a share is its x."""
     key = bytes(len(shares[0]) - 1)
     for *values, x in shares:
         weight = 1
         for other in {share[-1] for share in shares} - {x}:
-            quotient = next(number for number in range(256) if _times(number, x ^ other) == other)
-            weight = _times(weight, quotient)
-        key = bytes(byte ^ _times(value, weight) for byte, value in zip(key, values, strict=True))
+            quotient = next(number for number in range(256) if _gf_multiply(number, x ^ other) == other)
+            weight = _gf_multiply(weight, quotient)
+        key = bytes(byte ^ _gf_multiply(value, weight) for byte, value in zip(key, values, strict=True))
     return key
 
 
-def _times(left: int, right: int) -> int:
+def _gf_multiply(left: int, right: int) -> int:
     """Multiplies in the field of 256 elements that AES uses."""
     product = 0
     for bit in range(8):

@@ -15,32 +15,32 @@ from hooks.component.render.fault import BadInput
 _CIPHERTEXT = re.compile(r"ENC\[AES256_GCM,data:[\w+/=]*+(?:,iv:[\w+/=]{40}|[,iv:]*[\w+/=]*\s*\Z)|\AENC\[A[\w,]*\Z")
 """A value, also one that is cut off. An example with dots in place of the data does not match."""
 _MAC = re.compile(r"(?:\b|sops_)mac\W{1,8}ENC\[AES256_GCM,")
-_BASE64 = ("data", "binaryData")
-_CARRIERS = ("Blueprint", "BlueprintVersion", "Component")
+_BASE64_FIELDS = ("data", "binaryData")
+_PASS_THROUGH_KINDS = ("Blueprint", "BlueprintVersion", "Component")
 """They pass files and values on to a render, which checks them."""
 
 
-def check_objects(objects: Sequence[dict[str, Any]], decrypts: bool) -> None:
+def check_objects_decrypted(objects: Sequence[dict[str, Any]], decrypts: bool) -> None:
     """Raises BadInput. An object such as a SopsSecret, and a whole encrypted file in a value, are for other tools."""
     for item in objects:
         group = str(item.get("apiVersion")).rpartition("/")[0]
-        if group == GROUP and item.get("kind") in _CARRIERS:
+        if group == GROUP and item.get("kind") in _PASS_THROUGH_KINDS:
             continue
         meta = item.get("metadata")
-        what = f"{item.get('kind')} {meta.get('name') if isinstance(meta, dict) else ''}"
+        subject = f"{item.get('kind')} {meta.get('name') if isinstance(meta, dict) else ''}"
         if "sops" in item and ("." not in group or group.endswith(".k8s.io")):
-            raise BadInput(f"{what} is still encrypted with SOPS: set spec.decryption")
-        for field, _ in _ciphertexts(item, ""):
+            raise BadInput(f"{subject} is still encrypted with SOPS: set spec.decryption")
+        for field, _ in _find_ciphertexts(item, ""):
             advice = "restore the end of its file, with the metadata of SOPS" if decrypts else "set spec.decryption"
             raise BadInput(
-                f"{what}: {field} is still encrypted with SOPS: {advice}. "
+                f"{subject}: {field} is still encrypted with SOPS: {advice}. "
                 "If the value comes from a Secret or from the spec, store it there as plain text"
             )
 
 
-def check_values(values: dict[str, Any], objects: Sequence[dict[str, Any]]) -> None:
+def check_values_decrypted(values: dict[str, Any], objects: Sequence[dict[str, Any]]) -> None:
     """Raises BadInput for an encrypted value that no object passes on. A template may have made a hash of it."""
-    found = [one for name, value in values.items() if name != "sops" for one in _ciphertexts(value, name)]
+    found = [pair for name, value in values.items() if name != "sops" for pair in _find_ciphertexts(value, name)]
     passed_on = json.dumps(objects) if found else ""
     for field, ciphertext in found:
         if ciphertext not in passed_on:
@@ -50,10 +50,10 @@ def check_values(values: dict[str, Any], objects: Sequence[dict[str, Any]]) -> N
             )
 
 
-def _ciphertexts(value: Any, field: str, encoded: bool = False) -> Iterator[tuple[str, str]]:
+def _find_ciphertexts(value: Any, field: str, encoded: bool = False) -> Iterator[tuple[str, str]]:
     """Yields each field with its ciphertext, except in documents that still have the metadata to decrypt them."""
     if isinstance(value, str):
-        text = _decoded(value) if encoded else value
+        text = _decode_base64(value) if encoded else value
         if (
             "ENC[" in text
             and (found := _CIPHERTEXT.search(text))
@@ -62,13 +62,13 @@ def _ciphertexts(value: Any, field: str, encoded: bool = False) -> Iterator[tupl
             yield field, found[0]
     elif isinstance(value, list):
         for index, item in enumerate(value):
-            yield from _ciphertexts(item, f"{field}[{index}]")
+            yield from _find_ciphertexts(item, f"{field}[{index}]")
     elif isinstance(value, dict) and not (isinstance(value.get("sops"), dict) and "mac" in value["sops"]):
         for name, item in value.items():
-            yield from _ciphertexts(item, f"{field}.{name}" if field else name, field in _BASE64)
+            yield from _find_ciphertexts(item, f"{field}.{name}" if field else name, field in _BASE64_FIELDS)
 
 
-def _decoded(text: str) -> str:
+def _decode_base64(text: str) -> str:
     with suppress(ValueError):
         return b64decode("".join(text.split()), validate=True).decode(errors="replace")
     return text

@@ -17,17 +17,17 @@ import yaml
 from yaml import CollectionNode, MappingNode, Node, ScalarNode
 
 from hooks.component.render.sops import Keyring
-from hooks.component.render.sops.cipher import Cipher, Comment, Path, Value, is_metadata, raw
+from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, Scalar, is_metadata, to_bytes
 
 Edit = tuple[int, int, str]
 """Start and end of a part of the text, and what replaces it."""
 
 _COMMENT = re.compile(r"(?<=#)ENC\[\S+,type:comment\]")
-_NO_TEXT = re.compile(r"null|true|false|-?(0|[1-9][0-9]*)(\.[0-9]+)?(e[-+][0-9]{1,3})?")
+_NON_STRING = re.compile(r"null|true|false|-?(0|[1-9][0-9]*)(\.[0-9]+)?(e[-+][0-9]{1,3})?")
 _NEEDS_NO_QUOTES = re.compile(r"(?i)(?!(y|n|yes|no|on|off|true|false|null)\Z)(?!.*(: | #))[a-z/$].*(?<![: ])")
 
 
-def decrypted(text: str, keys: Keyring) -> str | None:
+def decrypt_yaml(text: str, keys: Keyring) -> str | None:
     """Returns None if the text has no SOPS metadata. Raises ValueError if it is malformed."""
     try:
         roots = list(yaml.compose_all(text, yaml.BaseLoader))
@@ -38,13 +38,13 @@ def decrypted(text: str, keys: Keyring) -> str | None:
         raise ValueError("not YAML") from None
     if metadata is None:
         return None
-    with Cipher(metadata, keys) as cipher:
+    with DocumentCipher(metadata, keys) as cipher:
         match [(key.value, node) for key, node in fields if key.value != "sops"]:
             case [("data", ScalarNode(value=str(stored)))] if len(roots) == 1 and stored.endswith(",type:str]"):
-                return str(cipher.value(stored, ("data",)))
+                return str(cipher.decrypt_value(stored, ("data",)))
         editor = _Editor(text, cipher)
-        edits = [edit for root in roots if isinstance(root, CollectionNode) for edit in editor.values(root, ())]
-        edits += editor.comments()
+        edits = [edit for root in roots if isinstance(root, CollectionNode) for edit in editor.edit_values(root, ())]
+        edits += editor.edit_comments()
     parts, position = [], 0
     for start, end, new in sorted(edits):
         if start >= position:
@@ -54,23 +54,23 @@ def decrypted(text: str, keys: Keyring) -> str | None:
 
 
 class _Editor:
-    def __init__(self, text: str, cipher: Cipher) -> None:
+    def __init__(self, text: str, cipher: DocumentCipher) -> None:
         self._text = text
         self._cipher = cipher
-        self._places: list[tuple[int, Path]] = [(0, ())]
+        self._positions: list[tuple[int, KeyPath]] = [(0, ())]
 
-    def values(self, parent: CollectionNode, path: Path) -> Iterator[Edit]:
+    def edit_values(self, parent: CollectionNode, path: KeyPath) -> Iterator[Edit]:
         pairs = parent.value if isinstance(parent, MappingNode) else [(None, item) for item in parent.value]
         comments = 0
         for key, node in pairs:
-            here = (*path, str(key.value)) if key else path
+            node_path = (*path, str(key.value)) if key else path
             start, end = node.start_mark.index, node.end_mark.index
-            self._places.append((start, here))
-            if key and here == ("sops",):
+            self._positions.append((start, node_path))
+            if key and node_path == ("sops",):
                 yield key.start_mark.index, end, ""
             elif isinstance(node, CollectionNode):
-                yield from self.values(node, here)
-            elif (plain := self._cipher.value(stored := _read(node), here)) is not stored:
+                yield from self.edit_values(node, node_path)
+            elif (plain := self._cipher.decrypt_value(stored := _read_scalar(node), node_path)) is not stored:
                 indent = " " * (parent.start_mark.column + 2)
                 if isinstance(plain, Comment) and key is None:
                     comments += 1
@@ -78,17 +78,17 @@ class _Editor:
                     yield self._text.rindex("-", 0, start), end, f"#{plain}{empty}"
                 else:
                     ends_line = not parent.flow_style and self._text.startswith("\n", end)
-                    yield start, end, _written(plain, indent if ends_line else None)
+                    yield start, end, _write_scalar(plain, indent if ends_line else None)
 
-    def comments(self) -> Iterator[Edit]:
-        """Needs `values` first: a comment belongs to a map around the value before or after it."""
+    def edit_comments(self) -> Iterator[Edit]:
+        """Needs `edit_values` first: a comment belongs to a map around the value before or after it."""
         for found in _COMMENT.finditer(self._text):
-            after = bisect(self._places, (found.start(), ()))
-            paths = {path[:size] for _, path in self._places[after - 1 : after + 1] for size in range(len(path) + 1)}
-            yield found.start(), found.end(), self._cipher.comment(found[0], paths)
+            after = bisect(self._positions, (found.start(), ()))
+            paths = {path[:size] for _, path in self._positions[after - 1 : after + 1] for size in range(len(path) + 1)}
+            yield found.start(), found.end(), self._cipher.decrypt_comment(found[0], paths)
 
 
-def _read(node: Node) -> Value:
+def _read_scalar(node: Node) -> Scalar:
     """Reads a scalar. SOPS writes each type in one spelling, and quotes texts that look like another type."""
     assert isinstance(node, ScalarNode)
     text: str = node.value
@@ -98,15 +98,15 @@ def _read(node: Node) -> Value:
         return text
     if text in {".inf", "-.inf", ".nan"}:
         return float(text.replace(".", ""))
-    return json.loads(text) if _NO_TEXT.fullmatch(text) else text
+    return json.loads(text) if _NON_STRING.fullmatch(text) else text
 
 
-def _written(value: Value, indent: str | None) -> str:
+def _write_scalar(value: Scalar, indent: str | None) -> str:
     """Writes a scalar for a YAML 1.1 parser. Without `indent`, more text follows on the line."""
     if not isinstance(value, str):
         return yaml.safe_dump(value).partition("\n")[0]
     if re.search("[\udc80-\udcff]", value):
-        return f"!!binary {b64encode(raw(value)).decode()}"
+        return f"!!binary {b64encode(to_bytes(value)).decode()}"
     if value.isprintable():
         return value if indent and _NEEDS_NO_QUOTES.fullmatch(value) else "'" + value.replace("'", "''") + "'"
     lines = value.removesuffix("\n").split("\n")

@@ -7,81 +7,81 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from hooks.local.kubernetes.kinds.crd import CLEANUP, TABLE, resources_of
-from hooks.local.kubernetes.kinds.resources import VERBS, Served
-from hooks.local.kubernetes.objects import Object, deleting, finalizers, key_of, with_metadata
-from hooks.local.kubernetes.registry.lifecycle import Lifecycle, Options
-from hooks.local.kubernetes.registry.store import Change
+from hooks.local.kubernetes.kinds.crd import CLEANUP_FINALIZER, TABLE, resources_of
+from hooks.local.kubernetes.kinds.resources import VERBS, ResourceCatalog
+from hooks.local.kubernetes.objects import Object, finalizers, is_terminating, key_of, with_metadata
+from hooks.local.kubernetes.registry.lifecycle import Lifecycle, WriteOptions
+from hooks.local.kubernetes.registry.store import StoreEvent
 
 
-class Definitions:
+class CrdController:
     """Starts and stops serving the resources of CRDs."""
 
-    def __init__(self, served: Served, life: Lifecycle) -> None:
-        self._served = served
-        self._life = life
+    def __init__(self, catalog: ResourceCatalog, lifecycle: Lifecycle) -> None:
+        self._catalog = catalog
+        self._lifecycle = lifecycle
         self._terminating: set[str] = set()
 
-    def observe(self, table: str, change: Change) -> None:
+    def observe(self, table: str, change: StoreEvent) -> None:
         if table == TABLE:
-            self._definition_changed(change)
+            self._on_crd_change(change)
         elif change.verb == "DELETED" and table in self._terminating:
-            self._finish(table)
+            self._finalize_if_empty(table)
 
-    def _definition_changed(self, change: Change) -> None:
+    def _on_crd_change(self, change: StoreEvent) -> None:
         name = key_of(change.new)[1]
         if change.verb == "DELETED":
             self._terminating.discard(name)
-            self._served.drop(change.new["spec"]["group"], change.new["spec"]["names"]["plural"])
-        elif deleting(change.new):
-            self._empty(name, change.new)
+            self._catalog.remove(change.new["spec"]["group"], change.new["spec"]["names"]["plural"])
+        elif is_terminating(change.new):
+            self._delete_objects(name, change.new)
         elif change.old is None or change.old["spec"] != change.new["spec"]:
             self._serve(change.new)
 
-    def _serve(self, definition: Object) -> None:
-        spec = definition["spec"]
-        self._served.drop(spec["group"], spec["names"]["plural"])
-        for resource in resources_of(definition):
-            self._served.add(resource)
-        accepted = _accepted(definition, self._life.now())
-        if accepted != definition:
-            self._life.store.put(TABLE, accepted)
+    def _serve(self, crd: Object) -> None:
+        spec = crd["spec"]
+        self._catalog.remove(spec["group"], spec["names"]["plural"])
+        for resource in resources_of(crd):
+            self._catalog.add(resource)
+        accepted = _with_accepted_status(crd, self._lifecycle.now())
+        if accepted != crd:
+            self._lifecycle.store.put(TABLE, accepted)
 
-    def _empty(self, name: str, definition: Object) -> None:
+    def _delete_objects(self, name: str, crd: Object) -> None:
         """Deletes all objects of the CRD and stops accepting new ones."""
         if name in self._terminating:
             return
         self._terminating.add(name)
-        made = self._served.of_table(name)
-        for resource in made:
-            self._served.add(replace(resource, verbs=tuple(verb for verb in VERBS if verb != "create")))
-        if made:
-            for obj in list(self._life.store.objects(name)):
-                self._life.delete(made[0], key_of(obj), Options(), {})
-        self._finish(name)
+        resources = self._catalog.of_table(name)
+        for resource in resources:
+            self._catalog.add(replace(resource, verbs=tuple(verb for verb in VERBS if verb != "create")))
+        if resources:
+            for obj in list(self._lifecycle.store.objects(name)):
+                self._lifecycle.delete(resources[0], key_of(obj), WriteOptions(), {})
+        self._finalize_if_empty(name)
 
-    def _finish(self, name: str) -> None:
-        definition = self._life.store.get(TABLE, ("", name))
-        if definition is None or next(self._life.store.objects(name), None) is not None:
+    def _finalize_if_empty(self, name: str) -> None:
+        crd = self._lifecycle.store.get(TABLE, ("", name))
+        if crd is None or next(self._lifecycle.store.objects(name), None) is not None:
             return
-        remaining = [one for one in finalizers(definition) if one != CLEANUP]
-        if remaining == finalizers(definition):
+        remaining = [finalizer for finalizer in finalizers(crd) if finalizer != CLEANUP_FINALIZER]
+        if remaining == finalizers(crd):
             return
-        changed = with_metadata(definition, finalizers=remaining or None)
+        changed = with_metadata(crd, finalizers=remaining or None)
         if remaining:
-            self._life.store.put(TABLE, changed)
+            self._lifecycle.store.put(TABLE, changed)
         else:
-            self._life.store.remove(TABLE, changed)
+            self._lifecycle.store.remove(TABLE, changed)
 
 
-def _accepted(definition: Object, now: str) -> Object:
+def _with_accepted_status(crd: Object, now: str) -> Object:
     """Returns the CRD with the status that Kubernetes sets."""
-    spec = definition["spec"]
-    status: Object = definition.get("status") or {}
+    spec = crd["spec"]
+    status: Object = crd.get("status") or {}
     names: Object = {"listKind": f"{spec['names']['kind']}List", "singular": spec["names"]["kind"].lower()}
     stored = next(version["name"] for version in spec["versions"] if version["storage"])
     return {
-        **definition,
+        **crd,
         "status": {
             **status,
             "acceptedNames": {**names, **spec["names"]},

@@ -5,58 +5,58 @@ The store calls `observe` after each write.
 
 from __future__ import annotations
 
-from hooks.local.kubernetes.kinds.resources import Served
-from hooks.local.kubernetes.objects import Object, deleting, finalizers, key_of
-from hooks.local.kubernetes.registry.lifecycle import Lifecycle, Options
-from hooks.local.kubernetes.registry.store import Change
+from hooks.local.kubernetes.kinds.resources import ResourceCatalog
+from hooks.local.kubernetes.objects import Object, finalizers, is_terminating, key_of
+from hooks.local.kubernetes.registry.lifecycle import Lifecycle, WriteOptions
+from hooks.local.kubernetes.registry.store import StoreEvent
 
 TABLE = "namespaces"
 
 
-class Namespaces:
+class NamespaceController:
     """Deletes Namespaces with their contents."""
 
-    def __init__(self, served: Served, life: Lifecycle) -> None:
-        self._served = served
-        self._life = life
+    def __init__(self, catalog: ResourceCatalog, lifecycle: Lifecycle) -> None:
+        self._catalog = catalog
+        self._lifecycle = lifecycle
         self._terminating: set[str] = set()
 
-    def observe(self, table: str, change: Change) -> None:
-        where, name = key_of(change.new)
+    def observe(self, table: str, change: StoreEvent) -> None:
+        namespace, name = key_of(change.new)
         if table == TABLE:
-            self._namespace_changed(name, change)
-        elif change.verb == "DELETED" and where in self._terminating:
-            self._finish(where)
+            self._on_namespace_change(name, change)
+        elif change.verb == "DELETED" and namespace in self._terminating:
+            self._finalize_if_empty(namespace)
 
-    def _namespace_changed(self, name: str, change: Change) -> None:
+    def _on_namespace_change(self, name: str, change: StoreEvent) -> None:
         if change.verb == "DELETED":
             self._terminating.discard(name)
-        elif deleting(change.new) and name not in self._terminating:
+        elif is_terminating(change.new) and name not in self._terminating:
             self._terminating.add(name)
-            self._life.store.put(TABLE, {**change.new, "status": {"phase": "Terminating"}})
-            self._empty(name)
-            self._finish(name)
+            self._lifecycle.store.put(TABLE, {**change.new, "status": {"phase": "Terminating"}})
+            self._delete_contents(name)
+            self._finalize_if_empty(name)
 
-    def _empty(self, name: str) -> None:
-        for resource in self._served.tables():
+    def _delete_contents(self, name: str) -> None:
+        for resource in self._catalog.tables():
             if resource.namespaced:
-                for obj in list(self._life.store.objects(resource.table, name)):
-                    if self._life.store.get(resource.table, key_of(obj)) is not None:
-                        self._life.delete(resource, key_of(obj), Options(), {})
+                for obj in list(self._lifecycle.store.objects(resource.table, name)):
+                    if self._lifecycle.store.get(resource.table, key_of(obj)) is not None:
+                        self._lifecycle.delete(resource, key_of(obj), WriteOptions(), {})
 
-    def _contents(self, name: str) -> bool:
-        tables = (resource.table for resource in self._served.tables() if resource.namespaced)
-        return any(next(self._life.store.objects(table, name), None) is not None for table in tables)
+    def _has_contents(self, name: str) -> bool:
+        tables = (resource.table for resource in self._catalog.tables() if resource.namespaced)
+        return any(next(self._lifecycle.store.objects(table, name), None) is not None for table in tables)
 
-    def _finish(self, name: str) -> None:
-        found = self._life.store.get(TABLE, ("", name))
-        if found is None or not _has_spec_finalizers(found) or self._contents(name):
+    def _finalize_if_empty(self, name: str) -> None:
+        found = self._lifecycle.store.get(TABLE, ("", name))
+        if found is None or not _has_spec_finalizers(found) or self._has_contents(name):
             return
         emptied = {**found, "spec": {**found["spec"], "finalizers": []}}
         if finalizers(emptied):
-            self._life.store.put(TABLE, emptied)
+            self._lifecycle.store.put(TABLE, emptied)
         else:
-            self._life.store.remove(TABLE, emptied)
+            self._lifecycle.store.remove(TABLE, emptied)
 
 
 def _has_spec_finalizers(namespace: Object) -> bool:

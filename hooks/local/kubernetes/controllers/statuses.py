@@ -9,31 +9,31 @@ from typing import Literal
 from hooks.local.kubernetes.objects import Object, metadata
 
 Phase = Literal["starting", "ready", "failed"]
-Report = Callable[[Object, Phase, str], Object]
+StatusBuilder = Callable[[Object, Phase, str], Object]
 """Returns the status of a workload in a phase at a time."""
 
 
-def _condition(kind: str, holds: bool, reason: str, message: str = "") -> Object:
-    return {"type": kind, "status": "True" if holds else "False", "reason": reason, "message": message}
+def _condition(kind: str, is_true: bool, reason: str, message: str = "") -> Object:
+    return {"type": kind, "status": "True" if is_true else "False", "reason": reason, "message": message}
 
 
-def _set(**counts: int) -> Object:
+def _nonzero(**counts: int) -> Object:
     """Returns the counts that are not 0, because Kubernetes omits the others."""
     return {name: count for name, count in counts.items() if count}
 
 
-def _generation(workload: Object) -> Object:
+def _observed_generation(workload: Object) -> Object:
     return {"observedGeneration": metadata(workload)["generation"]}
 
 
-def _replicas(workload: Object, phase: Phase) -> tuple[int, int]:
+def _replica_counts(workload: Object, phase: Phase) -> tuple[int, int]:
     """Returns how many replicas there are, and how many of them are ready."""
-    wanted = workload["spec"].get("replicas", 1)
-    return wanted, wanted if phase == "ready" else 0
+    desired = workload["spec"].get("replicas", 1)
+    return desired, desired if phase == "ready" else 0
 
 
-def _deployment(deployment: Object, phase: Phase, now: str) -> Object:
-    wanted, ready = _replicas(deployment, phase)
+def _deployment_status(deployment: Object, phase: Phase, now: str) -> Object:
+    desired, ready = _replica_counts(deployment, phase)
     name = metadata(deployment)["name"]
     progress = {
         "starting": _condition("Progressing", True, "ReplicaSetUpdated", f'ReplicaSet "{name}" is progressing.'),
@@ -44,54 +44,60 @@ def _deployment(deployment: Object, phase: Phase, now: str) -> Object:
             "Progressing", False, "ProgressDeadlineExceeded", f'ReplicaSet "{name}" has timed out progressing.'
         ),
     }
-    available = ready == wanted
+    available = ready == desired
     reason = "MinimumReplicasAvailable" if available else "MinimumReplicasUnavailable"
-    counts = _set(
-        replicas=wanted,
-        updatedReplicas=wanted,
+    counts = _nonzero(
+        replicas=desired,
+        updatedReplicas=desired,
         readyReplicas=ready,
         availableReplicas=ready,
-        unavailableReplicas=wanted - ready,
+        unavailableReplicas=desired - ready,
     )
     conditions = [_condition("Available", available, reason), progress[phase]]
-    return {**_generation(deployment), **counts, "conditions": conditions}
+    return {**_observed_generation(deployment), **counts, "conditions": conditions}
 
 
-def _replica_set(replica_set: Object, phase: Phase, now: str) -> Object:
-    wanted, ready = _replicas(replica_set, phase)
-    counts = _set(fullyLabeledReplicas=wanted, readyReplicas=ready, availableReplicas=ready)
-    return {**_generation(replica_set), "replicas": wanted, **counts}
+def _replica_set_status(replica_set: Object, phase: Phase, now: str) -> Object:
+    desired, ready = _replica_counts(replica_set, phase)
+    counts = _nonzero(fullyLabeledReplicas=desired, readyReplicas=ready, availableReplicas=ready)
+    return {**_observed_generation(replica_set), "replicas": desired, **counts}
 
 
-def _stateful_set(stateful_set: Object, phase: Phase, now: str) -> Object:
-    wanted, ready = _replicas(stateful_set, phase)
+def _stateful_set_status(stateful_set: Object, phase: Phase, now: str) -> Object:
+    desired, ready = _replica_counts(stateful_set, phase)
     digest = sha256(repr(stateful_set["spec"].get("template")).encode()).hexdigest()[:10]
     revision = f"{metadata(stateful_set)['name']}-{digest}"
-    counts = _set(readyReplicas=ready, currentReplicas=wanted, updatedReplicas=wanted)
+    counts = _nonzero(readyReplicas=ready, currentReplicas=desired, updatedReplicas=desired)
     revisions = {"currentRevision": revision, "updateRevision": revision}
-    return {**_generation(stateful_set), "replicas": wanted, "availableReplicas": ready, **counts, **revisions}
+    return {
+        **_observed_generation(stateful_set),
+        "replicas": desired,
+        "availableReplicas": ready,
+        **counts,
+        **revisions,
+    }
 
 
-def _daemon_set(daemon_set: Object, phase: Phase, now: str) -> Object:
+def _daemon_set_status(daemon_set: Object, phase: Phase, now: str) -> Object:
     """Reports a cluster with one node."""
     ready = int(phase == "ready")
     return {
-        **_generation(daemon_set),
+        **_observed_generation(daemon_set),
         "desiredNumberScheduled": 1,
         "currentNumberScheduled": 1,
         "numberMisscheduled": 0,
         "numberReady": ready,
-        **_set(updatedNumberScheduled=1, numberAvailable=ready, numberUnavailable=1 - ready),
+        **_nonzero(updatedNumberScheduled=1, numberAvailable=ready, numberUnavailable=1 - ready),
     }
 
 
-def _job(job: Object, phase: Phase, now: str) -> Object:
+def _job_status(job: Object, phase: Phase, now: str) -> Object:
     spec = job["spec"]
     if spec.get("suspend"):
         return {"conditions": [_condition("Suspended", True, "JobSuspended", "Job suspended")]}
     started = {"startTime": (job.get("status") or {}).get("startTime") or now}
     if phase == "starting":
-        return {**started, **_set(active=spec["parallelism"], ready=spec["parallelism"])}
+        return {**started, **_nonzero(active=spec["parallelism"], ready=spec["parallelism"])}
     if phase == "failed":
         text = "Job has reached the specified backoff limit"
         conditions = [_condition(kind, True, "BackoffLimitExceeded", text) for kind in ("FailureTarget", "Failed")]
@@ -101,7 +107,7 @@ def _job(job: Object, phase: Phase, now: str) -> Object:
     return {**started, "completionTime": now, "succeeded": spec["completions"], "conditions": conditions}
 
 
-def _pod(pod: Object, phase: Phase, now: str) -> Object:
+def _pod_status(pod: Object, phase: Phase, now: str) -> Object:
     """Reports a running Pod. The containers of a failed one crash again and again."""
     state = {"waiting": {"reason": "CrashLoopBackOff" if phase == "failed" else "ContainerCreating"}}
     containers = [
@@ -122,27 +128,27 @@ def _pod(pod: Object, phase: Phase, now: str) -> Object:
     return {"phase": running, "startTime": now, "conditions": conditions, "containerStatuses": containers}
 
 
-def _claim(claim: Object, phase: Phase, now: str) -> Object:
+def _pvc_status(pvc: Object, phase: Phase, now: str) -> Object:
     if phase != "ready":
         return {"phase": "Pending"}
-    spec = claim["spec"]
+    spec = pvc["spec"]
     capacity = (spec.get("resources") or {}).get("requests") or {}
     return {"phase": "Bound", "accessModes": spec.get("accessModes") or [], "capacity": capacity}
 
 
-def _api_service(service: Object, phase: Phase, now: str) -> Object:
+def _api_service_status(service: Object, phase: Phase, now: str) -> Object:
     reasons = {"starting": "MissingEndpoints", "ready": "Passed", "failed": "FailedDiscoveryCheck"}
     return {"conditions": [_condition("Available", phase == "ready", reasons[phase])]}
 
 
-REPORTS: dict[str, Report] = {
-    "pods": _pod,
-    "deployments.apps": _deployment,
-    "replicasets.apps": _replica_set,
-    "statefulsets.apps": _stateful_set,
-    "daemonsets.apps": _daemon_set,
-    "jobs.batch": _job,
-    "persistentvolumeclaims": _claim,
-    "apiservices.apiregistration.k8s.io": _api_service,
+STATUS_BUILDERS: dict[str, StatusBuilder] = {
+    "pods": _pod_status,
+    "deployments.apps": _deployment_status,
+    "replicasets.apps": _replica_set_status,
+    "statefulsets.apps": _stateful_set_status,
+    "daemonsets.apps": _daemon_set_status,
+    "jobs.batch": _job_status,
+    "persistentvolumeclaims": _pvc_status,
+    "apiservices.apiregistration.k8s.io": _api_service_status,
 }
 """The function for each table."""

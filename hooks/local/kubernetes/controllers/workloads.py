@@ -10,20 +10,20 @@ from math import inf
 from typing import Any
 
 from hooks.clock import Clock
-from hooks.local.kubernetes.controllers.statuses import REPORTS, Phase
-from hooks.local.kubernetes.kinds.readiness import FAILED, delay_of, setting_of
-from hooks.local.kubernetes.kinds.resources import Served
+from hooks.local.kubernetes.controllers.statuses import STATUS_BUILDERS, Phase
+from hooks.local.kubernetes.kinds.readiness import FAILED, parse_delay, ready_after_of
+from hooks.local.kubernetes.kinds.resources import ResourceCatalog
 from hooks.local.kubernetes.objects import Key, Object, key_of, metadata
-from hooks.local.kubernetes.registry.lifecycle import Lifecycle, Options
-from hooks.local.kubernetes.registry.store import Change
+from hooks.local.kubernetes.registry.lifecycle import Lifecycle, WriteOptions
+from hooks.local.kubernetes.registry.store import StoreEvent
 
 
-class Workloads:
+class WorkloadController:
     """Reports the status of workloads. The store calls `observe` after each write."""
 
-    def __init__(self, served: Served, life: Lifecycle, clock: Clock) -> None:
-        self._served = served
-        self._life = life
+    def __init__(self, catalog: ResourceCatalog, lifecycle: Lifecycle, clock: Clock) -> None:
+        self._catalog = catalog
+        self._lifecycle = lifecycle
         self._clock = clock
         self._starting: dict[str, asyncio.Task[None]] = {}
         """UID of a workload -> the task that makes it ready."""
@@ -35,59 +35,61 @@ class Workloads:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
 
-    def observe(self, table: str, change: Change) -> None:
-        if table not in REPORTS:
+    def observe(self, table: str, change: StoreEvent) -> None:
+        if table not in STATUS_BUILDERS:
             return
         if change.verb == "DELETED":
-            self._stop(change.new)
-        elif change.old is None or _relevant(change.new) != _relevant(change.old):
-            self._stop(change.new)
+            self._cancel_start(change.new)
+        elif change.old is None or _restart_triggers(change.new) != _restart_triggers(change.old):
+            self._cancel_start(change.new)
             self._start(table, change.new)
 
-    def _stop(self, workload: Object) -> None:
+    def _cancel_start(self, workload: Object) -> None:
         task = self._starting.pop(metadata(workload)["uid"], None)
         if task is not None:
             task.cancel()
 
     def _start(self, table: str, workload: Object) -> None:
-        setting, key = setting_of(workload), key_of(workload)
-        delay = delay_of(setting)
+        setting, key = ready_after_of(workload), key_of(workload)
+        delay = parse_delay(setting)
         if delay == 0:
-            self._report(table, key, "ready")
+            self._write_status(table, key, "ready")
             return
-        self._report(table, key, "failed" if setting == FAILED else "starting")
+        self._write_status(table, key, "failed" if setting == FAILED else "starting")
         if delay < inf:
             uid = metadata(workload)["uid"]
-            self._starting[uid] = asyncio.get_running_loop().create_task(self._finish(table, key, uid, delay))
+            self._starting[uid] = asyncio.get_running_loop().create_task(self._become_ready(table, key, uid, delay))
 
-    async def _finish(self, table: str, key: Key, uid: str, delay: float) -> None:
+    async def _become_ready(self, table: str, key: Key, uid: str, delay: float) -> None:
         await self._clock.sleep(delay)
         del self._starting[uid]
-        self._report(table, key, "ready")
+        self._write_status(table, key, "ready")
 
-    def _report(self, table: str, key: Key, phase: Phase) -> None:
-        now = self._life.now()
+    def _write_status(self, table: str, key: Key, phase: Phase) -> None:
+        now = self._lifecycle.now()
 
         def change(old: Object) -> Object:
-            status = REPORTS[table](old, phase, now)
-            return {**old, "status": _with_times(status, old.get("status") or {}, now)}
+            status = STATUS_BUILDERS[table](old, phase, now)
+            return {**old, "status": _with_transition_times(status, old.get("status") or {}, now)}
 
-        options = Options(manager="kube-controller-manager")
-        self._life.update(self._served.of_table(table)[0], key, change, options, "status")
+        options = WriteOptions(manager="kube-controller-manager")
+        self._lifecycle.update(self._catalog.of_table(table)[0], key, change, options, "status")
 
 
-def _relevant(workload: Object) -> tuple[Any, str]:
+def _restart_triggers(workload: Object) -> tuple[Any, str]:
     """Returns the parts of a workload whose changes restart it."""
-    return workload.get("spec"), setting_of(workload)
+    return workload.get("spec"), ready_after_of(workload)
 
 
-def _with_times(status: Object, old: Object, now: str) -> Object:
+def _with_transition_times(status: Object, old: Object, now: str) -> Object:
     """Adds the time at which each condition got its status."""
     before = {condition["type"]: condition for condition in old.get("conditions") or ()}
 
     def since(condition: Object) -> str:
-        known = before.get(condition["type"], {})
-        moment: str | None = known.get("lastTransitionTime") if known.get("status") == condition["status"] else None
+        previous = before.get(condition["type"], {})
+        moment: str | None = (
+            previous.get("lastTransitionTime") if previous.get("status") == condition["status"] else None
+        )
         return moment or now
 
     conditions = [{**condition, "lastTransitionTime": since(condition)} for condition in status.get("conditions") or ()]

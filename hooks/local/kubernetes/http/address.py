@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
-class Address:
+class ResourcePath:
     """The parts of a path; missing ones are empty."""
 
     group: str
@@ -14,35 +14,35 @@ class Address:
     namespace: str
     plural: str
     name: str
-    part: str
+    subresource: str
 
 
-def parse(path: str) -> Address | None:
+def parse_path(path: str) -> ResourcePath | None:
     """Parses the path of a collection or an object; returns None for other paths."""
     steps = [step for step in path.split("/") if step]
     match steps:
         case ["api", version, *rest]:
-            return _resource("", version, rest)
+            return _parse_resource("", version, rest)
         case ["apis", group, version, *rest]:
-            return _resource(group, version, rest)
+            return _parse_resource(group, version, rest)
     return None
 
 
-def _resource(group: str, version: str, rest: list[str]) -> Address | None:
+def _parse_resource(group: str, version: str, rest: list[str]) -> ResourcePath | None:
     match rest:
         case ["namespaces", namespace, plural, *below] if not (group == "" and plural in ("status", "finalize")):
-            return _object(group, version, namespace, plural, below)
+            return _parse_object(group, version, namespace, plural, below)
         case [plural, *below]:
-            return _object(group, version, "", plural, below)
+            return _parse_object(group, version, "", plural, below)
     return None
 
 
-def _object(group: str, version: str, namespace: str, plural: str, below: list[str]) -> Address | None:
+def _parse_object(group: str, version: str, namespace: str, plural: str, below: list[str]) -> ResourcePath | None:
     match below:
         case []:
-            return Address(group, version, namespace, plural, "", "")
+            return ResourcePath(group, version, namespace, plural, "", "")
         case [name]:
-            return Address(group, version, namespace, plural, name, "")
-        case [name, part]:
-            return Address(group, version, namespace, plural, name, part)
+            return ResourcePath(group, version, namespace, plural, name, "")
+        case [name, subresource]:
+            return ResourcePath(group, version, namespace, plural, name, subresource)
     return None

@@ -11,22 +11,22 @@ import yaml
 from hooks.local.kubernetes.http import protobuf
 from hooks.local.kubernetes.registry.errors import bad_request, unsupported_media_type
 
-MERGE = "application/merge-patch+json"
-JSON = "application/json-patch+json"
-STRATEGIC = "application/strategic-merge-patch+json"
-APPLY = "application/apply-patch+yaml"
+MERGE_PATCH = "application/merge-patch+json"
+JSON_PATCH = "application/json-patch+json"
+STRATEGIC_PATCH = "application/strategic-merge-patch+json"
+APPLY_PATCH = "application/apply-patch+yaml"
 
 
 def read_body(raw: bytes, content_type: str) -> Any:
     """Parses the body. Raises ApiError 400 for invalid data and 415 for an unsupported content type."""
-    kind = content_type.split(";", maxsplit=1)[0].strip()
-    if kind in ("", "application/json", MERGE, JSON, STRATEGIC):
+    media_type = content_type.split(";", maxsplit=1)[0].strip()
+    if media_type in ("", "application/json", MERGE_PATCH, JSON_PATCH, STRATEGIC_PATCH):
         return _read_json(raw)
-    if kind == protobuf.MEDIA:
+    if media_type == protobuf.MEDIA:
         return protobuf.decode(raw)
-    if kind in ("application/yaml", APPLY):
+    if media_type in ("application/yaml", APPLY_PATCH):
         return _read_yaml(raw)
-    raise unsupported_media_type(kind, ("application/json", "application/yaml"))
+    raise unsupported_media_type(media_type, ("application/json", "application/yaml"))
 
 
 def _read_json(raw: bytes) -> Any:
@@ -46,7 +46,7 @@ def _read_yaml(raw: bytes) -> Any:
     except (ValueError, RecursionError):
         pass
     try:
-        document = yaml.load(raw, Loader=_Loader)  # noqa: S506 - a subclass of the safe loader
+        document = yaml.load(raw, Loader=_GoYamlLoader)  # noqa: S506 - a subclass of the safe loader
         return json.loads(json.dumps(document, allow_nan=False))  # turns keys such as 1 and true into text
     except (yaml.YAMLError, TypeError, ValueError, RecursionError) as error:
         raise bad_request(f"error converting YAML to JSON: {error}") from error
@@ -62,7 +62,7 @@ _SCALARS = (
 """Tag, pattern and possible first characters of the plain scalars that are not text, in Go's yaml.v2."""
 
 
-class _Loader(yaml.CSafeLoader):
+class _GoYamlLoader(yaml.CSafeLoader):
     """Reads `1e-05` as a number, `y` as a boolean, and `12:30` and dates as text."""
 
     yaml_implicit_resolvers = {  # noqa: RUF012 - the base class declares it so

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.local.kubernetes.kinds.resources import Resource, Served
+from hooks.local.kubernetes.kinds.resources import Resource, ResourceCatalog
 from hooks.local.kubernetes.objects import Object
 
 VERSION: Object = {
@@ -24,34 +24,37 @@ _REVIEWS = {
 """Review resources by group, all in version v1. The API answers them and stores nothing."""
 
 
-def groups(served: Served) -> dict[str, list[str]]:
+def group_versions(catalog: ResourceCatalog) -> dict[str, list[str]]:
     """Returns the versions of every named group, the preferred version first."""
-    found = {group: versions for group, versions in served.versions().items() if group}
+    found = {group: versions for group, versions in catalog.versions().items() if group}
     return {**found, **{group: ["v1"] for group in _REVIEWS}}
 
 
-def group_list(served: Served) -> Object:
-    listed = [_group(name, versions) for name, versions in groups(served).items()]
+def group_list(catalog: ResourceCatalog) -> Object:
+    listed = [_group_entry(name, versions) for name, versions in group_versions(catalog).items()]
     return {"kind": "APIGroupList", "apiVersion": "v1", "groups": listed}
 
 
-def group(served: Served, name: str) -> Object | None:
-    versions = groups(served).get(name)
-    return {"kind": "APIGroup", "apiVersion": "v1", **_group(name, versions)} if versions else None
+def api_group(catalog: ResourceCatalog, name: str) -> Object | None:
+    versions = group_versions(catalog).get(name)
+    return {"kind": "APIGroup", "apiVersion": "v1", **_group_entry(name, versions)} if versions else None
 
 
-def _group(name: str, versions: list[str]) -> Object:
-    known = [{"groupVersion": f"{name}/{version}", "version": version} for version in versions]
-    return {"name": name, "versions": known, "preferredVersion": known[0]}
+def _group_entry(name: str, versions: list[str]) -> Object:
+    entries = [{"groupVersion": f"{name}/{version}", "version": version} for version in versions]
+    return {"name": name, "versions": entries, "preferredVersion": entries[0]}
 
 
 def core_versions() -> Object:
     return {"kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": []}
 
 
-def resource_list(served: Served, group_name: str, version: str) -> Object | None:
+def resource_list(catalog: ResourceCatalog, group_name: str, version: str) -> Object | None:
     entries = [
-        entry for resource in served.of_group(group_name) if resource.version == version for entry in _entries(resource)
+        entry
+        for resource in catalog.of_group(group_name)
+        if resource.version == version
+        for entry in _entries(resource)
     ]
     if group_name in _REVIEWS and version == "v1":
         plural, kind = _REVIEWS[group_name]
@@ -81,29 +84,31 @@ def _entries(resource: Resource) -> list[Object]:
     ]
 
 
-def aggregated(served: Served, core: bool) -> Object:
+def aggregated_discovery(catalog: ResourceCatalog, core: bool) -> Object:
     """Returns the aggregated format, for the core group or for all others."""
-    known = {"": ["v1"]} if core else groups(served)
+    by_group = {"": ["v1"]} if core else group_versions(catalog)
     items = [
         {
             "metadata": {"name": name, "creationTimestamp": None} if name else {"creationTimestamp": None},
-            "versions": [_aggregated_version(served, name, version) for version in versions],
+            "versions": [_aggregated_version(catalog, name, version) for version in versions],
         }
-        for name, versions in known.items()
+        for name, versions in by_group.items()
     ]
     return {"kind": "APIGroupDiscoveryList", "apiVersion": "apidiscovery.k8s.io/v2", "metadata": {}, "items": items}
 
 
-def _aggregated_version(served: Served, group_name: str, version: str) -> Object:
-    found = [resource for resource in served.of_group(group_name) if resource.version == version]
+def _aggregated_version(catalog: ResourceCatalog, group_name: str, version: str) -> Object:
+    found = [resource for resource in catalog.of_group(group_name) if resource.version == version]
     entries = [_aggregated_resource(resource) for resource in found]
     if group_name in _REVIEWS and version == "v1":
         plural, kind = _REVIEWS[group_name]
-        entries.append(_aggregated_entry(plural, _response(group_name, version, kind), kind.lower(), False, ["create"]))
+        entries.append(
+            _aggregated_entry(plural, _response_kind(group_name, version, kind), kind.lower(), False, ["create"])
+        )
     return {"version": version, "resources": entries, "freshness": "Current"}
 
 
-def _response(group_name: str, version: str, kind: str) -> Object:
+def _response_kind(group_name: str, version: str, kind: str) -> Object:
     return {"group": group_name, "version": version, "kind": kind}
 
 
@@ -118,7 +123,7 @@ def _aggregated_entry(plural: str, response: Object, singular: str, namespaced: 
 
 
 def _aggregated_resource(resource: Resource) -> Object:
-    response = _response(resource.group, resource.version, resource.kind)
+    response = _response_kind(resource.group, resource.version, resource.kind)
     entry = _aggregated_entry(resource.plural, response, resource.singular, resource.namespaced, list(resource.verbs))
     if resource.short_names:
         entry["shortNames"] = list(resource.short_names)

@@ -13,7 +13,7 @@ _FORMS = ("Table", "PartialObjectMetadata", "PartialObjectMetadataList", "APIGro
 
 
 @dataclass(frozen=True, slots=True)
-class Format:
+class ResponseFormat:
     """The chosen format. `form` is empty for plain objects."""
 
     media: str = JSON
@@ -29,22 +29,22 @@ class Format:
 
 
 @lru_cache(64)
-def negotiate(accept: str) -> Format:
+def negotiate(accept: str) -> ResponseFormat:
     """Returns the first supported format. Raises ApiError 406 if there is none."""
     if not accept.strip():
-        return Format()
+        return ResponseFormat()
     for part in accept.split(","):
         media, *parameters = (piece.strip() for piece in part.split(";"))
-        given = dict(pair.split("=", 1) for pair in parameters if "=" in pair)
-        form = given.get("as", "")
-        if _spoken(media) and (not form or _known(form, given)):
-            return Format(YAML if media == YAML else JSON, form, given.get("g", ""), given.get("v", ""))
+        params = dict(pair.split("=", 1) for pair in parameters if "=" in pair)
+        form = params.get("as", "")
+        if _is_supported_media(media) and (not form or _is_supported_form(form, params)):
+            return ResponseFormat(YAML if media == YAML else JSON, form, params.get("g", ""), params.get("v", ""))
     raise ApiError(406, "NotAcceptable", f"only the following media types are accepted: {JSON}, {YAML} (got {accept})")
 
 
-def _spoken(media: str) -> bool:
+def _is_supported_media(media: str) -> bool:
     return media in ("*/*", "application/*", JSON, YAML)
 
 
-def _known(form: str, given: dict[str, str]) -> bool:
-    return form in _FORMS and given.get("v", "") in ("v1", "v2")
+def _is_supported_form(form: str, params: dict[str, str]) -> bool:
+    return form in _FORMS and params.get("v", "") in ("v1", "v2")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.local.kubernetes.kinds.resources import Resource, Served
+from hooks.local.kubernetes.kinds.resources import Resource, ResourceCatalog
 from hooks.local.kubernetes.objects import Object
 from hooks.local.kubernetes.registry.naming import METADATA
 
@@ -22,22 +22,22 @@ _ENVELOPE: Object = {
 _METHODS = {"patch": "patch", "put": "update", "get": "get", "delete": "delete"}
 
 
-def index(served: Served, version: int) -> Object:
+def build_index(catalog: ResourceCatalog, version: int) -> Object:
     """Returns the URL of each document. It contains a version, so that kubectl does not use an outdated copy."""
     paths = {
-        _root(group, name): {"serverRelativeURL": f"/openapi/v3/{_root(group, name)}?hash={version}"}
-        for group, names in served.versions().items()
+        _api_root(group, name): {"serverRelativeURL": f"/openapi/v3/{_api_root(group, name)}?hash={version}"}
+        for group, names in catalog.versions().items()
         for name in names
     }
     return {"paths": paths}
 
 
-def _root(group: str, version: str) -> str:
+def _api_root(group: str, version: str) -> str:
     return f"apis/{group}/{version}" if group else f"api/{version}"
 
 
-def document(served: Served, group: str, version: str) -> Object | None:
-    found = [resource for resource in served.of_group(group) if resource.version == version]
+def build_document(catalog: ResourceCatalog, group: str, version: str) -> Object | None:
+    found = [resource for resource in catalog.of_group(group) if resource.version == version]
     if not found:
         return None
     schemas = {_schema_name(resource): _schema(resource) for resource in found}
@@ -55,21 +55,21 @@ def _schema_name(resource: Resource) -> str:
     return f"{group}.{resource.version}.{resource.kind}"
 
 
-def _kind(resource: Resource) -> Object:
+def _gvk(resource: Resource) -> Object:
     return {"group": resource.group, "version": resource.version, "kind": resource.kind}
 
 
 def _schema(resource: Resource) -> Object:
     source = resource.schema.source
     fields = {**(source.get("properties") or {}), **_ENVELOPE}
-    return {**source, "properties": fields, "x-kubernetes-group-version-kind": [_kind(resource)]}
+    return {**source, "properties": fields, "x-kubernetes-group-version-kind": [_gvk(resource)]}
 
 
 def _paths(resource: Resource) -> Object:
-    place = "/namespaces/{namespace}" if resource.namespaced else ""
-    base = f"/{_root(resource.group, resource.version)}{place}/{resource.plural}"
-    one = {method: _operation(resource, method, action) for method, action in _METHODS.items()}
-    return {base: {"post": _operation(resource, "post", "create")}, f"{base}/{{name}}": one}
+    scope = "/namespaces/{namespace}" if resource.namespaced else ""
+    base = f"/{_api_root(resource.group, resource.version)}{scope}/{resource.plural}"
+    object_operations = {method: _operation(resource, method, action) for method, action in _METHODS.items()}
+    return {base: {"post": _operation(resource, "post", "create")}, f"{base}/{{name}}": object_operations}
 
 
 def _operation(resource: Resource, method: str, action: str) -> Object:
@@ -82,5 +82,5 @@ def _operation(resource: Resource, method: str, action: str) -> Object:
         ],
         "responses": {"200": {"description": "OK", "content": {"application/json": {"schema": reference}}}},
         "x-kubernetes-action": action,
-        "x-kubernetes-group-version-kind": _kind(resource),
+        "x-kubernetes-group-version-kind": _gvk(resource),
     }

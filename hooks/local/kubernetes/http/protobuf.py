@@ -8,22 +8,22 @@ from __future__ import annotations
 
 from hooks.local.kubernetes.http.wire import (
     Message,
-    encoded,
+    as_base64,
+    integer,
     mapping,
     message,
-    moment,
-    read,
-    several,
+    read_message,
+    repeated,
     text,
-    texts,
-    whole,
+    text_fields,
+    timestamp,
 )
 from hooks.local.kubernetes.objects import Object
 from hooks.local.kubernetes.registry.errors import bad_request, not_supported
 
 MEDIA = "application/vnd.kubernetes.protobuf"
 _MAGIC = b"k8s\x00"
-_UNKNOWN: Message = {1: ("typeMeta", message(texts("apiVersion", "kind"))), 2: ("raw", bytes)}
+_ENVELOPE: Message = {1: ("typeMeta", message(text_fields("apiVersion", "kind"))), 2: ("raw", bytes)}
 _OWNER: Message = {
     1: ("kind", text),
     3: ("name", text),
@@ -33,31 +33,31 @@ _OWNER: Message = {
     7: ("blockOwnerDeletion", bool),
 }
 _METADATA: Message = {
-    **texts("name", "generateName", "namespace", "selfLink", "uid", "resourceVersion"),
-    7: ("generation", whole),
-    8: ("creationTimestamp", moment),
-    9: ("deletionTimestamp", moment),
-    10: ("deletionGracePeriodSeconds", whole),
+    **text_fields("name", "generateName", "namespace", "selfLink", "uid", "resourceVersion"),
+    7: ("generation", integer),
+    8: ("creationTimestamp", timestamp),
+    9: ("deletionTimestamp", timestamp),
+    10: ("deletionGracePeriodSeconds", integer),
     11: ("labels", mapping(bytes.decode)),
     12: ("annotations", mapping(bytes.decode)),
-    13: ("ownerReferences", several(message(_OWNER))),
-    14: ("finalizers", several(bytes.decode)),
+    13: ("ownerReferences", repeated(message(_OWNER))),
+    14: ("finalizers", repeated(bytes.decode)),
 }
 _META: Message = {1: ("metadata", message(_METADATA))}
-_REFERENCE = texts("kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath")
-_SOURCE = texts("component", "host")
-_SERIES: Message = {1: ("count", whole), 2: ("lastObservedTime", moment)}
+_REFERENCE = text_fields("kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath")
+_SOURCE = text_fields("component", "host")
+_SERIES: Message = {1: ("count", integer), 2: ("lastObservedTime", timestamp)}
 _EVENT: Message = {
     **_META,
     2: ("involvedObject", message(_REFERENCE)),
     3: ("reason", text),
     4: ("message", text),
     5: ("source", message(_SOURCE)),
-    6: ("firstTimestamp", moment),
-    7: ("lastTimestamp", moment),
-    8: ("count", whole),
+    6: ("firstTimestamp", timestamp),
+    7: ("lastTimestamp", timestamp),
+    8: ("count", integer),
     9: ("type", text),
-    10: ("eventTime", moment),
+    10: ("eventTime", timestamp),
     11: ("series", message(_SERIES)),
     12: ("action", text),
     13: ("related", message(_REFERENCE)),
@@ -66,7 +66,7 @@ _EVENT: Message = {
 }
 _NEWER_EVENT: Message = {
     **_META,
-    2: ("eventTime", moment),
+    2: ("eventTime", timestamp),
     3: ("series", message(_SERIES)),
     4: ("reportingController", text),
     5: ("reportingInstance", text),
@@ -77,36 +77,36 @@ _NEWER_EVENT: Message = {
     10: ("note", text),
     11: ("type", text),
     12: ("deprecatedSource", message(_SOURCE)),
-    13: ("deprecatedFirstTimestamp", moment),
-    14: ("deprecatedLastTimestamp", moment),
-    15: ("deprecatedCount", whole),
+    13: ("deprecatedFirstTimestamp", timestamp),
+    14: ("deprecatedLastTimestamp", timestamp),
+    15: ("deprecatedCount", integer),
 }
 _LEASE: Message = {
     1: ("holderIdentity", text),
-    2: ("leaseDurationSeconds", whole),
-    3: ("acquireTime", moment),
-    4: ("renewTime", moment),
-    5: ("leaseTransitions", whole),
+    2: ("leaseDurationSeconds", integer),
+    3: ("acquireTime", timestamp),
+    4: ("renewTime", timestamp),
+    5: ("leaseTransitions", integer),
     6: ("strategy", text),
     7: ("preferredHolder", text),
 }
 _ACCESS: Message = {
     1: (
         "resourceAttributes",
-        message(texts("namespace", "verb", "group", "version", "resource", "subresource", "name")),
+        message(text_fields("namespace", "verb", "group", "version", "resource", "subresource", "name")),
     ),
-    2: ("nonResourceAttributes", message(texts("path", "verb"))),
+    2: ("nonResourceAttributes", message(text_fields("path", "verb"))),
 }
 _DELETE: Message = {
-    1: ("gracePeriodSeconds", whole),
-    2: ("preconditions", message(texts("uid", "resourceVersion"))),
+    1: ("gracePeriodSeconds", integer),
+    2: ("preconditions", message(text_fields("uid", "resourceVersion"))),
     3: ("orphanDependents", bool),
     4: ("propagationPolicy", text),
-    5: ("dryRun", several(bytes.decode)),
+    5: ("dryRun", repeated(bytes.decode)),
 }
 _SECRET: Message = {
     **_META,
-    2: ("data", mapping(encoded)),
+    2: ("data", mapping(as_base64)),
     3: ("type", text),
     4: ("stringData", mapping(bytes.decode)),
     5: ("immutable", bool),
@@ -114,29 +114,29 @@ _SECRET: Message = {
 _CONFIG_MAP: Message = {
     **_META,
     2: ("data", mapping(bytes.decode)),
-    3: ("binaryData", mapping(encoded)),
+    3: ("binaryData", mapping(as_base64)),
     4: ("immutable", bool),
 }
 _NAMESPACE: Message = {
     **_META,
-    2: ("spec", message({1: ("finalizers", several(bytes.decode))})),
-    3: ("status", message(texts("phase"))),
+    2: ("spec", message({1: ("finalizers", repeated(bytes.decode))})),
+    3: ("status", message(text_fields("phase"))),
 }
 _SERVICE_ACCOUNT: Message = {
     **_META,
-    2: ("secrets", several(message(_REFERENCE))),
-    3: ("imagePullSecrets", several(message(texts("name")))),
+    2: ("secrets", repeated(message(_REFERENCE))),
+    3: ("imagePullSecrets", repeated(message(text_fields("name")))),
     4: ("automountServiceAccountToken", bool),
 }
 _RULE: Message = {
-    number: (name, several(bytes.decode))
+    number: (name, repeated(bytes.decode))
     for number, name in enumerate(("verbs", "apiGroups", "resources", "resourceNames", "nonResourceURLs"), 1)
 }
-_ROLE: Message = {**_META, 2: ("rules", several(message(_RULE)))}
+_ROLE: Message = {**_META, 2: ("rules", repeated(message(_RULE)))}
 _BINDING: Message = {
     **_META,
-    2: ("subjects", several(message(texts("kind", "apiGroup", "name", "namespace")))),
-    3: ("roleRef", message(texts("apiGroup", "kind", "name"))),
+    2: ("subjects", repeated(message(text_fields("kind", "apiGroup", "name", "namespace")))),
+    3: ("roleRef", message(text_fields("apiGroup", "kind", "name"))),
 }
 KINDS: dict[tuple[str, str], Message] = {
     ("v1", "Namespace"): _NAMESPACE,
@@ -160,12 +160,12 @@ def decode(raw: bytes) -> Object:
     if not raw.startswith(_MAGIC):
         raise bad_request("provided data does not appear to be a protobuf message, expected prefix 6b 38 73 00")
     try:
-        envelope = read(raw[len(_MAGIC) :], _UNKNOWN)
+        envelope = read_message(raw[len(_MAGIC) :], _ENVELOPE)
         kind = envelope["typeMeta"]
         fields = _message_of(kind.get("apiVersion", ""), kind.get("kind", ""))
         if fields is None:
             raise not_supported(f"protobuf for {kind.get('kind')} in {kind.get('apiVersion')}")
-        return {**kind, **read(envelope.get("raw", b""), fields)}
+        return {**kind, **read_message(envelope.get("raw", b""), fields)}
     except (IndexError, KeyError, ValueError) as error:
         raise bad_request(f"the protobuf body cannot be read: {error}") from error
 

@@ -11,15 +11,15 @@ from hooks.local.kubernetes.objects import Object
 
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
-Read = Callable[[Any], Any]
-Message = dict[int, tuple[str, Read]]
+Converter = Callable[[Any], Any]
+Message = dict[int, tuple[str, Converter]]
 """Field number -> JSON name and the function that converts the value."""
 
 
-def read(raw: bytes, fields: Message) -> Object:
+def read_message(raw: bytes, fields: Message) -> Object:
     """Reads one message. Repeated fields are merged into one list or map."""
     found: Object = {}
-    for number, value in _fields(raw):
+    for number, value in _iter_fields(raw):
         if number not in fields:
             continue
         name, convert = fields[number]
@@ -33,16 +33,16 @@ def read(raw: bytes, fields: Message) -> Object:
     return found
 
 
-def _fields(raw: bytes) -> Iterator[tuple[int, Any]]:
+def _iter_fields(raw: bytes) -> Iterator[tuple[int, Any]]:
     position = 0
     while position < len(raw):
-        tag, position = _varint(raw, position)
+        tag, position = _read_varint(raw, position)
         match tag & 7:
             case 0:
-                value, position = _varint(raw, position)
+                value, position = _read_varint(raw, position)
                 yield tag >> 3, value
             case 2:
-                size, start = _varint(raw, position)
+                size, start = _read_varint(raw, position)
                 position = start + size
                 if position > len(raw):
                     raise ValueError("it ends too early")
@@ -51,7 +51,7 @@ def _fields(raw: bytes) -> Iterator[tuple[int, Any]]:
                 raise ValueError(f"wire type {wire} is not used by Kubernetes' messages")
 
 
-def _varint(raw: bytes, position: int) -> tuple[int, int]:
+def _read_varint(raw: bytes, position: int) -> tuple[int, int]:
     value = shift = 0
     while True:
         byte = raw[position]
@@ -66,41 +66,41 @@ def text(value: bytes) -> str | None:
     return value.decode() or None
 
 
-def whole(value: int) -> int:
+def integer(value: int) -> int:
     return value - (1 << 64) if value >= 1 << 63 else value
 
 
-def message(fields: Message) -> Read:
-    return lambda value: read(value, fields)
+def message(fields: Message) -> Converter:
+    return lambda value: read_message(value, fields)
 
 
-def several(item: Read) -> Read:
+def repeated(item: Converter) -> Converter:
     return lambda value: [item(value)]
 
 
-def encoded(value: bytes) -> str:
+def as_base64(value: bytes) -> str:
     return base64.b64encode(value).decode()
 
 
-def mapping(item: Read) -> Read:
+def mapping(item: Converter) -> Converter:
     entry: Message = {1: ("key", bytes.decode), 2: ("value", item)}
 
-    def one(value: bytes) -> Object:
-        pair = read(value, entry)
+    def read_entry(value: bytes) -> Object:
+        pair = read_message(value, entry)
         return {pair.get("key", ""): pair.get("value", "")}
 
-    return one
+    return read_entry
 
 
-def moment(value: bytes) -> str | None:
+def timestamp(value: bytes) -> str | None:
     """Converts a timestamp; zero means that it is not set. It shows fractions of a second only if there are any."""
-    parts = read(value, {1: ("seconds", whole), 2: ("nanos", whole)})
+    parts = read_message(value, {1: ("seconds", integer), 2: ("nanos", integer)})
     if not parts.get("seconds"):
         return None
-    at = _EPOCH + timedelta(seconds=parts["seconds"], microseconds=parts.get("nanos", 0) // 1000)
-    return at.strftime("%Y-%m-%dT%H:%M:%S.%fZ" if parts.get("nanos") else "%Y-%m-%dT%H:%M:%SZ")
+    time = _EPOCH + timedelta(seconds=parts["seconds"], microseconds=parts.get("nanos", 0) // 1000)
+    return time.strftime("%Y-%m-%dT%H:%M:%S.%fZ" if parts.get("nanos") else "%Y-%m-%dT%H:%M:%SZ")
 
 
-def texts(*names: str) -> Message:
+def text_fields(*names: str) -> Message:
     """Returns text fields, numbered from 1."""
     return {number: (name, text) for number, name in enumerate(names, 1)}

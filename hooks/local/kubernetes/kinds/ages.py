@@ -7,7 +7,7 @@ from typing import Any
 
 _SECOND, _MINUTE, _HOUR, _DAY = 1, 60, 3600, 86400
 _YEAR = 365 * _DAY
-_MARKS = {_SECOND: "s", _MINUTE: "m", _HOUR: "h", _DAY: "d", _YEAR: "y"}
+_SUFFIXES = {_SECOND: "s", _MINUTE: "m", _HOUR: "h", _DAY: "d", _YEAR: "y"}
 _STEPS = (
     (2 * _MINUTE, _SECOND, None),
     (10 * _MINUTE, _MINUTE, _SECOND),
@@ -22,22 +22,22 @@ _STEPS = (
 UNKNOWN = "<unknown>"
 
 
-def age(moment: Any, now: datetime) -> str:
+def format_age(moment: Any, now: datetime) -> str:
     """Returns the age of an RFC 3339 timestamp."""
     if not isinstance(moment, str):
         return UNKNOWN
     try:
-        return human((now - datetime.fromisoformat(moment)).total_seconds())
+        return human_duration((now - datetime.fromisoformat(moment)).total_seconds())
     except (TypeError, ValueError):
         return "<invalid>"
 
 
-def human(span: float) -> str:
+def human_duration(span: float) -> str:
     """Formats seconds with at most two units, like apimachinery's `HumanDuration`."""
     seconds = int(span)
     if seconds < 0:
         return "0s" if seconds >= -1 else "<invalid>"
     unit, part = next(((unit, part) for limit, unit, part in _STEPS if seconds < limit), (_YEAR, None))
     rest = seconds % unit // part if part else 0
-    whole = f"{seconds // unit}{_MARKS[unit]}"
-    return f"{whole}{rest}{_MARKS[part]}" if part and rest else whole
+    whole = f"{seconds // unit}{_SUFFIXES[unit]}"
+    return f"{whole}{rest}{_SUFFIXES[part]}" if part and rest else whole

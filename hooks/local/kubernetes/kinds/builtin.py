@@ -6,54 +6,61 @@ import base64
 from functools import cache
 
 from hooks.local.kubernetes.kinds import crd, events
-from hooks.local.kubernetes.kinds.cluster import CREATED, cluster_kinds
+from hooks.local.kubernetes.kinds.cluster import CREATED_AT, cluster_kinds
 from hooks.local.kubernetes.kinds.notation import (
+    BOOLEAN,
     CONDITIONS,
-    FLAG,
     TEXT,
-    TEXTS,
+    TEXT_MAP,
     TIME,
+    column,
+    default_to,
     fields,
+    keyed_list,
     kind,
-    listed,
-    named,
-    otherwise,
+    list_of,
     record,
-    total,
-    value,
+    sum_column,
 )
 from hooks.local.kubernetes.kinds.resources import Resource
 from hooks.local.kubernetes.kinds.table import AGE
-from hooks.local.kubernetes.kinds.workloads import workloads
+from hooks.local.kubernetes.kinds.workloads import workload_kinds
 from hooks.local.kubernetes.objects import Object, metadata, with_metadata
 
-INITIAL = ("default", "kube-system")
+INITIAL_NAMESPACES = ("default", "kube-system")
 _BYTES: Object = {"type": "object", "additionalProperties": {**TEXT, "format": "byte"}}
 
 
 @cache
-def builtin() -> tuple[Resource, ...]:
+def builtin_kinds() -> tuple[Resource, ...]:
     """Returns all built-in kinds. They are described once in a process, because tests start many APIs."""
-    return (_namespace(), *_plain(), *events.resources(), _definition(), *workloads(), *cluster_kinds())
+    return (
+        _namespace_kind(),
+        *_passive_kinds(),
+        *events.event_kinds(),
+        _crd_kind(),
+        *workload_kinds(),
+        *cluster_kinds(),
+    )
 
 
-def _namespace() -> Resource:
-    spec, status = record(finalizers=listed(TEXT)), record(phase=TEXT, conditions=CONDITIONS)
+def _namespace_kind() -> Resource:
+    spec, status = record(finalizers=list_of(TEXT)), record(phase=TEXT, conditions=CONDITIONS)
     return kind(
         "v1",
         "Namespace",
         "ns",
         record(spec=spec, status=status),
-        (value("Status", ".status.phase"), AGE),
+        (column("Status", ".status.phase"), AGE),
         namespaced=False,
         generations=False,
         fields={"status.phase": "status.phase"},
-        prepare=_new_namespace,
-        protected=frozenset(INITIAL),
+        prepare=_prepare_namespace,
+        protected=frozenset(INITIAL_NAMESPACES),
     )
 
 
-def _new_namespace(obj: Object) -> Object:
+def _prepare_namespace(obj: Object) -> Object:
     """Sets the phase, the name label, and the finalizer that the Namespace controller removes."""
     meta = metadata(obj)
     labelled = with_metadata(
@@ -62,11 +69,13 @@ def _new_namespace(obj: Object) -> Object:
     return {**labelled, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
 
 
-def _plain() -> list[Resource]:
+def _passive_kinds() -> list[Resource]:
     """Returns the kinds that no controller acts on."""
-    data = (total("Data", ".data.*"), AGE)
-    secret = record(data=_BYTES, stringData=TEXTS, type=otherwise("Opaque", TEXT), immutable=FLAG)
-    account = fields(flags="automountServiceAccountToken", imagePullSecrets=named("name"), secrets=named("name"))
+    data = (sum_column("Data", ".data.*"), AGE)
+    secret = record(data=_BYTES, stringData=TEXT_MAP, type=default_to("Opaque", TEXT), immutable=BOOLEAN)
+    account = fields(
+        flags="automountServiceAccountToken", imagePullSecrets=keyed_list("name"), secrets=keyed_list("name")
+    )
     lease = fields(
         "holderIdentity strategy preferredHolder",
         "leaseDurationSeconds leaseTransitions",
@@ -74,23 +83,30 @@ def _plain() -> list[Resource]:
         renewTime=TIME,
     )
     return [
-        kind("v1", "ConfigMap", "cm", record(data=TEXTS, binaryData=_BYTES, immutable=FLAG), data, generations=False),
+        kind(
+            "v1",
+            "ConfigMap",
+            "cm",
+            record(data=TEXT_MAP, binaryData=_BYTES, immutable=BOOLEAN),
+            data,
+            generations=False,
+        ),
         kind(
             "v1",
             "Secret",
             "",
             secret,
-            (value("Type", ".type"), *data),
+            (column("Type", ".type"), *data),
             generations=False,
             fields={"type": "type"},
-            write=_encode_strings,
+            write=_merge_string_data,
         ),
         kind(
             "v1",
             "ServiceAccount",
             "sa",
             account,
-            (total("Secrets", ".secrets[*].name"), AGE),
+            (sum_column("Secrets", ".secrets[*].name"), AGE),
             generations=False,
             returns_deleted=True,
         ),
@@ -99,13 +115,13 @@ def _plain() -> list[Resource]:
             "Lease",
             "",
             record(spec=lease),
-            (value("Holder", ".spec.holderIdentity"), AGE),
+            (column("Holder", ".spec.holderIdentity"), AGE),
             generations=False,
         ),
     ]
 
 
-def _encode_strings(secret: Object) -> Object:
+def _merge_string_data(secret: Object) -> Object:
     """Moves `stringData` into `data`."""
     plain = secret.get("stringData")
     if not plain:
@@ -115,15 +131,15 @@ def _encode_strings(secret: Object) -> Object:
     return {**rest, "data": {**(secret.get("data") or {}), **encoded}}
 
 
-def _definition() -> Resource:
+def _crd_kind() -> Resource:
     return kind(
         f"{crd.GROUP}/v1",
         "CustomResourceDefinition",
         "crd crds",
         crd.SCHEMA,
-        (CREATED,),
+        (CREATED_AT,),
         namespaced=False,
         categories=("api-extensions",),
-        check=crd.check,
-        cleanup=crd.CLEANUP,
+        check=crd.validate_crd,
+        cleanup=crd.CLEANUP_FINALIZER,
     )

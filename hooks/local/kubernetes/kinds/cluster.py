@@ -5,58 +5,58 @@ from __future__ import annotations
 from uuid import UUID
 
 from hooks.local.kubernetes.kinds.notation import (
+    ANY,
     ATOMIC,
-    FREE,
+    INTEGER,
     STATUS,
     TEXT,
-    TEXTS,
-    WHOLE,
+    TEXT_MAP,
+    column,
+    default_to,
     fields,
+    keyed_list,
     kind,
-    listed,
-    named,
-    needs,
-    otherwise,
+    list_of,
     record,
-    total,
-    value,
+    required,
+    sum_column,
 )
-from hooks.local.kubernetes.kinds.pods import CLAIM
+from hooks.local.kubernetes.kinds.pods import PVC_SPEC
 from hooks.local.kubernetes.kinds.resources import Column, Resource
 from hooks.local.kubernetes.kinds.table import AGE
 from hooks.local.kubernetes.objects import Object, metadata
 
-CREATED = Column("Created At", "date", lambda obj, now: metadata(obj).get("creationTimestamp"))
+CREATED_AT = Column("Created At", "date", lambda obj, now: metadata(obj).get("creationTimestamp"))
 
 
 def cluster_kinds() -> list[Resource]:
-    return [*_network(), *_storage(), *_access(), *_policies(), *_extensions()]
+    return [*_network_kinds(), *_storage_kinds(), *_rbac_kinds(), *_policy_kinds(), *_extension_kinds()]
 
 
-def _network() -> list[Resource]:
-    port = fields("appProtocol name", "nodePort", free="targetPort", port=WHOLE, protocol=otherwise("TCP", TEXT))
+def _network_kinds() -> list[Resource]:
+    port = fields("appProtocol name", "nodePort", free="targetPort", port=INTEGER, protocol=default_to("TCP", TEXT))
     service = fields(
         "clusterIP externalName externalTrafficPolicy internalTrafficPolicy ipFamilyPolicy loadBalancerClass"
         " loadBalancerIP sessionAffinity trafficDistribution",
         "healthCheckNodePort",
         "allocateLoadBalancerNodePorts publishNotReadyAddresses",
         "clusterIPs externalIPs ipFamilies loadBalancerSourceRanges sessionAffinityConfig",
-        ports=listed(port, "port", "protocol"),
-        selector={**TEXTS, "x-kubernetes-map-type": "atomic"},
-        type=otherwise("ClusterIP", TEXT),
+        ports=list_of(port, "port", "protocol"),
+        selector={**TEXT_MAP, "x-kubernetes-map-type": "atomic"},
+        type=default_to("ClusterIP", TEXT),
     )
     ingress = fields("ingressClassName", free="defaultBackend rules tls")
     service_columns = (
-        value("Type", ".spec.type"),
-        value("Cluster-IP", ".spec.clusterIP"),
-        value("External-IP", ".status.loadBalancer.ingress[*].ip"),
-        value("Port(s)", ".spec.ports[*].port"),
+        column("Type", ".spec.type"),
+        column("Cluster-IP", ".spec.clusterIP"),
+        column("External-IP", ".status.loadBalancer.ingress[*].ip"),
+        column("Port(s)", ".spec.ports[*].port"),
         AGE,
     )
     ingress_columns = (
-        value("Class", ".spec.ingressClassName"),
-        value("Hosts", ".spec.rules[*].host", "*"),
-        value("Address", ".status.loadBalancer.ingress[*].ip", ""),
+        column("Class", ".spec.ingressClassName"),
+        column("Hosts", ".spec.rules[*].host", "*"),
+        column("Address", ".status.loadBalancer.ingress[*].ip", ""),
         AGE,
     )
     group = "networking.k8s.io/v1"
@@ -67,7 +67,7 @@ def _network() -> list[Resource]:
             "svc",
             record(spec=service, status=STATUS),
             service_columns,
-            write=_with_address,
+            write=_with_cluster_ip,
             categories=("all",),
             generations=False,
         ),
@@ -76,7 +76,7 @@ def _network() -> list[Resource]:
             "Endpoints",
             "ep",
             fields(free="subsets"),
-            (value("Endpoints", ".subsets[*].addresses[*].ip"), AGE),
+            (column("Endpoints", ".subsets[*].addresses[*].ip"), AGE),
             plural="endpoints",
             generations=False,
         ),
@@ -86,7 +86,7 @@ def _network() -> list[Resource]:
             "IngressClass",
             "",
             record(spec=fields("controller", free="parameters")),
-            (value("Controller", ".spec.controller"), AGE),
+            (column("Controller", ".spec.controller"), AGE),
             plural="ingressclasses",
             namespaced=False,
         ),
@@ -95,13 +95,13 @@ def _network() -> list[Resource]:
             "NetworkPolicy",
             "netpol",
             record(spec=fields(free="egress ingress policyTypes", podSelector=ATOMIC)),
-            (value("Pod-Selector", ".spec.podSelector.matchLabels"), AGE),
+            (column("Pod-Selector", ".spec.podSelector.matchLabels"), AGE),
             plural="networkpolicies",
         ),
     ]
 
 
-def _with_address(service: Object) -> Object:
+def _with_cluster_ip(service: Object) -> Object:
     """Gives a Service its cluster IP, which follows from its UID."""
     spec = service.get("spec") or {}
     if spec.get("clusterIP") or spec.get("type") == "ExternalName":
@@ -111,36 +111,36 @@ def _with_address(service: Object) -> Object:
     return {**service, "spec": {**spec, "clusterIP": address, "clusterIPs": [address]}}
 
 
-def _storage() -> list[Resource]:
-    volume = {**fields("persistentVolumeReclaimPolicy storageClassName volumeMode", free="capacity claimRef"), **FREE}
-    claim_columns = (
-        value("Status", ".status.phase"),
-        value("Volume", ".spec.volumeName", ""),
-        value("Capacity", ".status.capacity.storage", ""),
-        value("Access Modes", ".status.accessModes[*]", ""),
-        value("StorageClass", ".spec.storageClassName", ""),
+def _storage_kinds() -> list[Resource]:
+    volume = {**fields("persistentVolumeReclaimPolicy storageClassName volumeMode", free="capacity claimRef"), **ANY}
+    pvc_columns = (
+        column("Status", ".status.phase"),
+        column("Volume", ".spec.volumeName", ""),
+        column("Capacity", ".status.capacity.storage", ""),
+        column("Access Modes", ".status.accessModes[*]", ""),
+        column("StorageClass", ".spec.storageClassName", ""),
         AGE,
     )
     volume_columns = (
-        value("Capacity", ".spec.capacity.storage"),
-        value("Access Modes", ".spec.accessModes[*]"),
-        value("Reclaim Policy", ".spec.persistentVolumeReclaimPolicy"),
-        value("Status", ".status.phase"),
-        value("Claim", ".spec.claimRef.name", ""),
-        value("StorageClass", ".spec.storageClassName", ""),
+        column("Capacity", ".spec.capacity.storage"),
+        column("Access Modes", ".spec.accessModes[*]"),
+        column("Reclaim Policy", ".spec.persistentVolumeReclaimPolicy"),
+        column("Status", ".status.phase"),
+        column("Claim", ".spec.claimRef.name", ""),
+        column("StorageClass", ".spec.storageClassName", ""),
         AGE,
     )
     storage_class = fields(
         "provisioner reclaimPolicy volumeBindingMode",
         flags="allowVolumeExpansion",
         free="allowedTopologies mountOptions",
-        parameters=TEXTS,
+        parameters=TEXT_MAP,
     )
     class_columns = (
-        value("Provisioner", ".provisioner"),
-        value("ReclaimPolicy", ".reclaimPolicy", "Delete"),
-        value("VolumeBindingMode", ".volumeBindingMode", "Immediate"),
-        value("AllowVolumeExpansion", ".allowVolumeExpansion", "false"),
+        column("Provisioner", ".provisioner"),
+        column("ReclaimPolicy", ".reclaimPolicy", "Delete"),
+        column("VolumeBindingMode", ".volumeBindingMode", "Immediate"),
+        column("AllowVolumeExpansion", ".allowVolumeExpansion", "false"),
         AGE,
     )
     return [
@@ -148,9 +148,9 @@ def _storage() -> list[Resource]:
             "v1",
             "PersistentVolumeClaim",
             "pvc",
-            needs("spec", record(spec=CLAIM, status=STATUS)),
-            claim_columns,
-            fixed="spec.accessModes spec.storageClassName spec.volumeMode",
+            required("spec", record(spec=PVC_SPEC, status=STATUS)),
+            pvc_columns,
+            frozen="spec.accessModes spec.storageClassName spec.volumeMode",
             generations=False,
             returns_deleted=True,
         ),
@@ -171,51 +171,51 @@ def _storage() -> list[Resource]:
             storage_class,
             class_columns,
             plural="storageclasses",
-            fixed="provisioner parameters reclaimPolicy volumeBindingMode",
+            frozen="provisioner parameters reclaimPolicy volumeBindingMode",
             generations=False,
             namespaced=False,
         ),
     ]
 
 
-def _access() -> list[Resource]:
+def _rbac_kinds() -> list[Resource]:
     group, lists = (
         "rbac.authorization.k8s.io/v1",
         ("apiGroups", "nonResourceURLs", "resourceNames", "resources", "verbs"),
     )
-    rules = listed(record(**dict.fromkeys(lists, listed(TEXT))))
-    binding = record(roleRef=fields("apiGroup kind name"), subjects=listed(fields("apiGroup kind name namespace")))
-    columns = (value("Role", ".roleRef.name"), AGE)
+    rules = list_of(record(**dict.fromkeys(lists, list_of(TEXT))))
+    binding = record(roleRef=fields("apiGroup kind name"), subjects=list_of(fields("apiGroup kind name namespace")))
+    columns = (column("Role", ".roleRef.name"), AGE)
     return [
-        kind(group, "Role", "", record(rules=rules), (CREATED,), generations=False),
+        kind(group, "Role", "", record(rules=rules), (CREATED_AT,), generations=False),
         kind(
             group,
             "ClusterRole",
             "",
-            record(rules=rules, aggregationRule=FREE),
-            (CREATED,),
+            record(rules=rules, aggregationRule=ANY),
+            (CREATED_AT,),
             generations=False,
             namespaced=False,
         ),
-        kind(group, "RoleBinding", "", binding, columns, fixed="roleRef", generations=False),
-        kind(group, "ClusterRoleBinding", "", binding, columns, fixed="roleRef", generations=False, namespaced=False),
+        kind(group, "RoleBinding", "", binding, columns, frozen="roleRef", generations=False),
+        kind(group, "ClusterRoleBinding", "", binding, columns, frozen="roleRef", generations=False, namespaced=False),
     ]
 
 
-def _policies() -> list[Resource]:
+def _policy_kinds() -> list[Resource]:
     budget = fields("unhealthyPodEvictionPolicy", free="maxUnavailable minAvailable", selector=ATOMIC)
     budget_columns = (
-        value("Min Available", ".spec.minAvailable", "N/A"),
-        value("Max Unavailable", ".spec.maxUnavailable", "N/A"),
-        total("Allowed Disruptions", ".status.disruptionsAllowed"),
+        column("Min Available", ".spec.minAvailable", "N/A"),
+        column("Max Unavailable", ".spec.maxUnavailable", "N/A"),
+        sum_column("Allowed Disruptions", ".status.disruptionsAllowed"),
         AGE,
     )
     scaler = fields(numbers="maxReplicas minReplicas", free="behavior metrics scaleTargetRef")
     scaler_columns = (
-        value("Reference", ".spec.scaleTargetRef.name"),
-        total("MinPods", ".spec.minReplicas"),
-        total("MaxPods", ".spec.maxReplicas"),
-        total("Replicas", ".status.currentReplicas"),
+        column("Reference", ".spec.scaleTargetRef.name"),
+        sum_column("MinPods", ".spec.minReplicas"),
+        sum_column("MaxPods", ".spec.maxReplicas"),
+        sum_column("Replicas", ".status.currentReplicas"),
         AGE,
     )
     priority = fields("description preemptionPolicy", "value", "globalDefault")
@@ -235,9 +235,9 @@ def _policies() -> list[Resource]:
             "PriorityClass",
             "pc",
             priority,
-            (total("Value", ".value"), value("Global-Default", ".globalDefault", "false"), AGE),
+            (sum_column("Value", ".value"), column("Global-Default", ".globalDefault", "false"), AGE),
             plural="priorityclasses",
-            fixed="value",
+            frozen="value",
             namespaced=False,
         ),
         kind(
@@ -245,25 +245,25 @@ def _policies() -> list[Resource]:
             "RuntimeClass",
             "",
             fields("handler", free="overhead scheduling"),
-            (value("Handler", ".handler"), AGE),
+            (column("Handler", ".handler"), AGE),
             plural="runtimeclasses",
-            fixed="handler",
+            frozen="handler",
             generations=False,
             namespaced=False,
         ),
     ]
 
 
-def _extensions() -> list[Resource]:
+def _extension_kinds() -> list[Resource]:
     webhook = fields(
         "failurePolicy matchPolicy name reinvocationPolicy sideEffects",
         "timeoutSeconds",
         free="admissionReviewVersions clientConfig rules",
-        matchConditions=named("name"),
+        matchConditions=keyed_list("name"),
         namespaceSelector=ATOMIC,
         objectSelector=ATOMIC,
     )
-    hooks, hook_columns = record(webhooks=listed(webhook, "name")), (total("Webhooks", ".webhooks[*].name"), AGE)
+    hooks, hook_columns = record(webhooks=list_of(webhook, "name")), (sum_column("Webhooks", ".webhooks[*].name"), AGE)
     service = fields(
         "caBundle group version",
         "groupPriorityMinimum versionPriority",
@@ -271,8 +271,8 @@ def _extensions() -> list[Resource]:
         service=fields("name namespace", "port"),
     )
     service_columns = (
-        value("Service", ".spec.service.name", "Local"),
-        value("Available", '.status.conditions[?(@.type=="Available")].status', "Unknown"),
+        column("Service", ".spec.service.name", "Local"),
+        column("Available", '.status.conditions[?(@.type=="Available")].status', "Unknown"),
         AGE,
     )
     group = "admissionregistration.k8s.io/v1"

@@ -7,12 +7,12 @@ from collections.abc import Iterable
 from hooks.local.kubernetes.kinds.resources import Column, Resource
 from hooks.local.kubernetes.kinds.table import path_column
 from hooks.local.kubernetes.objects import Object, metadata
-from hooks.local.kubernetes.schema.faults import Fault, immutable, invalid_value, plain_fault
-from hooks.local.kubernetes.schema.schema import compiled
+from hooks.local.kubernetes.schema.faults import FieldError, field_error, immutable_error, invalid_value
+from hooks.local.kubernetes.schema.schema import compile_schema
 
 GROUP = "apiextensions.k8s.io"
 TABLE = f"customresourcedefinitions.{GROUP}"
-CLEANUP = "customresourcecleanup.apiextensions.k8s.io"
+CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io"
 _TEXT: Object = {"type": "string"}
 _TEXTS: Object = {"type": "array", "items": _TEXT}
 _ANYTHING: Object = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
@@ -71,7 +71,7 @@ SCHEMA: Object = {
 }
 
 
-def check(new: Object, old: Object | None) -> Iterable[Fault]:
+def validate_crd(new: Object, old: Object | None) -> Iterable[FieldError]:
     """Yields the errors that the schema cannot detect, for example in CEL rules and column paths."""
     spec = new.get("spec") or {}
     names = spec.get("names") or {}
@@ -79,27 +79,27 @@ def check(new: Object, old: Object | None) -> Iterable[Fault]:
     if metadata(new).get("name") != expected:
         yield invalid_value("metadata.name", metadata(new).get("name"), 'must be spec.names.plural+"."+spec.group')
     if sum(1 for version in spec.get("versions") or () if version.get("storage")) != 1:
-        yield plain_fault("spec.versions", "FieldValueInvalid", "must have exactly one storage version")
+        yield field_error("spec.versions", "FieldValueInvalid", "must have exactly one storage version")
     if (spec.get("conversion") or {}).get("strategy", "None") != "None":
-        yield plain_fault("spec.conversion.strategy", "FieldValueForbidden", "webhook conversion is not supported here")
+        yield field_error("spec.conversion.strategy", "FieldValueForbidden", "webhook conversion is not supported here")
     if old is not None and (old.get("spec") or {}).get("scope") != spec.get("scope"):
-        yield immutable("spec.scope", spec.get("scope"))
+        yield immutable_error("spec.scope", spec.get("scope"))
     for index, version in enumerate(spec.get("versions") or ()):
-        yield from _check_version(version, f"spec.versions[{index}]")
+        yield from _validate_version(version, f"spec.versions[{index}]")
 
 
-def _check_version(version: Object, where: str) -> Iterable[Fault]:
+def _validate_version(version: Object, path: str) -> Iterable[FieldError]:
     source = (version.get("schema") or {}).get("openAPIV3Schema")
     if source is None:
-        yield plain_fault(f"{where}.schema.openAPIV3Schema", "FieldValueRequired", "schemas are required")
+        yield field_error(f"{path}.schema.openAPIV3Schema", "FieldValueRequired", "schemas are required")
         return
     if source.get("type") != "object":
-        yield plain_fault(f"{where}.schema.openAPIV3Schema.type", "FieldValueInvalid", "must be object at the root")
+        yield field_error(f"{path}.schema.openAPIV3Schema.type", "FieldValueInvalid", "must be object at the root")
     try:
-        compiled(source).validate({}, None)  # compiles its patterns too
+        compile_schema(source).validate({}, None)  # compiles its patterns too
         _columns(version)
     except ValueError as error:
-        yield plain_fault(f"{where}.schema.openAPIV3Schema", "FieldValueInvalid", str(error))
+        yield field_error(f"{path}.schema.openAPIV3Schema", "FieldValueInvalid", str(error))
 
 
 def _columns(version: Object) -> tuple[Column, ...]:
@@ -115,32 +115,32 @@ def _columns(version: Object) -> tuple[Column, ...]:
     )
 
 
-def resources_of(definition: Object) -> list[Resource]:
+def resources_of(crd: Object) -> list[Resource]:
     """Returns the resources that a CRD defines, the preferred version first."""
-    spec = definition["spec"]
-    served = sorted((one for one in spec["versions"] if one["served"]), key=_preference, reverse=True)
-    return [_resource(spec, version) for version in served]
+    spec = crd["spec"]
+    served = sorted((entry for entry in spec["versions"] if entry["served"]), key=_version_priority, reverse=True)
+    return [_build_resource(spec, version) for version in served]
 
 
-def _preference(version: Object) -> tuple[int, int, int]:
+def _version_priority(version: Object) -> tuple[int, int, int]:
     """Sort key for Kubernetes' order of versions: v2, v1, v1beta2, v1alpha1."""
     major, _, rest = str(version["name"]).removeprefix("v").partition("alpha")
     stage = 0 if rest else 2
     if not rest:
         major, _, rest = major.partition("beta")
         stage = 1 if rest else 2
-    return stage, _whole(major), _whole(rest)
+    return stage, _int_or_zero(major), _int_or_zero(rest)
 
 
-def _whole(text: str) -> int:
+def _int_or_zero(text: str) -> int:
     return int(text) if text.isdecimal() else 0
 
 
-def _selectable(version: Object) -> list[str]:
-    return [one["jsonPath"].removeprefix(".") for one in version.get("selectableFields") or ()]
+def _selectable_fields(version: Object) -> list[str]:
+    return [entry["jsonPath"].removeprefix(".") for entry in version.get("selectableFields") or ()]
 
 
-def _resource(spec: Object, version: Object) -> Resource:
+def _build_resource(spec: Object, version: Object) -> Resource:
     names = spec["names"]
     return Resource(
         group=spec["group"],
@@ -150,11 +150,11 @@ def _resource(spec: Object, version: Object) -> Resource:
         kind=names["kind"],
         list_kind=names.get("listKind") or f"{names['kind']}List",
         namespaced=spec["scope"] == "Namespaced",
-        schema=compiled(version["schema"]["openAPIV3Schema"]),
+        schema=compile_schema(version["schema"]["openAPIV3Schema"]),
         short_names=tuple(names.get("shortNames") or ()),
         categories=tuple(names.get("categories") or ()),
         status=(version.get("subresources") or {}).get("status") is not None,
         columns=_columns(version),
-        fields={path: path for path in _selectable(version)},
+        fields={path: path for path in _selectable_fields(version)},
         custom=True,
     )

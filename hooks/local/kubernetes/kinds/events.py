@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable
 from datetime import datetime
 from typing import Any
 
-from hooks.local.kubernetes.kinds.ages import UNKNOWN, age
+from hooks.local.kubernetes.kinds.ages import UNKNOWN, format_age
 from hooks.local.kubernetes.kinds.resources import Column, Resource
 from hooks.local.kubernetes.kinds.table import path_column
 from hooks.local.kubernetes.objects import Object, metadata
-from hooks.local.kubernetes.schema.faults import Fault, invalid_value
+from hooks.local.kubernetes.schema.faults import FieldError, invalid_value
 from hooks.local.kubernetes.schema.schema import Schema
 
 TABLE = "events"
@@ -52,15 +52,15 @@ _SELECTABLE = {"reason": "reason", "type": "type"}
 _SOURCES = {"reportingComponent": "reportingComponent", "source": "source.component"}
 
 
-def resources() -> list[Resource]:
-    return [_events("", _CORE, "involvedObject"), _events("events.k8s.io", _newer_fields(), "regarding")]
+def event_kinds() -> list[Resource]:
+    return [_event_kind("", _CORE, "involvedObject"), _event_kind("events.k8s.io", _newer_fields(), "regarding")]
 
 
 def _newer_fields() -> Object:
     return {_RENAMED.get(name, name): schema for name, schema in _CORE.items()}
 
 
-def _events(group: str, fields: Object, subject: str) -> Resource:
+def _event_kind(group: str, fields: Object, subject: str) -> Resource:
     paths = [f"{subject}.{name}" for name in _REFERENCE["properties"]]
     return Resource(
         group=group,
@@ -75,43 +75,43 @@ def _events(group: str, fields: Object, subject: str) -> Resource:
         stored_as=TABLE,
         columns=_columns(subject, "note" if group else "message"),
         fields={**{path: path for path in paths}, **_SELECTABLE, **({} if group else _SOURCES)},
-        check=_check(subject),
-        read=_newer if group else None,
-        write=_core if group else None,
+        check=_namespace_validator(subject),
+        read=_to_events_api if group else None,
+        write=_to_core_api if group else None,
     )
 
 
-def _check(subject: str) -> Callable[[Object, Object | None], Iterable[Fault]]:
+def _namespace_validator(subject: str) -> Callable[[Object, Object | None], Iterable[FieldError]]:
     """An Event must be in the Namespace of its subject, or in `default` if the subject is cluster-scoped."""
 
-    def check(new: Object, old: Object | None) -> Iterable[Fault]:
-        about, own = (new.get(subject) or {}).get("namespace", ""), metadata(new).get("namespace")
-        if (about or "default") != own:
-            yield invalid_value(f"{subject}.namespace", about, "does not match event.namespace")
+    def check(new: Object, old: Object | None) -> Iterable[FieldError]:
+        subject_namespace, namespace = (new.get(subject) or {}).get("namespace", ""), metadata(new).get("namespace")
+        if (subject_namespace or "default") != namespace:
+            yield invalid_value(f"{subject}.namespace", subject_namespace, "does not match event.namespace")
 
     return check
 
 
-def _renamed(names: dict[str, str], api_version: str) -> Callable[[Object], Object]:
+def _field_renamer(names: dict[str, str], api_version: str) -> Callable[[Object], Object]:
     def convert(obj: Object) -> Object:
         return {**{names.get(name, name): value for name, value in obj.items()}, "apiVersion": api_version}
 
     return convert
 
 
-_newer = _renamed(_RENAMED, "events.k8s.io/v1")
-_core = _renamed({newer: core for core, newer in _RENAMED.items()}, "v1")
+_to_events_api = _field_renamer(_RENAMED, "events.k8s.io/v1")
+_to_core_api = _field_renamer({newer: core for core, newer in _RENAMED.items()}, "v1")
 
 
 def _last_seen(obj: Object, now: datetime) -> str:
     series = (obj.get("series") or {}).get("lastObservedTime")
     times = (series, obj.get("lastTimestamp"), obj.get("deprecatedLastTimestamp"), obj.get("eventTime"))
     moment = next((time for time in times if time), metadata(obj).get("creationTimestamp"))
-    return age(moment, now) if moment else UNKNOWN
+    return format_age(moment, now) if moment else UNKNOWN
 
 
 def _columns(subject: str, text: str) -> tuple[Column, ...]:
-    def about(obj: Object, now: datetime) -> Any:
+    def read_subject(obj: Object, now: datetime) -> Any:
         regarding = obj.get(subject) or {}
         return f"{regarding.get('kind', '').lower()}/{regarding.get('name', '')}"
 
@@ -119,6 +119,6 @@ def _columns(subject: str, text: str) -> tuple[Column, ...]:
         Column("Last Seen", "string", _last_seen),
         path_column("Type", ".type"),
         path_column("Reason", ".reason"),
-        Column("Object", "string", about),
+        Column("Object", "string", read_subject),
         path_column("Message", f".{text}"),
     )

@@ -16,48 +16,48 @@ _TOKEN = re.compile(
     re.VERBOSE,
 )
 
-Move = Callable[[Any], Iterable[Any]]
+PathStep = Callable[[Any], Iterable[Any]]
 
 
 @lru_cache(256)
 def compile_path(text: str) -> Callable[[Any], list[Any]]:
     """Returns a function that finds all values at the path. Raises ValueError for unsupported syntax."""
-    moves = list(_moves(text.strip().removeprefix("{").removesuffix("}").removeprefix("$")))
+    steps = list(_parse_steps(text.strip().removeprefix("{").removesuffix("}").removeprefix("$")))
 
     def find(value: Any) -> list[Any]:
         found = [value]
-        for move in moves:
-            found = [item for one in found for item in move(one)]
+        for step in steps:
+            found = [item for node in found for item in step(node)]
         return found
 
     return find
 
 
-def _moves(text: str) -> Iterator[Move]:
+def _parse_steps(text: str) -> Iterator[PathStep]:
     position = 0
     while position < len(text):
         token = _TOKEN.match(text, position)
         if token is None:
             raise ValueError(f"unrecognized JSONPath: {text[position:]}")
         position = token.end()
-        yield _move(token)
+        yield _compile_step(token)
 
 
-def _move(token: re.Match[str]) -> Move:
+def _compile_step(token: re.Match[str]) -> PathStep:
     if token["all"]:
         return _children
     if token["index"]:
-        return _item(int(token["index"]))
+        return _index_step(int(token["index"]))
     if token["where"]:
-        return _filter(token["where"], token["sign"] == "==", token["value"].strip("\"'"))
-    return _field(re.sub(r"\\(.)", r"\1", token["field"] or token["quoted"]))
+        return _filter_step(token["where"], token["sign"] == "==", token["value"].strip("\"'"))
+    return _field_step(re.sub(r"\\(.)", r"\1", token["field"] or token["quoted"]))
 
 
-def _field(name: str) -> Move:
+def _field_step(name: str) -> PathStep:
     return lambda value: [value[name]] if isinstance(value, dict) and name in value else []
 
 
-def _item(index: int) -> Move:
+def _index_step(index: int) -> PathStep:
     return lambda value: value[index : index + 1 or None] if isinstance(value, list) else []
 
 
@@ -67,11 +67,11 @@ def _children(value: Any) -> Iterable[Any]:
     return value if isinstance(value, list) else []
 
 
-def _filter(path: str, equal: bool, expected: str) -> Move:
+def _filter_step(path: str, equal: bool, expected: str) -> PathStep:
     inner = compile_path(path)
 
     def keep(value: Any) -> Iterable[Any]:
-        return [one for one in _children(value) if (expected in map(_text, inner(one))) is equal]
+        return [node for node in _children(value) if (expected in map(_text, inner(node))) is equal]
 
     return keep
 

@@ -3,23 +3,23 @@
 from __future__ import annotations
 
 from hooks.local.kubernetes.kinds.notation import (
+    ANY,
     ATOMIC,
-    FREE,
+    INTEGER,
     TEXT,
-    TEXTS,
+    TEXT_MAP,
     TIME,
-    WHOLE,
+    default_to,
     fields,
-    listed,
-    named,
-    needs,
-    otherwise,
+    keyed_list,
+    list_of,
     record,
+    required,
 )
 from hooks.local.kubernetes.objects import Object
 
-_PORT = fields("name hostIP", "hostPort", containerPort=WHOLE, protocol=otherwise("TCP", TEXT))
-_CONTAINER = needs(
+_PORT = fields("name hostIP", "hostPort", containerPort=INTEGER, protocol=default_to("TCP", TEXT))
+_CONTAINER = required(
     "name",
     fields(
         "image imagePullPolicy name restartPolicy targetContainerName terminationMessagePath terminationMessagePolicy"
@@ -27,35 +27,35 @@ _CONTAINER = needs(
         flags="stdin stdinOnce tty",
         free="envFrom lifecycle livenessProbe readinessProbe resizePolicy resources restartPolicyRules securityContext"
         " startupProbe",
-        args=listed(TEXT),
-        command=listed(TEXT),
-        env=listed(fields("name value", free="valueFrom"), "name"),
-        ports=listed(_PORT, "containerPort", "protocol"),
-        volumeDevices=named("devicePath"),
-        volumeMounts=named("mountPath"),
+        args=list_of(TEXT),
+        command=list_of(TEXT),
+        env=list_of(fields("name value", free="valueFrom"), "name"),
+        ports=list_of(_PORT, "containerPort", "protocol"),
+        volumeDevices=keyed_list("devicePath"),
+        volumeMounts=keyed_list("mountPath"),
     ),
 )
-POD: Object = fields(
+POD_SPEC: Object = fields(
     "dnsPolicy hostname hostnameOverride nodeName preemptionPolicy priorityClassName restartPolicy runtimeClassName"
     " schedulerName serviceAccount serviceAccountName subdomain",
     "activeDeadlineSeconds priority terminationGracePeriodSeconds",
     "automountServiceAccountToken enableServiceLinks hostIPC hostNetwork hostPID hostUsers setHostnameAsFQDN"
     " shareProcessNamespace",
     "affinity dnsConfig os overhead readinessGates resources schedulingGroup securityContext tolerations",
-    containers=listed(_CONTAINER, "name"),
-    ephemeralContainers=listed(_CONTAINER, "name"),
-    initContainers=listed(_CONTAINER, "name"),
-    hostAliases=named("ip"),
-    imagePullSecrets=named("name"),
-    nodeSelector={**TEXTS, "x-kubernetes-map-type": "atomic"},
-    resourceClaims=named("name"),
-    schedulingGates=named("name"),
-    topologySpreadConstraints=named("topologyKey", "whenUnsatisfiable"),
-    volumes=named("name"),
+    containers=list_of(_CONTAINER, "name"),
+    ephemeralContainers=list_of(_CONTAINER, "name"),
+    initContainers=list_of(_CONTAINER, "name"),
+    hostAliases=keyed_list("ip"),
+    imagePullSecrets=keyed_list("name"),
+    nodeSelector={**TEXT_MAP, "x-kubernetes-map-type": "atomic"},
+    resourceClaims=keyed_list("name"),
+    schedulingGates=keyed_list("name"),
+    topologySpreadConstraints=keyed_list("topologyKey", "whenUnsatisfiable"),
+    volumes=keyed_list("name"),
 )
-_METADATA = fields("name generateName namespace", labels=TEXTS, annotations=TEXTS, creationTimestamp=TIME)
-TEMPLATE: Object = record(metadata={**_METADATA, **FREE}, spec=POD)
-CLAIM: Object = fields(
+_METADATA = fields("name generateName namespace", labels=TEXT_MAP, annotations=TEXT_MAP, creationTimestamp=TIME)
+POD_TEMPLATE: Object = record(metadata={**_METADATA, **ANY}, spec=POD_SPEC)
+PVC_SPEC: Object = fields(
     "storageClassName volumeAttributesClassName volumeMode volumeName",
     free="accessModes dataSource dataSourceRef resources",
     selector=ATOMIC,

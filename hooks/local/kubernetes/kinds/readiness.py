@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from math import inf
 
 from hooks.local.kubernetes.objects import Object, metadata
-from hooks.local.kubernetes.schema.faults import Fault, invalid_value
+from hooks.local.kubernetes.schema.faults import FieldError, invalid_value
 
 READY_AFTER = "simulated/ready-after"
 FAILED = "failed"
@@ -18,12 +18,12 @@ _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0}
 _PART = r"(\d+(?:\.\d+)?)(ms|s|m|h)"
 
 
-def setting_of(workload: Object) -> str:
+def ready_after_of(workload: Object) -> str:
     found: str = (metadata(workload).get("annotations") or {}).get(READY_AFTER, "0s")
     return found
 
 
-def delay_of(setting: str) -> float:
+def parse_delay(setting: str) -> float:
     """Returns the seconds until the workload is ready; infinity if it never is. Raises ValueError for other values."""
     if setting in ("never", FAILED):
         return inf
@@ -32,10 +32,10 @@ def delay_of(setting: str) -> float:
     return sum(float(number) * _SECONDS[unit] for number, unit in re.findall(_PART, setting))
 
 
-def check_setting(workload: Object) -> Iterable[Fault]:
-    setting = setting_of(workload)
+def validate_ready_after(workload: Object) -> Iterable[FieldError]:
+    setting = ready_after_of(workload)
     try:
-        delay_of(setting)
+        parse_delay(setting)
     except ValueError:
         detail = "use a duration such as 2s, never or failed"
         yield invalid_value(f"metadata.annotations[{READY_AFTER}]", setting, detail)

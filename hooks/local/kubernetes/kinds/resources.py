@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from hooks.local.kubernetes.objects import Object
-from hooks.local.kubernetes.schema.faults import Fault
+from hooks.local.kubernetes.schema.faults import FieldError
 from hooks.local.kubernetes.schema.schema import Schema
 
 VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch")
@@ -59,7 +59,7 @@ class Resource:
     write: Callable[[Object], Object] | None = None
     prepare: Callable[[Object], Object] | None = None
     """Sets fields of a new object in addition to the schema's defaults."""
-    check: Callable[[Object, Object | None], Iterable[Fault]] | None = None
+    check: Callable[[Object, Object | None], Iterable[FieldError]] | None = None
     """Yields errors that the schema cannot detect; receives the new and the old object."""
 
     @property
@@ -82,7 +82,7 @@ class Resource:
     def table(self) -> str:
         return self.stored_as or self.qualified
 
-    def shown(self, obj: Object) -> Object:
+    def from_storage(self, obj: Object) -> Object:
         """Returns a stored object in this version."""
         if self.read is not None:
             return self.read(obj)
@@ -91,7 +91,7 @@ class Resource:
         return {**obj, "apiVersion": self.api_version, "kind": self.kind}
 
 
-class Served:
+class ResourceCatalog:
     """The resources that the API serves now. CRDs add and remove some at runtime."""
 
     def __init__(self, resources: Iterable[Resource]) -> None:
@@ -102,14 +102,14 @@ class Served:
     def add(self, resource: Resource) -> None:
         self._by_path[resource.group, resource.version, resource.plural] = resource
 
-    def drop(self, group: str, plural: str) -> None:
+    def remove(self, group: str, plural: str) -> None:
         for path in [path for path in self._by_path if path[0] == group and path[2] == plural]:
             del self._by_path[path]
 
     def find(self, group: str, version: str, plural: str) -> Resource | None:
         return self._by_path.get((group, version, plural))
 
-    def required(self, group: str, version: str, plural: str) -> Resource:
+    def require(self, group: str, version: str, plural: str) -> Resource:
         return self._by_path[group, version, plural]
 
     def all(self) -> list[Resource]:
@@ -129,7 +129,7 @@ class Served:
         """Returns the versions of each group, the preferred one first."""
         found: dict[str, list[str]] = {}
         for group, version, _ in self._by_path:
-            known = found.setdefault(group, [])
-            if version not in known:
-                known.append(version)
+            listed = found.setdefault(group, [])
+            if version not in listed:
+                listed.append(version)
         return found

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from datetime import datetime
 from typing import Any
 
-from hooks.local.kubernetes.kinds.ages import age
+from hooks.local.kubernetes.kinds.ages import format_age
 from hooks.local.kubernetes.kinds.jsonpath import compile_path
 from hooks.local.kubernetes.kinds.resources import Column, Resource
 from hooks.local.kubernetes.objects import Object, metadata
@@ -19,7 +19,7 @@ NAME = Column(
 AGE = Column(
     "Age",
     "string",
-    lambda obj, now: age(metadata(obj).get("creationTimestamp"), now),
+    lambda obj, now: format_age(metadata(obj).get("creationTimestamp"), now),
     description="Time since creation.",
 )
 
@@ -32,12 +32,12 @@ def path_column(name: str, path: str, kind: str = "string", priority: int = 0, d
         found = find(obj)
         if not found or found[0] is None:
             return None
-        return age(found[0], now) if kind == "date" else _cell(found, kind)
+        return format_age(found[0], now) if kind == "date" else _format_cell(found, kind)
 
     return Column(name, "string" if kind == "date" else kind, read, priority, description=description)
 
 
-def _cell(found: list[Any], kind: str) -> Any:
+def _format_cell(found: list[Any], kind: str) -> Any:
     value = found[0]
     if kind == "integer" and not isinstance(value, bool) and isinstance(value, int | float):
         return int(value)
@@ -45,7 +45,7 @@ def _cell(found: list[Any], kind: str) -> Any:
         return value
     if isinstance(value, bool):
         return "true" if value else "false"
-    return ",".join(str(one) for one in found) if len(found) > 1 else _text(value)
+    return ",".join(str(item) for item in found) if len(found) > 1 else _text(value)
 
 
 def _text(value: Any) -> str:
@@ -56,7 +56,7 @@ def columns_of(resource: Resource) -> tuple[Column, ...]:
     return (NAME, *(resource.columns or (AGE,)))
 
 
-def definitions(resource: Resource) -> list[Object]:
+def column_definitions(resource: Resource) -> list[Object]:
     return [
         {
             "name": column.name,
@@ -69,7 +69,7 @@ def definitions(resource: Resource) -> list[Object]:
     ]
 
 
-def table(
+def build_table(
     resource: Resource, objects: Iterable[Object], meta: Object, now: datetime, include: str = "Metadata"
 ) -> Object:
     """Returns the objects as rows. `include` is Metadata, Object or None: what each row contains besides its cells."""
@@ -77,17 +77,17 @@ def table(
         "kind": "Table",
         "apiVersion": META,
         "metadata": meta,
-        "columnDefinitions": definitions(resource),
-        "rows": [_row(resource, obj, now, include) for obj in objects],
+        "columnDefinitions": column_definitions(resource),
+        "rows": [_build_row(resource, obj, now, include) for obj in objects],
     }
 
 
-def _row(resource: Resource, obj: Object, now: datetime, include: str) -> Object:
+def _build_row(resource: Resource, obj: Object, now: datetime, include: str) -> Object:
     row: Object = {"cells": [column.read(obj, now) for column in columns_of(resource)]}
     if include == "Object":
         return {**row, "object": obj}
-    return row if include == "None" else {**row, "object": partial(obj)}
+    return row if include == "None" else {**row, "object": partial_metadata(obj)}
 
 
-def partial(obj: Object) -> Object:
+def partial_metadata(obj: Object) -> Object:
     return {"kind": "PartialObjectMetadata", "apiVersion": META, "metadata": metadata(obj)}

@@ -5,53 +5,53 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from hooks.local.kubernetes.kinds.ages import human
+from hooks.local.kubernetes.kinds.ages import human_duration
 from hooks.local.kubernetes.kinds.notation import (
     ATOMIC,
     STATUS,
+    column,
+    default_to,
     fields,
     kind,
-    needs,
-    otherwise,
     record,
-    total,
-    value,
+    required,
+    sum_column,
 )
-from hooks.local.kubernetes.kinds.pods import POD, TEMPLATE
+from hooks.local.kubernetes.kinds.pods import POD_SPEC, POD_TEMPLATE
 from hooks.local.kubernetes.kinds.resources import Column, Resource
 from hooks.local.kubernetes.kinds.table import AGE
 from hooks.local.kubernetes.objects import Object
 
-_ALL = ("all",)
-_PODS: dict[str, Any] = {"selector": ATOMIC, "template": TEMPLATE}
-_WIDE = (
-    value("Containers", ".spec.template.spec.containers[*].name", priority=1),
-    value("Images", ".spec.template.spec.containers[*].image", priority=1),
+_CATEGORY_ALL = ("all",)
+_POD_FIELDS: dict[str, Any] = {"selector": ATOMIC, "template": POD_TEMPLATE}
+_WIDE_COLUMNS = (
+    column("Containers", ".spec.template.spec.containers[*].name", priority=1),
+    column("Images", ".spec.template.spec.containers[*].image", priority=1),
 )
-_READY = total("Ready", ".status.readyReplicas", ".spec.replicas")
-_JOB = needs(
+_READY = sum_column("Ready", ".status.readyReplicas", ".spec.replicas")
+_JOB = required(
     "template",
     fields(
         "completionMode managedBy podReplacementPolicy",
         "activeDeadlineSeconds backoffLimitPerIndex maxFailedIndexes ttlSecondsAfterFinished",
         "manualSelector suspend",
         "podFailurePolicy successPolicy",
-        backoffLimit=otherwise(6),
-        completions=otherwise(1),
-        parallelism=otherwise(1),
-        **_PODS,
+        backoffLimit=default_to(6),
+        completions=default_to(1),
+        parallelism=default_to(1),
+        **_POD_FIELDS,
     ),
 )
 
 
-def _body(spec: Object, required: str = "selector template") -> Object:
-    return needs("spec", record(spec=needs(required, spec), status=STATUS))
+def _workload_schema(spec: Object, names: str = "selector template") -> Object:
+    return required("spec", record(spec=required(names, spec), status=STATUS))
 
 
 def _job_state(job: Object, now: datetime) -> str:
     conditions = (job.get("status") or {}).get("conditions") or ()
-    held = [condition["type"] for condition in conditions if condition.get("status") == "True"]
-    return next((state for state in ("Complete", "Failed", "Suspended") if state in held), "Running")
+    true_types = [condition["type"] for condition in conditions if condition.get("status") == "True"]
+    return next((state for state in ("Complete", "Failed", "Suspended") if state in true_types), "Running")
 
 
 def _job_duration(job: Object, now: datetime) -> str:
@@ -59,137 +59,139 @@ def _job_duration(job: Object, now: datetime) -> str:
     if not status.get("startTime"):
         return ""
     end = datetime.fromisoformat(status["completionTime"]) if status.get("completionTime") else now
-    return human((end - datetime.fromisoformat(status["startTime"])).total_seconds())
+    return human_duration((end - datetime.fromisoformat(status["startTime"])).total_seconds())
 
 
-def workloads() -> list[Resource]:
+def workload_kinds() -> list[Resource]:
     return [
         kind(
             "v1",
             "Pod",
             "po",
-            _body(POD, "containers"),
+            _workload_schema(POD_SPEC, "containers"),
             (
-                total("Ready", ".status.containerStatuses[*].ready", ".spec.containers[*].name"),
-                value("Status", ".status.phase"),
-                total("Restarts", ".status.containerStatuses[*].restartCount"),
+                sum_column("Ready", ".status.containerStatuses[*].ready", ".spec.containers[*].name"),
+                column("Status", ".status.phase"),
+                sum_column("Restarts", ".status.containerStatuses[*].restartCount"),
                 AGE,
-                value("IP", ".status.podIP", priority=1),
-                value("Node", ".spec.nodeName", priority=1),
+                column("IP", ".status.podIP", priority=1),
+                column("Node", ".spec.nodeName", priority=1),
             ),
             fields={"status.phase": "status.phase", "spec.nodeName": "spec.nodeName"},
             returns_deleted=True,
-            categories=_ALL,
+            categories=_CATEGORY_ALL,
         ),
         kind(
             "apps/v1",
             "Deployment",
             "deploy",
-            _body(
+            _workload_schema(
                 fields(
                     numbers="minReadySeconds revisionHistoryLimit",
                     flags="paused",
                     free="strategy",
-                    progressDeadlineSeconds=otherwise(600),
-                    replicas=otherwise(1),
-                    **_PODS,
+                    progressDeadlineSeconds=default_to(600),
+                    replicas=default_to(1),
+                    **_POD_FIELDS,
                 )
             ),
             (
                 _READY,
-                total("Up-to-date", ".status.updatedReplicas"),
-                total("Available", ".status.availableReplicas"),
+                sum_column("Up-to-date", ".status.updatedReplicas"),
+                sum_column("Available", ".status.availableReplicas"),
                 AGE,
-                *_WIDE,
+                *_WIDE_COLUMNS,
             ),
-            fixed="spec.selector",
-            categories=_ALL,
+            frozen="spec.selector",
+            categories=_CATEGORY_ALL,
         ),
         kind(
             "apps/v1",
             "StatefulSet",
             "sts",
-            _body(
+            _workload_schema(
                 fields(
                     "podManagementPolicy serviceName",
                     "minReadySeconds revisionHistoryLimit",
                     free="ordinals persistentVolumeClaimRetentionPolicy updateStrategy volumeClaimTemplates",
-                    replicas=otherwise(1),
-                    **_PODS,
+                    replicas=default_to(1),
+                    **_POD_FIELDS,
                 )
             ),
-            (_READY, AGE, *_WIDE),
-            fixed="spec.selector spec.serviceName spec.podManagementPolicy spec.volumeClaimTemplates",
-            categories=_ALL,
+            (_READY, AGE, *_WIDE_COLUMNS),
+            frozen="spec.selector spec.serviceName spec.podManagementPolicy spec.volumeClaimTemplates",
+            categories=_CATEGORY_ALL,
         ),
         kind(
             "apps/v1",
             "DaemonSet",
             "ds",
-            _body(fields(numbers="minReadySeconds revisionHistoryLimit", free="updateStrategy", **_PODS)),
-            (
-                total("Desired", ".status.desiredNumberScheduled"),
-                total("Current", ".status.currentNumberScheduled"),
-                total("Ready", ".status.numberReady"),
-                total("Up-to-date", ".status.updatedNumberScheduled"),
-                total("Available", ".status.numberAvailable"),
-                AGE,
-                *_WIDE,
+            _workload_schema(
+                fields(numbers="minReadySeconds revisionHistoryLimit", free="updateStrategy", **_POD_FIELDS)
             ),
-            fixed="spec.selector",
-            categories=_ALL,
+            (
+                sum_column("Desired", ".status.desiredNumberScheduled"),
+                sum_column("Current", ".status.currentNumberScheduled"),
+                sum_column("Ready", ".status.numberReady"),
+                sum_column("Up-to-date", ".status.updatedNumberScheduled"),
+                sum_column("Available", ".status.numberAvailable"),
+                AGE,
+                *_WIDE_COLUMNS,
+            ),
+            frozen="spec.selector",
+            categories=_CATEGORY_ALL,
         ),
         kind(
             "apps/v1",
             "ReplicaSet",
             "rs",
-            _body(fields(numbers="minReadySeconds", replicas=otherwise(1), **_PODS)),
+            _workload_schema(fields(numbers="minReadySeconds", replicas=default_to(1), **_POD_FIELDS)),
             (
-                total("Desired", ".spec.replicas"),
-                total("Current", ".status.replicas"),
-                total("Ready", ".status.readyReplicas"),
+                sum_column("Desired", ".spec.replicas"),
+                sum_column("Current", ".status.replicas"),
+                sum_column("Ready", ".status.readyReplicas"),
                 AGE,
-                *_WIDE,
+                *_WIDE_COLUMNS,
             ),
-            fixed="spec.selector",
-            categories=_ALL,
+            frozen="spec.selector",
+            categories=_CATEGORY_ALL,
         ),
         kind(
             "batch/v1",
             "Job",
             "",
-            _body(_JOB, "template"),
+            _workload_schema(_JOB, "template"),
             (
                 Column("Status", "string", _job_state),
-                total("Completions", ".status.succeeded", ".spec.completions"),
+                sum_column("Completions", ".status.succeeded", ".spec.completions"),
                 Column("Duration", "string", _job_duration),
                 AGE,
-                *_WIDE,
+                *_WIDE_COLUMNS,
             ),
-            fixed="spec.selector spec.template spec.completions",
-            categories=_ALL,
+            frozen="spec.selector spec.template spec.completions",
+            categories=_CATEGORY_ALL,
         ),
         kind(
             "batch/v1",
             "CronJob",
             "cj",
-            _body(
+            _workload_schema(
                 fields(
                     "concurrencyPolicy schedule timeZone",
                     "failedJobsHistoryLimit startingDeadlineSeconds successfulJobsHistoryLimit",
-                    suspend=otherwise(False, {"type": "boolean"}),
-                    jobTemplate=record(metadata=TEMPLATE["properties"]["metadata"], spec=_JOB),
+                    suspend=default_to(False, {"type": "boolean"}),
+                    jobTemplate=record(metadata=POD_TEMPLATE["properties"]["metadata"], spec=_JOB),
                 ),
                 "schedule jobTemplate",
             ),
             (
-                value("Schedule", ".spec.schedule"),
-                value("Timezone", ".spec.timeZone"),
-                value("Suspend", ".spec.suspend"),
-                total("Active", ".status.active[*].name"),
-                value("Last Schedule", ".status.lastScheduleTime"),
+                column("Schedule", ".spec.schedule"),
+                column("Timezone", ".spec.timeZone"),
+                column("Suspend", ".spec.suspend"),
+                sum_column("Active", ".status.active[*].name"),
+                column("Last Schedule", ".status.lastScheduleTime"),
                 AGE,
             ),
-            categories=_ALL,
+            categories=_CATEGORY_ALL,
         ),
     ]

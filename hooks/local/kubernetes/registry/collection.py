@@ -11,11 +11,11 @@ from typing import NamedTuple
 from hooks.local.kubernetes.kinds.resources import Resource
 from hooks.local.kubernetes.objects import Key, Object, key_of
 from hooks.local.kubernetes.registry.errors import ApiError, bad_request, expired
-from hooks.local.kubernetes.registry.selectors import Selector, selector
+from hooks.local.kubernetes.registry.selectors import Selector, parse_selectors
 from hooks.local.kubernetes.registry.store import Store
 
 
-class Page(NamedTuple):
+class ListPage(NamedTuple):
     objects: list[Object]
     meta: Object
 
@@ -24,28 +24,28 @@ def selector_of(resource: Resource, query: Mapping[str, str], name: str = "") ->
     """Returns the selector of a request; a name in the path counts as a field selector."""
     fields = query.get("fieldSelector", "")
     by_name = f"metadata.name={name}" if name else ""
-    return selector(resource, query.get("labelSelector", ""), ",".join(filter(None, (fields, by_name))))
+    return parse_selectors(resource, query.get("labelSelector", ""), ",".join(filter(None, (fields, by_name))))
 
 
-def page(store: Store, resource: Resource, namespace: str, query: Mapping[str, str]) -> Page:
+def list_page(store: Store, resource: Resource, namespace: str, query: Mapping[str, str]) -> ListPage:
     """Returns one page of a list. Later pages show the current objects with the resourceVersion of the first page."""
     _check_version(store, query)
     matches = selector_of(resource, query)
-    shown = (resource.shown(obj) for obj in store.objects(resource.table, namespace))
-    found = sorted((obj for obj in shown if matches(obj)), key=key_of)
+    converted = (resource.from_storage(obj) for obj in store.objects(resource.table, namespace))
+    found = sorted((obj for obj in converted if matches(obj)), key=key_of)
     version = str(store.version)
     if query.get("continue"):
-        version, after = _read_token(query["continue"])
+        version, after = _decode_token(query["continue"])
         found = [obj for obj in found if key_of(obj) > after]
-    limit = number(query, "limit")
+    limit = int_parameter(query, "limit")
     meta: Object = {"resourceVersion": version}
     if 0 < limit < len(found):
-        meta |= {"continue": _token(version, key_of(found[limit - 1])), "remainingItemCount": len(found) - limit}
+        meta |= {"continue": _encode_token(version, key_of(found[limit - 1])), "remainingItemCount": len(found) - limit}
         found = found[:limit]
-    return Page(found, meta)
+    return ListPage(found, meta)
 
 
-def number(query: Mapping[str, str], name: str) -> int:
+def int_parameter(query: Mapping[str, str], name: str) -> int:
     text = query.get(name) or "0"
     if not text.isdecimal():
         raise bad_request(f'invalid value "{text}" for {name}: a number is expected')
@@ -53,7 +53,7 @@ def number(query: Mapping[str, str], name: str) -> int:
 
 
 def version_of(query: Mapping[str, str]) -> int:
-    return number(query, "resourceVersion")
+    return int_parameter(query, "resourceVersion")
 
 
 def _check_version(store: Store, query: Mapping[str, str]) -> None:
@@ -64,11 +64,11 @@ def _check_version(store: Store, query: Mapping[str, str]) -> None:
         raise expired(f"the state at resource version {version} is not kept by this local Kubernetes API")
 
 
-def _token(version: str, last: Key) -> str:
+def _encode_token(version: str, last: Key) -> str:
     return base64.urlsafe_b64encode(json.dumps([version, *last]).encode()).decode()
 
 
-def _read_token(token: str) -> tuple[str, Key]:
+def _decode_token(token: str) -> tuple[str, Key]:
     try:
         version, namespace, name = json.loads(base64.urlsafe_b64decode(token))
     except (binascii.Error, ValueError) as error:

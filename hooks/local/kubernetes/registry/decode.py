@@ -8,9 +8,9 @@ from hooks.local.kubernetes.kinds.resources import Resource
 from hooks.local.kubernetes.objects import Object, metadata
 from hooks.local.kubernetes.registry.errors import ApiError, bad_request, undecodable
 from hooks.local.kubernetes.registry.naming import METADATA
-from hooks.local.kubernetes.schema.faults import shown
+from hooks.local.kubernetes.schema.faults import format_value
 from hooks.local.kubernetes.schema.structural import prune
-from hooks.local.kubernetes.schema.validation import findings, validator
+from hooks.local.kubernetes.schema.validation import build_validator, find_errors
 
 Strictness = Literal["Strict", "Warn", "Ignore"]
 
@@ -19,7 +19,7 @@ class Decoder:
     """Keeps the compiled metadata schema, which is the same for all kinds."""
 
     def __init__(self) -> None:
-        self._metadata = validator({"type": "object", "properties": {"metadata": METADATA}})
+        self._metadata = build_validator({"type": "object", "properties": {"metadata": METADATA}})
 
     def decode(
         self, resource: Resource, body: Any, strictness: Strictness, warnings: list[str], applied: bool
@@ -30,32 +30,34 @@ class Decoder:
         object of this kind.
         """
         if not isinstance(body, dict):
-            raise bad_request(f"couldn't get version/kind; json parse error: {shown(body)[:80]} is not an object")
+            raise bad_request(
+                f"couldn't get version/kind; json parse error: {format_value(body)[:80]} is not an object"
+            )
         _check_envelope(resource, body)
         unknown: list[str] = []
         meta = prune(metadata(body), METADATA, "metadata", unknown)
         self._check_metadata(resource, meta)
         meta = {name: value for name, value in meta.items() if value not in (None, "", [], {})}
-        pruned, more = resource.schema.prune({**body, "metadata": meta})
-        _report_unknown(resource, [*unknown, *more], strictness, warnings)
-        return resource.schema.fill(pruned, applied and resource.custom)
+        pruned, unknown_fields = resource.schema.prune({**body, "metadata": meta})
+        _report_unknown(resource, [*unknown, *unknown_fields], strictness, warnings)
+        return resource.schema.apply_defaults(pruned, applied and resource.custom)
 
     def _check_metadata(self, resource: Resource, meta: Object) -> None:
-        wrong = findings(self._metadata, {"metadata": meta})
-        if wrong:
-            raise undecodable(resource, "; ".join(str(fault) for _, fault in wrong))
+        problems = find_errors(self._metadata, {"metadata": meta})
+        if problems:
+            raise undecodable(resource, "; ".join(str(error) for _, error in problems))
 
 
 def _check_envelope(resource: Resource, body: Object) -> None:
     if not body.get("kind"):
-        raise bad_request(f"Object 'Kind' is missing in '{shown(body)[:200]}'")
+        raise bad_request(f"Object 'Kind' is missing in '{format_value(body)[:200]}'")
     if not isinstance(body.get("metadata", {}), dict | None):
         raise undecodable(resource, "metadata must be an object")
     expected = (resource.api_version, resource.kind)
-    given = (body.get("apiVersion"), body["kind"])
-    if given != expected:
+    actual = (body.get("apiVersion"), body["kind"])
+    if actual != expected:
         raise bad_request(
-            f"the API version and kind in the data ({given[0]}, {given[1]}) do not match the expected"
+            f"the API version and kind in the data ({actual[0]}, {actual[1]}) do not match the expected"
             f" ({expected[0]}, {expected[1]})"
         )
 
@@ -68,7 +70,7 @@ def _report_unknown(resource: Resource, unknown: list[str], strictness: Strictne
         warnings.extend(texts)
 
 
-def strictness_of(text: str | None) -> Strictness:
+def parse_strictness(text: str | None) -> Strictness:
     """Reads the query parameter `fieldValidation`; the default is Warn."""
     match text:
         case None | "" | "Warn":
@@ -77,5 +79,5 @@ def strictness_of(text: str | None) -> Strictness:
             return "Strict"
         case "Ignore":
             return "Ignore"
-    detail = f'invalid fieldValidation {shown(text)}: supported values: "Ignore", "Strict", "Warn"'
+    detail = f'invalid fieldValidation {format_value(text)}: supported values: "Ignore", "Strict", "Warn"'
     raise ApiError(422, "Invalid", detail)

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from hooks.local.kubernetes.kinds.resources import Resource
 from hooks.local.kubernetes.objects import Object
-from hooks.local.kubernetes.schema.faults import Fault
+from hooks.local.kubernetes.schema.faults import FieldError
 
 
 class ApiError(Exception):
@@ -44,33 +44,33 @@ def already_exists(resource: Resource, name: str) -> ApiError:
     return ApiError(409, "AlreadyExists", f'{resource.qualified} "{name}" already exists', _details(resource, name))
 
 
-def conflict(resource: Resource, name: str, why: str) -> ApiError:
-    text = f'Operation cannot be fulfilled on {resource.qualified} "{name}": {why}'
+def conflict(resource: Resource, name: str, reason: str) -> ApiError:
+    text = f'Operation cannot be fulfilled on {resource.qualified} "{name}": {reason}'
     return ApiError(409, "Conflict", text, _details(resource, name))
 
 
 def modified(resource: Resource, name: str) -> ApiError:
     """Another client changed the object first."""
-    why = "the object has been modified; please apply your changes to the latest version and try again"
-    return conflict(resource, name, why)
+    reason = "the object has been modified; please apply your changes to the latest version and try again"
+    return conflict(resource, name, reason)
 
 
 def precondition_failed(resource: Resource, name: str, field: str, expected: str, actual: str) -> ApiError:
-    why = f"Precondition failed: {field} in precondition: {expected}, {field} in object meta: {actual}"
-    return conflict(resource, name, why)
+    reason = f"Precondition failed: {field} in precondition: {expected}, {field} in object meta: {actual}"
+    return conflict(resource, name, reason)
 
 
-def forbidden(resource: Resource, name: str, why: str, causes: list[Object] | None = None) -> ApiError:
+def forbidden(resource: Resource, name: str, reason: str, causes: list[Object] | None = None) -> ApiError:
     details = _details(resource, name)
-    text = f'{resource.qualified} "{name}" is forbidden: {why}'
+    text = f'{resource.qualified} "{name}" is forbidden: {reason}'
     return ApiError(403, "Forbidden", text, {**details, "causes": causes} if causes else details)
 
 
-def invalid(resource: Resource, name: str, faults: Iterable[Fault]) -> ApiError:
-    unique = list(dict.fromkeys(faults))
-    texts = [str(fault) for fault in unique]
+def invalid(resource: Resource, name: str, causes: Iterable[FieldError]) -> ApiError:
+    unique = list(dict.fromkeys(causes))
+    texts = [str(cause) for cause in unique]
     joined = texts[0] if len(texts) == 1 else f"[{', '.join(texts)}]"
-    details = {**_details(resource, name, resource.kind), "causes": [fault.cause() for fault in unique]}
+    details = {**_details(resource, name, resource.kind), "causes": [cause.cause() for cause in unique]}
     return ApiError(422, "Invalid", f'{resource.qualified_kind} "{name}" is invalid: {joined}', details)
 
 
@@ -78,9 +78,11 @@ def bad_request(message: str) -> ApiError:
     return ApiError(400, "BadRequest", message)
 
 
-def undecodable(resource: Resource, why: str) -> ApiError:
+def undecodable(resource: Resource, reason: str) -> ApiError:
     """The body is not an object of this kind, or strict validation found unknown fields."""
-    return bad_request(f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: {why}')
+    return bad_request(
+        f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: {reason}'
+    )
 
 
 def expired(message: str = "The resourceVersion for the provided watch is too old.") -> ApiError:
@@ -97,14 +99,14 @@ def not_allowed(method: str, path: str) -> ApiError:
     return ApiError(405, "MethodNotAllowed", text)
 
 
-def not_supported(what: str) -> ApiError:
+def not_supported(feature: str) -> ApiError:
     """The request needs a feature of Kubernetes that this API does not have."""
-    return ApiError(501, "NotImplemented", f"{what} is not supported by this local Kubernetes API")
+    return ApiError(501, "NotImplemented", f"{feature} is not supported by this local Kubernetes API")
 
 
-def unsupported_media_type(given: str, supported: Iterable[str]) -> ApiError:
+def unsupported_media_type(media_type: str, supported: Iterable[str]) -> ApiError:
     text = f"the body of the request was in an unknown format - accepted media types include: {', '.join(supported)}"
-    return ApiError(415, "UnsupportedMediaType", f"{text} (got {given or 'none'})")
+    return ApiError(415, "UnsupportedMediaType", f"{text} (got {media_type or 'none'})")
 
 
 def missing_namespace(name: str) -> ApiError:
@@ -117,5 +119,5 @@ def terminating(resource: Resource, name: str, namespace: str) -> ApiError:
         "message": f"namespace {namespace} is being terminated",
         "field": "metadata.namespace",
     }
-    why = f"unable to create new content in namespace {namespace} because it is being terminated"
-    return forbidden(resource, name, why, [cause])
+    reason = f"unable to create new content in namespace {namespace} because it is being terminated"
+    return forbidden(resource, name, reason, [cause])

@@ -14,8 +14,8 @@ from typing import Any
 from hooks.local.kubernetes.kinds.resources import Resource
 from hooks.local.kubernetes.objects import Object
 from hooks.local.kubernetes.registry.naming import METADATA
-from hooks.local.kubernetes.schema.lists import TYPE, identity
-from hooks.local.kubernetes.schema.structural import member
+from hooks.local.kubernetes.schema.lists import LIST_TYPE, item_identity
+from hooks.local.kubernetes.schema.structural import field_schema
 
 Step = str
 FieldPath = tuple[Step, ...]
@@ -28,9 +28,9 @@ _UNOWNED = frozenset(
 )
 
 
-def ownable(resource: Resource, obj: Object, part: str) -> Object:
+def ownable_fields(resource: Resource, obj: Object, subresource: str) -> Object:
     """Returns the fields that a manager can own by writing this part of the object."""
-    if part == "status":
+    if subresource == "status":
         return {"status": obj["status"]} if "status" in obj else {}
     body = {name: value for name, value in obj.items() if name not in ("apiVersion", "kind", "metadata")}
     if resource.status:
@@ -45,15 +45,15 @@ def schema_of(resource: Resource) -> Object:
     return {**source, "properties": {**(source.get("properties") or {}), "metadata": METADATA}}
 
 
-def leaves(value: Any, schema: Object) -> Leaves:
+def leaf_values(value: Any, schema: Object) -> Leaves:
     return dict(_walk(value, schema, ()))
 
 
 def _walk(value: Any, schema: Object, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
     if isinstance(value, dict) and value and schema.get("x-kubernetes-map-type") != "atomic":
         for name, item in value.items():
-            yield from _walk(item, member(schema, name) or {}, (*path, f"f:{name}"))
-    elif isinstance(value, list) and value and granular(schema):
+            yield from _walk(item, field_schema(schema, name) or {}, (*path, f"f:{name}"))
+    elif isinstance(value, list) and value and is_granular(schema):
         for item in value:
             yield from _walk_item(item, schema, path)
     elif path:
@@ -61,19 +61,19 @@ def _walk(value: Any, schema: Object, path: FieldPath) -> Iterator[tuple[FieldPa
 
 
 def _walk_item(item: Any, schema: Object, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
-    here = (*path, item_step(item, schema))
-    yield here, None
-    if schema[TYPE] == "map":
-        yield from _walk(item, schema.get("items") or {}, here)
+    item_path = (*path, item_step(item, schema))
+    yield item_path, None
+    if schema[LIST_TYPE] == "map":
+        yield from _walk(item, schema.get("items") or {}, item_path)
 
 
-def granular(schema: Object) -> bool:
-    return schema.get(TYPE) in ("map", "set")
+def is_granular(schema: Object) -> bool:
+    return schema.get(LIST_TYPE) in ("map", "set")
 
 
 def item_step(item: Any, schema: Object) -> Step:
-    mark = "k" if schema[TYPE] == "map" and isinstance(item, dict) else "v"
-    return f"{mark}:{json.dumps(identity(item, schema), sort_keys=True, separators=(',', ':'))}"
+    prefix = "k" if schema[LIST_TYPE] == "map" and isinstance(item, dict) else "v"
+    return f"{prefix}:{json.dumps(item_identity(item, schema), sort_keys=True, separators=(',', ':'))}"
 
 
 @lru_cache(256)
@@ -85,13 +85,13 @@ def encode(paths: frozenset[FieldPath]) -> Object:
         for step in path:
             node = node.setdefault(step, {})
         node["."] = {}
-    return _tidy(root)
+    return _collapse_leaves(root)
 
 
-def _tidy(node: Object) -> Object:
+def _collapse_leaves(node: Object) -> Object:
     if set(node) == {"."}:
         return {}
-    return {step: _tidy(inner) if step != "." else {} for step, inner in node.items()}
+    return {step: _collapse_leaves(inner) if step != "." else {} for step, inner in node.items()}
 
 
 def decode(fields: Object, path: FieldPath = ()) -> Iterator[FieldPath]:
@@ -104,15 +104,15 @@ def decode(fields: Object, path: FieldPath = ()) -> Iterator[FieldPath]:
             yield (*path, step)
 
 
-def readable(path: FieldPath) -> str:
+def format_path(path: FieldPath) -> str:
     """Formats a path for error messages: `.spec.ports[name="a"].port`."""
-    return "".join(_readable_step(step) for step in path)
+    return "".join(_format_step(step) for step in path)
 
 
-def _readable_step(step: Step) -> str:
-    mark, _, text = step.partition(":")
-    if mark == "f":
+def _format_step(step: Step) -> str:
+    prefix, _, text = step.partition(":")
+    if prefix == "f":
         return f".{text}"
-    if mark in ("v", "i"):
-        return f"[={text}]" if mark == "v" else f"[{text}]"
+    if prefix in ("v", "i"):
+        return f"[={text}]" if prefix == "v" else f"[{text}]"
     return "[" + ",".join(f"{name}={json.dumps(value)}" for name, value in json.loads(text).items()) + "]"

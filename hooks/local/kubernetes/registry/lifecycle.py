@@ -13,11 +13,11 @@ from uuid import UUID
 
 from hooks.clock import Clock, Random
 from hooks.local.kubernetes.kinds.resources import Resource
-from hooks.local.kubernetes.objects import Key, Object, deleting, finalizers, metadata, timestamp, with_metadata
+from hooks.local.kubernetes.objects import Key, Object, finalizers, format_time, is_terminating, metadata, with_metadata
 from hooks.local.kubernetes.registry import errors
 from hooks.local.kubernetes.registry.decode import Decoder, Strictness
-from hooks.local.kubernetes.registry.managed import recorded
-from hooks.local.kubernetes.registry.naming import name_faults, text_faults, update_faults
+from hooks.local.kubernetes.registry.managed import record_update
+from hooks.local.kubernetes.registry.naming import validate_metadata, validate_metadata_update, validate_name
 from hooks.local.kubernetes.registry.store import Store
 from hooks.local.kubernetes.schema import faults
 
@@ -25,12 +25,12 @@ FOREGROUND = "foregroundDeletion"
 ORPHAN = "orphan"
 
 
-Part = Literal["", "status"]
-_LETTERS = "bcdfghjklmnpqrstvwxz2456789"
+Subresource = Literal["", "status"]
+_NAME_ALPHABET = "bcdfghjklmnpqrstvwxz2456789"
 
 
 @dataclass(frozen=True, slots=True)
-class Options:
+class WriteOptions:
     """The options of a write; `warnings` collects messages for the client."""
 
     dry_run: bool = False
@@ -41,26 +41,26 @@ class Options:
     """Receives the object before it is stored, and raises ApiError to refuse it."""
 
 
-Change = Callable[[Object], Object]
+Mutation = Callable[[Object], Object]
 """Returns the new object for the current one."""
-Record = Callable[[Object, Object | None], Object]
+OwnershipRecorder = Callable[[Object, Object | None], Object]
 """Adds `managedFields` to the new object; receives the new and the old one."""
-Warn = Callable[[Object, Object | None], Iterable[str]]
+WarningPolicy = Callable[[Object, Object | None], Iterable[str]]
 """Returns warnings for the client, as an admission policy does; receives the new and the old object."""
 
 
 class Lifecycle:
     """Performs all writes of one API."""
 
-    def __init__(self, store: Store, clock: Clock, dice: Random, warn: Warn | None = None) -> None:
-        self._warn: Warn = warn or (lambda new, old: ())
+    def __init__(self, store: Store, clock: Clock, rng: Random, warn: WarningPolicy | None = None) -> None:
+        self._warn: WarningPolicy = warn or (lambda new, old: ())
         self.store = store
         self._clock = clock
-        self._dice = dice
+        self._rng = rng
         self._decoder = Decoder()
 
     def now(self) -> str:
-        return timestamp(self._clock.now())
+        return format_time(self._clock.now())
 
     def get(self, resource: Resource, key: Key) -> Object:
         """Returns the stored object. Raises ApiError 404."""
@@ -72,7 +72,12 @@ class Lifecycle:
     # creating
 
     def create(
-        self, resource: Resource, namespace: str, body: Object, options: Options, record: Record | None = None
+        self,
+        resource: Resource,
+        namespace: str,
+        body: Object,
+        options: WriteOptions,
+        record: OwnershipRecorder | None = None,
     ) -> Object:
         """Stores a new object. Raises ApiError 400, 403 or 404 (Namespace terminating or missing), 409, 422."""
         if resource.status:
@@ -84,12 +89,12 @@ class Lifecycle:
         if namespace:
             self._check_namespace(resource, namespace, name)
         self._raise_if_invalid(
-            resource, name, [*name_faults(resource, name), *text_faults(new), *self._validate(resource, new)]
+            resource, name, [*validate_name(resource, name), *validate_metadata(new), *self._validate(resource, new)]
         )
         if self.store.get(resource.table, (namespace, name)) is not None:
             raise errors.already_exists(resource, name)
         options.warnings.extend(self._warn(new, None))
-        new = record(new, None) if record else recorded(resource, new, None, options.manager, "", self.now())
+        new = record(new, None) if record else record_update(resource, new, None, options.manager, "", self.now())
         return self._write(resource, new, options)
 
     def _with_server_fields(self, resource: Resource, namespace: str, new: Object) -> Object:
@@ -99,12 +104,12 @@ class Lifecycle:
         if meta.get("namespace", namespace) != namespace:
             raise errors.bad_request("the namespace of the object does not match the namespace on the URL")
         prefix = meta.get("generateName")
-        name = meta.get("name") or (prefix and prefix[:58] + "".join(self._dice.choices(_LETTERS, k=5)))
+        name = meta.get("name") or (prefix and prefix[:58] + "".join(self._rng.choices(_NAME_ALPHABET, k=5)))
         return with_metadata(
             new,
             name=name or None,
             namespace=namespace or None,
-            uid=str(UUID(int=self._dice.getrandbits(128), version=4)),
+            uid=str(UUID(int=self._rng.getrandbits(128), version=4)),
             creationTimestamp=self.now(),
             generation=1 if resource.generations else None,
             deletionTimestamp=None,
@@ -115,7 +120,7 @@ class Lifecycle:
         found = self.store.get("namespaces", ("", namespace))
         if found is None:
             raise errors.missing_namespace(namespace)
-        if deleting(found):
+        if is_terminating(found):
             raise errors.terminating(resource, name, namespace)
 
     # changing
@@ -124,71 +129,75 @@ class Lifecycle:
         self,
         resource: Resource,
         key: Key,
-        change: Change,
-        options: Options,
-        part: Part = "",
-        record: Record | None = None,
+        change: Mutation,
+        options: WriteOptions,
+        subresource: Subresource = "",
+        record: OwnershipRecorder | None = None,
     ) -> Object:
         """Stores the result of `change`. Raises ApiError 400, 404, 409 or 422."""
         old = self.get(resource, key)
-        changed = change(resource.shown(old))
+        changed = change(resource.from_storage(old))
         new = self._decoder.decode(resource, changed, options.strictness, options.warnings, record is not None)
         self._check_version(resource, new, old)
-        old = resource.shown(old)
-        new = _limit_to_part(resource, _restore_server_fields(new, old), old, part)
-        faults = [*update_faults(new, old), *text_faults(new), *self._validate(resource, new, old)]
-        self._raise_if_invalid(resource, key[1], faults)
+        old = resource.from_storage(old)
+        new = _limit_to_subresource(resource, _restore_server_fields(new, old), old, subresource)
+        problems = [*validate_metadata_update(new, old), *validate_metadata(new), *self._validate(resource, new, old)]
+        self._raise_if_invalid(resource, key[1], problems)
         options.warnings.extend(self._warn(new, old))
-        new = record(new, old) if record else recorded(resource, new, old, options.manager, part, self.now())
+        new = (
+            record(new, old) if record else record_update(resource, new, old, options.manager, subresource, self.now())
+        )
         return self._replace(resource, new, old, options)
 
     def _check_version(self, resource: Resource, new: Object, old: Object) -> None:
-        wanted = metadata(new).get("resourceVersion")
-        if wanted and wanted != metadata(old)["resourceVersion"]:
+        expected = metadata(new).get("resourceVersion")
+        if expected and expected != metadata(old)["resourceVersion"]:
             raise errors.modified(resource, metadata(old)["name"])
 
-    def _validate(self, resource: Resource, new: Object, old: Object | None = None) -> list[faults.Fault]:
+    def _validate(self, resource: Resource, new: Object, old: Object | None = None) -> list[faults.FieldError]:
         return resource.schema.validate(new, old) or list(resource.check(new, old) if resource.check else ())
 
-    def _raise_if_invalid(self, resource: Resource, name: str, faults: list[faults.Fault]) -> None:
-        if faults:
-            raise errors.invalid(resource, name, faults)
+    def _raise_if_invalid(self, resource: Resource, name: str, problems: list[faults.FieldError]) -> None:
+        if problems:
+            raise errors.invalid(resource, name, problems)
 
-    def _replace(self, resource: Resource, new: Object, old: Object, options: Options) -> Object:
-        if deleting(new) and not has_finalizers(new):
+    def _replace(self, resource: Resource, new: Object, old: Object, options: WriteOptions) -> Object:
+        if is_terminating(new) and not has_finalizers(new):
             return self._remove(resource, resource.write(new) if resource.write else new, options)
         return old if new == old else self._write(resource, new, options)
 
-    def _write(self, resource: Resource, new: Object, options: Options) -> Object:
+    def _write(self, resource: Resource, new: Object, options: WriteOptions) -> Object:
         if options.admit:
             options.admit(resource, new)
         if options.dry_run:
             return new
         stored = self.store.put(resource.table, resource.write(new) if resource.write else new)
-        return resource.shown(stored)
+        return resource.from_storage(stored)
 
     # deleting
 
     def delete(
-        self, resource: Resource, key: Key, options: Options, preconditions: Object, hold: str = ""
+        self, resource: Resource, key: Key, options: WriteOptions, preconditions: Object, finalizer: str = ""
     ) -> tuple[Object, bool]:
         """Deletes an object, or marks it if it has finalizers. Returns the object and whether it is gone.
 
-        `hold` is a finalizer to add for the garbage collector. Raises ApiError 404 or 409.
+        `finalizer` is a finalizer to add for the garbage collector. Raises ApiError 404 or 409.
         """
         old = self.get(resource, key)
         if key[1] in resource.protected:
             raise errors.forbidden(resource, key[1], f"this {resource.singular} may not be deleted")
         self._check_preconditions(resource, old, preconditions)
-        added = [name for name in (resource.cleanup, hold) if name and not deleting(old)]
+        added = [name for name in (resource.cleanup, finalizer) if name and not is_terminating(old)]
         updated = with_metadata(old, finalizers=list(dict.fromkeys([*finalizers(old), *added])) or None)
         if not has_finalizers(updated):
             return self._remove(resource, old, options), True
-        return (resource.shown(old) if deleting(old) else self._mark_deleted(resource, updated, options)), False
+        return (
+            resource.from_storage(old) if is_terminating(old) else self._mark_deleted(resource, updated, options)
+        ), False
 
-    def _mark_deleted(self, resource: Resource, obj: Object, options: Options) -> Object:
+    def _mark_deleted(self, resource: Resource, obj: Object, options: WriteOptions) -> Object:
         marked = self._with_deletion_timestamp(obj)
-        return resource.shown(marked if options.dry_run else self.store.put(resource.table, marked))
+        return resource.from_storage(marked if options.dry_run else self.store.put(resource.table, marked))
 
     def _with_deletion_timestamp(self, old: Object) -> Object:
         generation = metadata(old).get("generation")
@@ -199,14 +208,14 @@ class Lifecycle:
             generation=generation + 1 if generation else None,
         )
 
-    def _check_preconditions(self, resource: Resource, old: Object, wanted: Object) -> None:
+    def _check_preconditions(self, resource: Resource, old: Object, expected: Object) -> None:
         meta = metadata(old)
         for name, label in (("uid", "UID"), ("resourceVersion", "ResourceVersion")):
-            if wanted.get(name) not in (None, meta[name]):
-                raise errors.precondition_failed(resource, meta["name"], label, wanted[name], meta[name])
+            if expected.get(name) not in (None, meta[name]):
+                raise errors.precondition_failed(resource, meta["name"], label, expected[name], meta[name])
 
-    def _remove(self, resource: Resource, obj: Object, options: Options) -> Object:
-        return resource.shown(obj if options.dry_run else self.store.remove(resource.table, obj))
+    def _remove(self, resource: Resource, obj: Object, options: WriteOptions) -> Object:
+        return resource.from_storage(obj if options.dry_run else self.store.remove(resource.table, obj))
 
 
 def has_finalizers(obj: Object) -> bool:
@@ -224,9 +233,9 @@ def _restore_server_fields(new: Object, old: Object) -> Object:
     return with_metadata(new, **kept, **{name: before.get(name) for name in owned})
 
 
-def _limit_to_part(resource: Resource, new: Object, old: Object, part: Part) -> Object:
+def _limit_to_subresource(resource: Resource, new: Object, old: Object, subresource: Subresource) -> Object:
     """Keeps only the changes that this write may make, and updates the generation."""
-    if part == "status":
+    if subresource == "status":
         touched = {name: value for name, value in old.items() if name != "status"}
         if "status" in new:
             touched["status"] = new["status"]
@@ -235,12 +244,12 @@ def _limit_to_part(resource: Resource, new: Object, old: Object, part: Part) -> 
         new = {name: value for name, value in new.items() if name != "status"}
         if "status" in old:
             new["status"] = old["status"]
-    if resource.generations and _body(resource, new) != _body(resource, old):
+    if resource.generations and _generation_fields(resource, new) != _generation_fields(resource, old):
         new = with_metadata(new, generation=metadata(old).get("generation", 0) + 1)
     return new
 
 
-def _body(resource: Resource, obj: Object) -> Object:
+def _generation_fields(resource: Resource, obj: Object) -> Object:
     """Returns the fields whose changes raise the generation."""
     uncounted = {"apiVersion", "kind", "metadata", *(["status"] if resource.status else [])}
     return {name: value for name, value in obj.items() if name not in uncounted}

@@ -9,7 +9,7 @@ from hooks.local.kubernetes.objects import Object
 from hooks.local.kubernetes.registry.errors import ApiError, bad_request
 
 
-def merge(target: Any, change: Any) -> Any:
+def merge_patch(target: Any, change: Any) -> Any:
     """Merges `change` into `target`. Null removes a field; lists are replaced."""
     if not isinstance(change, dict):
         return change
@@ -18,7 +18,7 @@ def merge(target: Any, change: Any) -> Any:
         if value is None:
             merged.pop(name, None)
         else:
-            merged[name] = merge(merged.get(name), value)
+            merged[name] = merge_patch(merged.get(name), value)
     return merged
 
 
@@ -29,7 +29,7 @@ def json_patch(target: Object, operations: Any) -> Object:
     document: Any = deepcopy(target)
     for operation in operations:
         try:
-            document = _operate(document, operation)
+            document = _apply_operation(document, operation)
         except (AttributeError, IndexError, KeyError, TypeError, ValueError) as error:
             path = operation.get("path") if isinstance(operation, dict) else operation
             raise ApiError(
@@ -42,8 +42,8 @@ def json_patch(target: Object, operations: Any) -> Object:
     return result
 
 
-def _operate(document: Any, operation: Object) -> Any:
-    path = _steps(operation["path"])
+def _apply_operation(document: Any, operation: Object) -> Any:
+    path = _parse_pointer(operation["path"])
     match operation["op"]:
         case "add":
             return _add(document, path, operation["value"])
@@ -53,27 +53,27 @@ def _operate(document: Any, operation: Object) -> Any:
         case "remove":
             return _remove(document, path)
         case "test":
-            if _tested(document, path) != operation.get("value"):
+            if _read_for_test(document, path) != operation.get("value"):
                 raise ValueError("test failed")
             return document
         case "copy":
-            return _add(document, path, deepcopy(_read(document, _steps(operation["from"]))))
+            return _add(document, path, deepcopy(_read(document, _parse_pointer(operation["from"]))))
         case "move":
-            value = _read(document, _steps(operation["from"]))
-            return _add(_remove(document, _steps(operation["from"])), path, value)
+            value = _read(document, _parse_pointer(operation["from"]))
+            return _add(_remove(document, _parse_pointer(operation["from"])), path, value)
     raise ValueError(f"unknown operation {operation['op']!r}")
 
 
-def _steps(pointer: str) -> list[str]:
+def _parse_pointer(pointer: str) -> list[str]:
     if pointer and not pointer.startswith("/"):
         raise ValueError("a path starts with /")
     return [step.replace("~1", "/").replace("~0", "~") for step in pointer.split("/")[1:]]
 
 
-def _tested(document: Any, path: list[str]) -> Any:
+def _read_for_test(document: Any, path: list[str]) -> Any:
     """Like the real API server, takes a missing last member for null."""
-    above = _read(document, path[:-1])
-    return above.get(path[-1]) if path and isinstance(above, dict) else _read(document, path)
+    parent = _read(document, path[:-1])
+    return parent.get(path[-1]) if path and isinstance(parent, dict) else _read(document, path)
 
 
 def _read(document: Any, path: list[str]) -> Any:
@@ -87,13 +87,13 @@ def _add(document: Any, path: list[str], value: Any) -> Any:
         return value
     parent, last = _read(document, path[:-1]), path[-1]
     if isinstance(parent, list):
-        parent.insert(len(parent) if last == "-" else _index(parent, last), value)
+        parent.insert(len(parent) if last == "-" else _parse_index(parent, last), value)
     else:
         parent[last] = value
     return document
 
 
-def _index(parent: list[Any], step: str) -> int:
+def _parse_index(parent: list[Any], step: str) -> int:
     index = int(step)
     if not 0 <= index <= len(parent):
         raise IndexError("index out of range")

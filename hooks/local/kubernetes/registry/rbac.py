@@ -17,9 +17,9 @@ from hooks.local.kubernetes.registry.store import Store
 
 GROUP = "rbac.authorization.k8s.io"
 MASTERS = "system:masters"
-_ACCOUNT = "system:serviceaccount:"
-_READ = ("get", "list", "watch")
-_OF_APPLICATIONS = {
+_ACCOUNT_PREFIX = "system:serviceaccount:"
+_READ_VERBS = ("get", "list", "watch")
+_APP_RESOURCES = {
     "": "configmaps events persistentvolumeclaims pods serviceaccounts services",
     "apps": "daemonsets deployments replicasets statefulsets",
     "autoscaling": "horizontalpodautoscalers",
@@ -34,9 +34,9 @@ def _rules(verbs: Iterable[str], resources: dict[str, str]) -> tuple[Object, ...
     return tuple({"apiGroups": [key], "resources": text.split(), "verbs": verbs} for key, text in resources.items())
 
 
-_VIEW = _rules(_READ, _OF_APPLICATIONS) + _rules(_READ, {"": "limitranges namespaces resourcequotas"})
-_EDIT = _VIEW + _rules(VERBS, _OF_APPLICATIONS) + _rules(VERBS, {"": "secrets", "coordination.k8s.io": "leases"})
-_STANDARD = {
+_VIEW = _rules(_READ_VERBS, _APP_RESOURCES) + _rules(_READ_VERBS, {"": "limitranges namespaces resourcequotas"})
+_EDIT = _VIEW + _rules(VERBS, _APP_RESOURCES) + _rules(VERBS, {"": "secrets", "coordination.k8s.io": "leases"})
+_DEFAULT_ROLES = {
     "view": _VIEW,
     "edit": _EDIT,
     "admin": _EDIT + _rules(VERBS, {GROUP: "rolebindings roles"}),
@@ -54,32 +54,32 @@ class Action(NamedTuple):
     namespace: str
 
 
-class Rights:
+class Authorizer:
     """The rights of one user. Without a name, it is the administrator."""
 
     def __init__(self, store: Store, user: str, groups: list[str]) -> None:
         if not user:
             groups = [MASTERS]
-        elif not groups and user.startswith(_ACCOUNT):
+        elif not groups and user.startswith(_ACCOUNT_PREFIX):
             groups = ["system:serviceaccounts", f"system:serviceaccounts:{user.split(':')[2]}"]
         self._store = store
         self.user = user or "local"
         self.groups = [*groups, "system:authenticated"]
 
-    def allow(self, action: Action) -> bool:
-        return MASTERS in self.groups or any(_covers(rule, action) for rule in self._held(action.namespace))
+    def is_allowed(self, action: Action) -> bool:
+        return MASTERS in self.groups or any(_covers(rule, action) for rule in self._granted_rules(action.namespace))
 
     def require(self, action: Action) -> None:
         """Raises ApiError 403 unless a rule allows the action."""
-        if self.allow(action):
+        if self.is_allowed(action):
             return
         verb, group, resource, name, namespace = action
         plural = resource.partition("/")[0]
         subject = (f"{plural}.{group}" if group else plural) + (f' "{name}"' if name else "")
         scope = f'in the namespace "{namespace}"' if namespace else "at the cluster scope"
-        why = f'User "{self.user}" cannot {verb} resource "{resource}" in API group "{group}" {scope}'
+        reason = f'User "{self.user}" cannot {verb} resource "{resource}" in API group "{group}" {scope}'
         details = {key: value for key, value in (("name", name), ("group", group), ("kind", plural)) if value}
-        raise ApiError(403, "Forbidden", f"{subject} is forbidden: {why}", details)
+        raise ApiError(403, "Forbidden", f"{subject} is forbidden: {reason}", details)
 
     def prevent_escalation(self, resource: Resource, new: Object) -> None:
         """Raises ApiError 403 if a role or binding grants more than the user has, and 404 if its role is missing."""
@@ -89,35 +89,37 @@ class Rights:
         exemption = Action("escalate", GROUP, resource.plural, name, namespace)
         if role:
             exemption = Action("bind", GROUP, _plural(role), role.get("name", ""), namespace)
-        if self.allow(exemption):
+        if self.is_allowed(exemption):
             return
-        rules = self._of_role(role, namespace) if role else new.get("rules") or ()
+        rules = self._rules_of_role(role, namespace) if role else new.get("rules") or ()
         if rules is None:
             raise not_found(resource, exemption.name)  # Kubernetes names the role, but the resource of the binding
-        if missing := [action for action in _actions(rules, namespace) if not self.allow(action)]:
-            who = f'user "{self.user}" (groups={_quoted(self.groups)})'
-            why = f"{who} is attempting to grant RBAC permissions not currently held:\n{_as_rules(missing)}"
-            raise forbidden(resource, name, why)
+        if missing := [action for action in _expand_rules(rules, namespace) if not self.is_allowed(action)]:
+            user_text = f'user "{self.user}" (groups={_format_list(self.groups)})'
+            reason = (
+                f"{user_text} is attempting to grant RBAC permissions not currently held:\n{_format_rules(missing)}"
+            )
+            raise forbidden(resource, name, reason)
 
-    def _held(self, namespace: str) -> Iterator[Object]:
+    def _granted_rules(self, namespace: str) -> Iterator[Object]:
         local = self._store.objects(f"rolebindings.{GROUP}", namespace) if namespace else ()
         for binding in (*self._store.objects(f"clusterrolebindings.{GROUP}"), *local):
-            home = key_of(binding)[0]
-            if any(self._is(subject, home) for subject in binding.get("subjects") or ()):
-                yield from self._of_role(binding.get("roleRef") or {}, home) or ()
+            binding_namespace = key_of(binding)[0]
+            if any(self._matches_subject(subject, binding_namespace) for subject in binding.get("subjects") or ()):
+                yield from self._rules_of_role(binding.get("roleRef") or {}, binding_namespace) or ()
 
-    def _is(self, subject: Object, home: str) -> bool:
+    def _matches_subject(self, subject: Object, namespace: str) -> bool:
         kind, name = subject.get("kind"), subject.get("name")
         if kind == "ServiceAccount":
-            return self.user == f"{_ACCOUNT}{subject.get('namespace') or home}:{name}"
+            return self.user == f"{_ACCOUNT_PREFIX}{subject.get('namespace') or namespace}:{name}"
         return name in self.groups if kind == "Group" else name == self.user
 
-    def _of_role(self, role: Object, home: str) -> Iterable[Object] | None:
+    def _rules_of_role(self, role: Object, namespace: str) -> Iterable[Object] | None:
         """Returns the rules of a `roleRef`; None if the role does not exist."""
         name, local = role.get("name", ""), role.get("kind") == "Role"
-        if found := self._store.get(f"{_plural(role)}.{GROUP}", (home if local else "", name)):
+        if found := self._store.get(f"{_plural(role)}.{GROUP}", (namespace if local else "", name)):
             return found.get("rules") or ()
-        return None if local else _STANDARD.get(name)
+        return None if local else _DEFAULT_ROLES.get(name)
 
 
 def _plural(role: Object) -> str:
@@ -137,21 +139,21 @@ def _covers(rule: Object, action: Action) -> bool:
     )
 
 
-def _actions(rules: Iterable[Object], namespace: str) -> Iterator[Action]:
+def _expand_rules(rules: Iterable[Object], namespace: str) -> Iterator[Action]:
     for rule in rules:
         lists = (rule.get(field) or () for field in ("verbs", "apiGroups", "resources"))
         for verb, group, resource, name in product(*lists, rule.get("resourceNames") or ("",)):
             yield Action(verb, group, resource, name, namespace)
 
 
-def _as_rules(actions: list[Action]) -> str:
+def _format_rules(actions: list[Action]) -> str:
     verbs: dict[str, list[str]] = {}
     for action in dict.fromkeys(actions):
         names = f' ResourceNames:["{action.name}"],' if action.name else ""
         objects = f'APIGroups:["{action.group}"], Resources:["{action.resource}"],{names}'
         verbs.setdefault(objects, []).append(action.verb)
-    return "\n".join(f"{{{objects} Verbs:{_quoted(verbs[objects])}}}" for objects in sorted(verbs))
+    return "\n".join(f"{{{objects} Verbs:{_format_list(verbs[objects])}}}" for objects in sorted(verbs))
 
 
-def _quoted(texts: list[str]) -> str:
+def _format_list(texts: list[str]) -> str:
     return json.dumps(texts, separators=(" ", ":"))

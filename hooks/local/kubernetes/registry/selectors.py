@@ -19,60 +19,65 @@ _BOUND = re.compile(r"(?P<key>[^\s,()=!<>]+)\s*(?P<sign>[<>])\s*(?P<value>-?\d+)
 _EXISTS = re.compile(r"(?P<not>!?)\s*(?P<key>[^\s,()=!<>]+)")
 
 
-def everything(obj: Object) -> bool:
+def match_all(obj: Object) -> bool:
     return True
 
 
-def selector(resource: Resource, labels: str, fields: str) -> Selector:
+def parse_selectors(resource: Resource, labels: str, fields: str) -> Selector:
     """Combines both selectors. Raises ApiError 400 for invalid syntax or an unsupported field."""
     if not labels and not fields:
-        return everything
-    label_tests, field_tests = _requirements(labels), _field_tests(resource, fields)
+        return match_all
+    label_tests, field_tests = _parse_requirements(labels), _field_tests(resource, fields)
     return lambda obj: (
         all(test(metadata(obj).get("labels") or {}) for test in label_tests) and all(test(obj) for test in field_tests)
     )
 
 
-def _requirements(text: str) -> list[_Requirement]:
+def _parse_requirements(text: str) -> list[_Requirement]:
     found: list[_Requirement] = []
     rest = text.strip()
     while rest:
-        match, requirement = _first(rest, text)
+        match, requirement = _parse_next(rest, text)
         found.append(requirement)
         rest = rest[match.end() :].lstrip()
         if rest and not rest.startswith(","):
-            raise _unreadable(text)
+            raise _parse_error(text)
         rest = rest[1:].lstrip()
     return found
 
 
-def _first(rest: str, text: str) -> tuple[re.Match[str], _Requirement]:
-    for pattern, make in ((_SETS, _of_set), (_EQUALS, _of_equals), (_BOUND, _of_bound), (_EXISTS, _of_exists)):
+def _parse_next(rest: str, text: str) -> tuple[re.Match[str], _Requirement]:
+    for pattern, make in (
+        (_SETS, _set_requirement),
+        (_EQUALS, _equality_requirement),
+        (_BOUND, _bound_requirement),
+        (_EXISTS, _exists_requirement),
+    ):
         match = pattern.match(rest)
         if match:
             return match, make(match)
-    raise _unreadable(text)
+    raise _parse_error(text)
 
 
-def _unreadable(text: str) -> Exception:
+def _parse_error(text: str) -> Exception:
     return bad_request(f'unable to parse requirement: "{text}"')
 
 
-def _of_set(match: re.Match[str]) -> _Requirement:
+def _set_requirement(match: re.Match[str]) -> _Requirement:
     key, values = match["key"], {value.strip() for value in match["values"].split(",")}
     if match["word"] == "in":
         return lambda labels: labels.get(key) in values
     return lambda labels: labels.get(key) not in values
 
 
-def _of_equals(match: re.Match[str]) -> _Requirement:
+def _equality_requirement(match: re.Match[str]) -> _Requirement:
     key, value = match["key"], match["value"]
     if match["sign"] == "!=":
         return lambda labels: labels.get(key) != value
     return lambda labels: labels.get(key) == value
 
 
-def _of_bound(match: re.Match[str]) -> _Requirement:
+def _bound_requirement(match: re.Match[str]) -> _Requirement:
     key, bound, above = match["key"], int(match["value"]), match["sign"] == ">"
 
     def test(labels: _Labels) -> bool:
@@ -84,7 +89,7 @@ def _of_bound(match: re.Match[str]) -> _Requirement:
     return test
 
 
-def _of_exists(match: re.Match[str]) -> _Requirement:
+def _exists_requirement(match: re.Match[str]) -> _Requirement:
     key, absent = match["key"], bool(match["not"])
     return lambda labels: (key in labels) is not absent
 
@@ -98,14 +103,14 @@ def _field_test(resource: Resource, text: str) -> Selector:
     if match is None:
         raise bad_request(f'invalid field selector "{text}"')
     path, sign, value = match.groups()
-    known = {"metadata.name": "metadata.name", "metadata.namespace": "metadata.namespace", **resource.fields}
-    if path not in known:
+    selectable = {"metadata.name": "metadata.name", "metadata.namespace": "metadata.namespace", **resource.fields}
+    if path not in selectable:
         raise bad_request(f"field label not supported: {path}")
-    steps = known[path].split(".")
-    return lambda obj: (_read(obj, steps) == value) is (sign != "!=")
+    steps = selectable[path].split(".")
+    return lambda obj: (_read_field(obj, steps) == value) is (sign != "!=")
 
 
-def _read(obj: Object, steps: list[str]) -> str:
+def _read_field(obj: Object, steps: list[str]) -> str:
     value: object = obj
     for step in steps:
         value = value.get(step) if isinstance(value, dict) else None

@@ -12,13 +12,13 @@ from typing import Literal, NamedTuple
 
 from hooks.local.kubernetes.objects import Key, Object, key_of, with_metadata
 
-HISTORY = 4096
+HISTORY_SIZE = 4096
 """Changes kept per table. A watch that starts before the oldest one gets error 410."""
 
 Verb = Literal["ADDED", "MODIFIED", "DELETED"]
 
 
-class Change(NamedTuple):
+class StoreEvent(NamedTuple):
     """One write. For a deletion, `new` is the last state."""
 
     verb: Verb
@@ -27,8 +27,8 @@ class Change(NamedTuple):
     old: Object | None
 
 
-Feed = asyncio.Queue[Change | None]
-Observer = Callable[[str, Change], None]
+WatchQueue = asyncio.Queue[StoreEvent | None]
+Observer = Callable[[str, StoreEvent], None]
 
 
 class Table:
@@ -36,11 +36,11 @@ class Table:
 
     def __init__(self, history: int) -> None:
         self.objects: dict[Key, Object] = {}
-        self.history: deque[Change] = deque(maxlen=history)
+        self.history: deque[StoreEvent] = deque(maxlen=history)
         self.discarded = 0
-        self.feeds: list[Feed] = []
+        self.feeds: list[WatchQueue] = []
 
-    def record(self, change: Change) -> None:
+    def record(self, change: StoreEvent) -> None:
         if len(self.history) == self.history.maxlen:
             self.discarded = self.history[0].version
         self.history.append(change)
@@ -51,7 +51,7 @@ class Table:
 class Store:
     """Holds all tables. It calls `observers` during each write."""
 
-    def __init__(self, history: int = HISTORY) -> None:
+    def __init__(self, history: int = HISTORY_SIZE) -> None:
         self.version = 1
         self.observers: list[Observer] = []
         self._history = history
@@ -68,41 +68,41 @@ class Store:
 
     def objects(self, table: str, namespace: str = "") -> Iterator[Object]:
         """Yields the objects of a table, optionally of one Namespace, in no particular order."""
-        for (where, _), obj in list(self._table(table).objects.items()):
-            if not namespace or where == namespace:
+        for (obj_namespace, _), obj in list(self._table(table).objects.items()):
+            if not namespace or obj_namespace == namespace:
                 yield obj
 
     def put(self, table: str, obj: Object) -> Object:
         """Stores the object with a new resourceVersion and returns it."""
         rows = self._table(table)
         old = rows.objects.get(key_of(obj))
-        stored = self._stamped(obj)
+        stored = self._with_next_version(obj)
         rows.objects[key_of(obj)] = stored
-        self._record(table, Change("MODIFIED" if old else "ADDED", self.version, stored, old))
+        self._record(table, StoreEvent("MODIFIED" if old else "ADDED", self.version, stored, old))
         return stored
 
     def remove(self, table: str, obj: Object) -> Object:
         """Removes the object and returns its last state, with a new resourceVersion."""
         old = self._table(table).objects.pop(key_of(obj))
-        last = self._stamped(obj)
-        self._record(table, Change("DELETED", self.version, last, old))
+        last = self._with_next_version(obj)
+        self._record(table, StoreEvent("DELETED", self.version, last, old))
         return last
 
-    def _stamped(self, obj: Object) -> Object:
+    def _with_next_version(self, obj: Object) -> Object:
         self.version += 1
         return with_metadata(obj, resourceVersion=str(self.version))
 
-    def _record(self, table: str, change: Change) -> None:
+    def _record(self, table: str, change: StoreEvent) -> None:
         self._table(table).record(change)
         for observer in self.observers:
             observer(table, change)
 
-    def subscribe(self, table: str, after: int) -> Feed | None:
+    def subscribe(self, table: str, after: int) -> WatchQueue | None:
         """Returns a queue of all changes after the version `after`; None if the history no longer contains them."""
         rows = self._table(table)
         if after < rows.discarded:
             return None
-        feed: Feed = asyncio.Queue()
+        feed: WatchQueue = asyncio.Queue()
         for change in rows.history:
             if change.version > after:
                 feed.put_nowait(change)
@@ -111,11 +111,11 @@ class Store:
         rows.feeds.append(feed)
         return feed
 
-    def unsubscribe(self, table: str, feed: Feed) -> None:
+    def unsubscribe(self, table: str, feed: WatchQueue) -> None:
         rows = self._table(table)
         rows.feeds = [other for other in rows.feeds if other is not feed]
 
-    def feeds(self, table: str) -> int:
+    def count_watches(self, table: str) -> int:
         """Returns the number of open watches."""
         return len(self._table(table).feeds)
 

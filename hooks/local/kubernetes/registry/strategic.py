@@ -9,8 +9,8 @@ from typing import Any
 
 from hooks.local.kubernetes.kinds.resources import Resource
 from hooks.local.kubernetes.objects import Object
-from hooks.local.kubernetes.registry.fieldsets import granular, item_step, schema_of
-from hooks.local.kubernetes.schema.structural import member
+from hooks.local.kubernetes.registry.fieldsets import is_granular, item_step, schema_of
+from hooks.local.kubernetes.schema.structural import field_schema
 
 _DIRECTIVE = "$patch"
 
@@ -21,7 +21,7 @@ def strategic_merge(target: Object, change: Object, resource: Resource) -> Objec
 
 
 def _merge(target: Any, change: Any, schema: Object) -> Any:
-    if isinstance(change, list) and isinstance(target, list) and granular(schema):
+    if isinstance(change, list) and isinstance(target, list) and is_granular(schema):
         return _merge_list(target, change, schema)
     if not isinstance(change, dict):
         return change
@@ -35,7 +35,7 @@ def _merge(target: Any, change: Any, schema: Object) -> Any:
         elif value is None:
             merged.pop(name, None)
         elif not name.startswith("$"):
-            merged[name] = _merge(merged.get(name), value, member(schema, name) or {})
+            merged[name] = _merge(merged.get(name), value, field_schema(schema, name) or {})
     return merged
 
 

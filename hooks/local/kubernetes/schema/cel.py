@@ -15,13 +15,13 @@ import cel
 from cachetools import LRUCache
 
 from hooks.local.kubernetes.objects import Object
-from hooks.local.kubernetes.schema.celinputs import Input, fingerprint, inputs
+from hooks.local.kubernetes.schema.celinputs import RuleInput, find_inputs, fingerprint
 from hooks.local.kubernetes.schema.celvalues import FUNCTIONS, to_cel
-from hooks.local.kubernetes.schema.faults import Fault, invalid_value, shown
-from hooks.local.kubernetes.schema.validation import Path, dotted
+from hooks.local.kubernetes.schema.faults import FieldError, format_value, invalid_value
+from hooks.local.kubernetes.schema.validation import Path, dotted_path
 
 RULES = "x-kubernetes-validations"
-_CORE = set(
+_CORE_FUNCTIONS = set(
     "size contains startsWith endsWith matches has all exists exists_one map filter int uint double string bytes bool"
     " type dyn duration timestamp getFullYear getMonth getDate getDayOfMonth getDayOfYear getDayOfWeek getHours"
     " getMinutes getSeconds getMilliseconds hasValue value orValue max min".split()
@@ -37,7 +37,7 @@ class Rule:
     kind: str
 
     @property
-    def transition(self) -> bool:
+    def is_transition(self) -> bool:
         return "oldSelf" in self.program.variables()
 
     def explain(self) -> str:
@@ -46,18 +46,18 @@ class Rule:
 
 
 @dataclass
-class Node:
+class RuleNode:
     """A part of the schema that contains rules, directly or deeper."""
 
     schema: Object
     rules: list[Rule] = field(default_factory=list)
-    properties: dict[str, Node] = field(default_factory=dict)
-    items: Node | None = None
-    values: Node | None = None
+    properties: dict[str, RuleNode] = field(default_factory=dict)
+    items: RuleNode | None = None
+    values: RuleNode | None = None
 
     @cached_property
-    def read(self) -> list[Input]:
-        return inputs(rule.source["rule"] for rule in self.rules)
+    def rule_inputs(self) -> list[RuleInput]:
+        return find_inputs(rule.source["rule"] for rule in self.rules)
 
     @cached_property
     def passed(self) -> LRUCache[str, bool]:
@@ -68,22 +68,22 @@ class Node:
         return bool(self.rules or self.properties or self.items or self.values)
 
 
-def compile_rules(schema: Object, where: str = "schema") -> Node:
+def compile_rules(schema: Object, location: str = "schema") -> RuleNode:
     """Compiles all rules of a schema. Raises ValueError, with the rule's location, for an invalid rule."""
-    node = Node(schema)
+    node = RuleNode(schema)
     for index, source in enumerate(schema.get(RULES) or []):
-        node.rules.append(_compile(source, schema, f"{where}.{RULES}[{index}].rule"))
+        node.rules.append(_compile(source, schema, f"{location}.{RULES}[{index}].rule"))
     for name, inner in (schema.get("properties") or {}).items():
-        below = compile_rules(inner, f"{where}.properties[{name}]")
-        if below:
-            node.properties[name] = below
-    node.items = _below(schema.get("items"), f"{where}.items")
-    node.values = _below(schema.get("additionalProperties"), f"{where}.additionalProperties")
+        child = compile_rules(inner, f"{location}.properties[{name}]")
+        if child:
+            node.properties[name] = child
+    node.items = _compile_child(schema.get("items"), f"{location}.items")
+    node.values = _compile_child(schema.get("additionalProperties"), f"{location}.additionalProperties")
     return node
 
 
-def _below(schema: Any, where: str) -> Node | None:
-    return compile_rules(schema, where) or None if isinstance(schema, dict) else None
+def _compile_child(schema: Any, location: str) -> RuleNode | None:
+    return compile_rules(schema, location) or None if isinstance(schema, dict) else None
 
 
 @lru_cache(1024)
@@ -92,43 +92,43 @@ def _program(rule: str) -> cel.Program:
     return cel.compile(rule)
 
 
-def _compile(source: Object, schema: Object, where: str) -> Rule:
+def _compile(source: Object, schema: Object, location: str) -> Rule:
     try:
         program = _program(source["rule"])
     except ValueError as error:
-        raise ValueError(f"{where}: compilation failed: {error}") from error
+        raise ValueError(f"{location}: compilation failed: {error}") from error
     called = {name for name in program.functions() if name.isidentifier() and not name.startswith("_")}
-    unsupported = sorted(called - _CORE - set(FUNCTIONS))
+    unsupported = sorted(called - _CORE_FUNCTIONS - set(FUNCTIONS))
     if unsupported:
-        raise ValueError(f"{where}: function {', '.join(unsupported)} is not supported by this local Kubernetes API")
+        raise ValueError(f"{location}: function {', '.join(unsupported)} is not supported by this local Kubernetes API")
     return Rule(program, source, schema.get("type") or "object")
 
 
-def check(node: Node, value: Any, old: Any, path: Path = ()) -> Iterator[tuple[Path, bool, Fault]]:
+def check_rules(node: RuleNode, value: Any, old: Any, path: Path = ()) -> Iterator[tuple[Path, bool, FieldError]]:
     """Yields failed rules: the path, whether it is a transition rule, and the error."""
     if value is None:
         return
-    if node.rules and not node.passed.get(seen := fingerprint(node.read, value, old)):
-        failed = list(_check_here(node, value, old, path))
-        node.passed[seen] = not failed
+    if node.rules and not node.passed.get(key := fingerprint(node.rule_inputs, value, old)):
+        failed = list(_check_node(node, value, old, path))
+        node.passed[key] = not failed
         yield from failed
     if isinstance(value, dict):
         before = old if isinstance(old, dict) else {}
         for name, item in value.items():
-            below = node.properties.get(name) or (None if name in _declared(node) else node.values)
-            if below:
-                yield from check(below, item, before.get(name), (*path, name))
+            child = node.properties.get(name) or (None if name in _declared_fields(node) else node.values)
+            if child:
+                yield from check_rules(child, item, before.get(name), (*path, name))
     elif isinstance(value, list) and node.items:
-        twins = _correlated(node.schema, value, old)
+        old_items = _correlate_old_items(node.schema, value, old)
         for index, item in enumerate(value):
-            yield from check(node.items, item, twins[index], (*path, index))
+            yield from check_rules(node.items, item, old_items[index], (*path, index))
 
 
-def _declared(node: Node) -> Object:
+def _declared_fields(node: RuleNode) -> Object:
     return node.schema.get("properties") or {}
 
 
-def _correlated(schema: Object, value: list[Any], old: Any) -> list[Any]:
+def _correlate_old_items(schema: Object, value: list[Any], old: Any) -> list[Any]:
     """Returns the old value of each item. Only lists of type map have old values."""
     if schema.get("x-kubernetes-list-type") != "map" or not isinstance(old, list):
         return [None] * len(value)
@@ -137,25 +137,25 @@ def _correlated(schema: Object, value: list[Any], old: Any) -> list[Any]:
     return [before.get(tuple(item.get(name) for name in names)) for item in value]
 
 
-def _check_here(node: Node, value: Any, old: Any, path: Path) -> Iterator[tuple[Path, bool, Fault]]:
+def _check_node(node: RuleNode, value: Any, old: Any, path: Path) -> Iterator[tuple[Path, bool, FieldError]]:
     names = {"self": to_cel(value, node.schema, root=not path)}
     if old is not None:
         names["oldSelf"] = to_cel(old, node.schema, root=not path)
     context = cel.Context(variables=names, functions=FUNCTIONS)  # takes longer than a rule, so all rules share it
     for rule in node.rules:
-        fault = _run(rule, names, context, path)
-        if fault is not None:
-            yield path, rule.transition, fault
+        failure = _evaluate(rule, names, context, path)
+        if failure is not None:
+            yield path, rule.is_transition, failure
 
 
-def _run(rule: Rule, names: dict[str, Any], context: cel.Context, path: Path) -> Fault | None:
-    if rule.transition and rule.source.get("optionalOldSelf"):
+def _evaluate(rule: Rule, names: dict[str, Any], context: cel.Context, path: Path) -> FieldError | None:
+    if rule.is_transition and rule.source.get("optionalOldSelf"):
         before = cel.OptionalValue.of(names["oldSelf"]) if "oldSelf" in names else cel.OptionalValue.none()
         names = {**names, "oldSelf": before}
         context = cel.Context(variables=names, functions=FUNCTIONS)
-    elif rule.transition and "oldSelf" not in names:
+    elif rule.is_transition and "oldSelf" not in names:
         return None
-    field = dotted(path)
+    field = dotted_path(path)
     try:
         if rule.program.execute(context):
             return None
@@ -169,14 +169,14 @@ def _error_text(error: Exception) -> str:
     return f"no such key: {error.args[0]}" if isinstance(error, KeyError) and error.args else str(error)
 
 
-def _rule_error(field: str, rule: Rule, reason: str, names: dict[str, Any]) -> Fault:
+def _rule_error(field: str, rule: Rule, reason: str, names: dict[str, Any]) -> FieldError:
     text = _message(rule, names)
     if reason == "FieldValueForbidden":
-        return Fault(field, reason, f"Forbidden: {text}")
+        return FieldError(field, reason, f"Forbidden: {text}")
     if reason == "FieldValueRequired":
-        return Fault(field, reason, f"Required value: {text}")
+        return FieldError(field, reason, f"Required value: {text}")
     if reason == "FieldValueDuplicate":
-        return Fault(field, reason, f"Duplicate value: {shown(rule.kind)}")
+        return FieldError(field, reason, f"Duplicate value: {format_value(rule.kind)}")
     return invalid_value(field, rule.kind, text)
 
 

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 _PATH = re.compile(r"(\bhas\()?\b(self|oldSelf)\b((?:\.[A-Za-z][A-Za-z0-9]*\b(?!\s*\())*)(\))?")
 
 
-class Input(NamedTuple):
+class RuleInput(NamedTuple):
     """A path below `self` or `oldSelf`. With `presence`, a rule only asks whether it exists."""
 
     old: bool
@@ -18,19 +18,24 @@ class Input(NamedTuple):
     presence: bool
 
 
-def inputs(rules: Iterable[str]) -> list[Input]:
+def find_inputs(rules: Iterable[str]) -> list[RuleInput]:
     found = (match for rule in rules for match in _PATH.findall(rule))
-    return sorted({Input(root != "self", tuple(path.split(".")[1:]), bool(a and z)) for a, root, path, z in found})
+    return sorted(
+        {
+            RuleInput(root != "self", tuple(path.split(".")[1:]), bool(opened and closed))
+            for opened, root, path, closed in found
+        }
+    )
 
 
-def fingerprint(read: list[Input], new: Any, old: Any) -> str:
+def fingerprint(inputs: list[RuleInput], new: Any, old: Any) -> str:
     """Returns a text that changes with any of the inputs."""
-    return repr([_value(one, old if one.old else new) for one in read])
+    return repr([_read_input(rule_input, old if rule_input.old else new) for rule_input in inputs])
 
 
-def _value(one: Input, value: Any) -> tuple[int, Any]:
-    for depth, step in enumerate(one.steps):
+def _read_input(rule_input: RuleInput, value: Any) -> tuple[int, Any]:
+    for depth, step in enumerate(rule_input.steps):
         if not isinstance(value, dict) or step not in value:
             return depth, type(value)
         value = value[step]
-    return len(one.steps), type(value) if one.presence else value
+    return len(rule_input.steps), type(value) if rule_input.presence else value

@@ -9,7 +9,7 @@ from ipaddress import ip_address, ip_network
 from typing import Any
 
 from hooks.local.kubernetes.objects import Object
-from hooks.local.kubernetes.schema.structural import EMBEDDED, member
+from hooks.local.kubernetes.schema.structural import EMBEDDED, field_schema
 
 _KEYWORDS = set(
     "true false null in as break const continue else for function if import let loop package namespace return"
@@ -18,7 +18,7 @@ _KEYWORDS = set(
 _ESCAPES = (("__", "__underscores__"), (".", "__dot__"), ("-", "__dash__"), ("/", "__slash__"))
 
 
-def _parses(parse: Callable[[str], object]) -> Callable[[str], bool]:
+def _validator_for(parse: Callable[[str], object]) -> Callable[[str], bool]:
     def check(text: str) -> bool:
         try:
             parse(text)
@@ -30,8 +30,8 @@ def _parses(parse: Callable[[str], object]) -> Callable[[str], bool]:
 
 
 FUNCTIONS: dict[str, Callable[..., Any]] = {
-    "isIP": _parses(ip_address),
-    "isCIDR": _parses(ip_network),
+    "isIP": _validator_for(ip_address),
+    "isCIDR": _validator_for(ip_network),
     "lowerAscii": str.lower,
     "upperAscii": str.upper,
     "trim": str.strip,
@@ -52,7 +52,9 @@ def to_cel(value: Any, schema: Object, root: bool = False) -> Any:
         if root or schema.get(EMBEDDED):
             meta = value.get("metadata") or {}
             value = {**value, "metadata": {name: meta[name] for name in ("name", "generateName") if name in meta}}
-        return {_escaped(name, schema): to_cel(item, member(schema, name) or {}) for name, item in value.items()}
+        return {
+            _escape_name(name, schema): to_cel(item, field_schema(schema, name) or {}) for name, item in value.items()
+        }
     if isinstance(value, list):
         return [to_cel(item, schema.get("items") or {}) for item in value]
     if isinstance(value, str) and schema.get("format") == "date-time":
@@ -69,7 +71,7 @@ def _typed_number(value: Any, kind: str | None) -> Any:
     return int(value) if kind == "integer" else value
 
 
-def _escaped(name: str, schema: Object) -> str:
+def _escape_name(name: str, schema: Object) -> str:
     if name not in (schema.get("properties") or {}):
         return name
     if name in _KEYWORDS:

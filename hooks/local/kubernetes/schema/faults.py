@@ -21,7 +21,7 @@ _TITLES = {
 
 
 @dataclass(frozen=True, slots=True)
-class Fault:
+class FieldError:
     """An error in one field, like `field.Error`. `text` is the message without the field's name."""
 
     field: str
@@ -35,19 +35,19 @@ class Fault:
         return {"reason": self.reason, "message": self.text, "field": self.field or "<nil>"}
 
 
-def shown(value: Any) -> str:
+def format_value(value: Any) -> str:
     """Formats a value for an error message, as JSON."""
     return json.dumps(value, ensure_ascii=False)
 
 
-def invalid_value(field: str, value: Any, detail: str, reason: str = "FieldValueInvalid") -> Fault:
-    return Fault(field, reason, f"{_TITLES[reason]}: {shown(value)}: {detail}")
+def invalid_value(field: str, value: Any, detail: str, reason: str = "FieldValueInvalid") -> FieldError:
+    return FieldError(field, reason, f"{_TITLES[reason]}: {format_value(value)}: {detail}")
 
 
-def plain_fault(field: str, reason: str, detail: str = "") -> Fault:
+def field_error(field: str, reason: str, detail: str = "") -> FieldError:
     """Returns an error whose message does not contain the value: required, forbidden, too long."""
-    return Fault(field, reason, f"{_TITLES[reason]}: {detail}" if detail else _TITLES[reason])
+    return FieldError(field, reason, f"{_TITLES[reason]}: {detail}" if detail else _TITLES[reason])
 
 
-def immutable(field: str, value: Any) -> Fault:
+def immutable_error(field: str, value: Any) -> FieldError:
     return invalid_value(field, value, "field is immutable")

@@ -7,43 +7,46 @@ from collections.abc import Iterator
 from typing import Any
 
 from hooks.local.kubernetes.objects import Object
-from hooks.local.kubernetes.schema.faults import Fault, shown
-from hooks.local.kubernetes.schema.structural import member
-from hooks.local.kubernetes.schema.validation import Finding, Path, dotted
+from hooks.local.kubernetes.schema.faults import FieldError, format_value
+from hooks.local.kubernetes.schema.structural import field_schema
+from hooks.local.kubernetes.schema.validation import Path, PathError, dotted_path
 
-TYPE = "x-kubernetes-list-type"
-KEYS = "x-kubernetes-list-map-keys"
+LIST_TYPE = "x-kubernetes-list-type"
+LIST_MAP_KEYS = "x-kubernetes-list-map-keys"
 
 
-def identity(item: Any, schema: Object) -> Any:
+def item_identity(item: Any, schema: Object) -> Any:
     """Returns what must be unique: the keys of an item in a map list, the whole item in a set."""
-    if schema.get(TYPE) != "map" or not isinstance(item, dict):
+    if schema.get(LIST_TYPE) != "map" or not isinstance(item, dict):
         return item
     inner = (schema.get("items") or {}).get("properties") or {}
-    return {name: item.get(name, inner.get(name, {}).get("default")) for name in schema.get(KEYS) or []}
+    return {name: item.get(name, inner.get(name, {}).get("default")) for name in schema.get(LIST_MAP_KEYS) or []}
 
 
-def duplicates(schema: Object, value: Any, path: Path = ()) -> Iterator[Finding]:
+def find_duplicates(schema: Object, value: Any, path: Path = ()) -> Iterator[PathError]:
     if isinstance(value, dict):
         for name, item in value.items():
-            if not isinstance(item, str) and (inner := member(schema, name)):
-                yield from duplicates(inner, item, (*path, name))
+            if not isinstance(item, str) and (inner := field_schema(schema, name)):
+                yield from find_duplicates(inner, item, (*path, name))
     elif isinstance(value, list):
-        yield from _in_list(schema, value, path)
+        yield from _duplicates_in_list(schema, value, path)
         for index, item in enumerate(value):
-            yield from duplicates(schema.get("items") or {}, item, (*path, index))
+            yield from find_duplicates(schema.get("items") or {}, item, (*path, index))
 
 
-def _in_list(schema: Object, items: list[Any], path: Path) -> Iterator[Finding]:
-    if schema.get(TYPE) not in ("set", "map"):
+def _duplicates_in_list(schema: Object, items: list[Any], path: Path) -> Iterator[PathError]:
+    if schema.get(LIST_TYPE) not in ("set", "map"):
         return
     seen: set[str] = set()
     for index, item in enumerate(items):
-        if schema[TYPE] == "map" and not isinstance(item, dict):
+        if schema[LIST_TYPE] == "map" and not isinstance(item, dict):
             continue
-        name = identity(item, schema)
+        name = item_identity(item, schema)
         token = json.dumps(name, sort_keys=True)
         if token in seen:
-            where = (*path, index)
-            yield where, Fault(dotted(where), "FieldValueDuplicate", f"Duplicate value: {shown(name)}")
+            item_path = (*path, index)
+            yield (
+                item_path,
+                FieldError(dotted_path(item_path), "FieldValueDuplicate", f"Duplicate value: {format_value(name)}"),
+            )
         seen.add(token)

@@ -14,10 +14,10 @@ from pydantic_core import from_json, to_json
 
 from hooks.local.kubernetes.objects import Object
 from hooks.local.kubernetes.schema import cel
-from hooks.local.kubernetes.schema.faults import Fault, invalid_value
-from hooks.local.kubernetes.schema.lists import duplicates
-from hooks.local.kubernetes.schema.structural import fill, prune
-from hooks.local.kubernetes.schema.validation import Path, findings, validator
+from hooks.local.kubernetes.schema.faults import FieldError, invalid_value
+from hooks.local.kubernetes.schema.lists import find_duplicates
+from hooks.local.kubernetes.schema.structural import apply_defaults, prune
+from hooks.local.kubernetes.schema.validation import Path, build_validator, find_errors
 
 _UNCHECKED = (
     "some validation rules were not checked because the object was invalid; correct the existing errors to complete"
@@ -36,9 +36,9 @@ class Schema:
         self._rules = cel.compile_rules(source)
 
     @cached_property
-    def _checker(self) -> Draft202012Validator:
+    def _validator(self) -> Draft202012Validator:
         """Compiled at the first use, because most built-in kinds are never used."""
-        return validator(self.source)
+        return build_validator(self.source)
 
     def prune(self, obj: Object) -> tuple[Object, list[str]]:
         """Returns the object without unknown fields, and the paths of these. Does not check the metadata."""
@@ -47,43 +47,43 @@ class Schema:
         kept = prune(body, self._body, "", unknown)
         return {**{name: obj[name] for name in _ENVELOPE if name in obj}, **kept}, unknown
 
-    def fill(self, obj: Object, applied: bool) -> Object:
-        filled: Object = fill(obj, self._body, applied)
+    def apply_defaults(self, obj: Object, applied: bool) -> Object:
+        filled: Object = apply_defaults(obj, self._body, applied)
         return filled
 
-    def validate(self, new: Object, old: Object | None) -> list[Fault]:
+    def validate(self, new: Object, old: Object | None) -> list[FieldError]:
         """Returns the errors in `new`, except for values that are unchanged since `old`."""
-        found = [*findings(self._checker, new), *duplicates(self.source, new)]
-        faults = [fault for path, fault in found if not _unchanged(path, new, old)]
+        found = [*find_errors(self._validator, new), *find_duplicates(self.source, new)]
+        errors = [error for path, error in found if not _is_unchanged(path, new, old)]
         if found:
-            return [*faults, invalid_value("", None, _UNCHECKED)] if faults and self._rules else faults
-        verdicts = cel.check(self._rules, new, old)
-        return [fault for path, moves, fault in verdicts if moves or not _unchanged(path, new, old)]
+            return [*errors, invalid_value("", None, _UNCHECKED)] if errors and self._rules else errors
+        failures = cel.check_rules(self._rules, new, old)
+        return [error for path, is_transition, error in failures if is_transition or not _is_unchanged(path, new, old)]
 
 
-def compiled(source: Object) -> Schema:
+def compile_schema(source: Object) -> Schema:
     """Compiles a schema once in a process: each write of a CRD needs it twice."""
-    return _compiled(to_json(source))
+    return _compile_cached(to_json(source))
 
 
 @lru_cache(64)
-def _compiled(source: bytes) -> Schema:
+def _compile_cached(source: bytes) -> Schema:
     return Schema(from_json(source))
 
 
 _ENVELOPE = ("apiVersion", "kind", "metadata")
 
 
-def _unchanged(path: Path, new: Any, old: Any) -> bool:
+def _is_unchanged(path: Path, new: Any, old: Any) -> bool:
     """Whether the value at `path` is the same in both objects. For list items, the whole list must be the same."""
     if old is None:
         return False
     for step in path:
         if isinstance(step, int):
             break
-        new, old = _at(new, step), _at(old, step)
+        new, old = _get_field(new, step), _get_field(old, step)
     return bool(new == old and new is not _MISSING)
 
 
-def _at(value: Any, step: str) -> Any:
+def _get_field(value: Any, step: str) -> Any:
     return value.get(step, _MISSING) if isinstance(value, dict) else _MISSING

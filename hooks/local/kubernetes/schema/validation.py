@@ -16,13 +16,13 @@ from typing import Any, cast
 from jsonschema_rs import Draft202012Validator, RegexOptions, ValidationError
 
 from hooks.local.kubernetes.objects import Object
-from hooks.local.kubernetes.schema.faults import Fault, invalid_value, plain_fault, shown
+from hooks.local.kubernetes.schema.faults import FieldError, field_error, format_value, invalid_value
 
 Path = tuple[str | int, ...]
-Finding = tuple[Path, Fault]
+PathError = tuple[Path, FieldError]
 """Path of the invalid value and its error."""
 
-_COPIED = (
+_COPIED_KEYWORDS = (
     "enum",
     "minimum",
     "maximum",
@@ -58,21 +58,21 @@ FORMATS: dict[str, Callable[[str], bool]] = {
 _KNOWN_FORMATS = {*FORMATS, "date-time", "date", "email", "hostname", "ipv4", "ipv6", "uri", "uuid"}
 
 
-def validator(schema: Object) -> Draft202012Validator:
-    return _compiled(json.dumps(schema))
+def build_validator(schema: Object) -> Draft202012Validator:
+    return _compile_cached(json.dumps(schema))
 
 
 @lru_cache(256)
-def _compiled(schema: str) -> Draft202012Validator:
+def _compile_cached(schema: str) -> Draft202012Validator:
     """Compiles a schema once in a process, which takes milliseconds."""
     return Draft202012Validator(
-        translate(json.loads(schema)), validate_formats=True, formats=FORMATS, pattern_options=RegexOptions()
+        to_json_schema(json.loads(schema)), validate_formats=True, formats=FORMATS, pattern_options=RegexOptions()
     )
 
 
-def translate(schema: Object) -> Object:
+def to_json_schema(schema: Object) -> Object:
     """Converts a structural schema to JSON Schema 2020-12."""
-    out = {name: schema[name] for name in _COPIED if name in schema}
+    out = {name: schema[name] for name in _COPIED_KEYWORDS if name in schema}
     _translate_type(schema, out)
     for bound, plain in (("exclusiveMinimum", "minimum"), ("exclusiveMaximum", "maximum")):
         if schema.get(bound) is True and plain in out:
@@ -80,13 +80,13 @@ def translate(schema: Object) -> Object:
     if schema.get("format") in _KNOWN_FORMATS:
         out["format"] = schema["format"]
     if "properties" in schema:
-        out["properties"] = {name: translate(inner) for name, inner in schema["properties"].items()}
+        out["properties"] = {name: to_json_schema(inner) for name, inner in schema["properties"].items()}
     for name in ("items", "additionalProperties", "not"):
         if isinstance(schema.get(name), dict):
-            out[name] = translate(schema[name])
+            out[name] = to_json_schema(schema[name])
     for name in ("allOf", "anyOf", "oneOf"):
         if name in schema:
-            out[name] = [translate(inner) for inner in schema[name]]
+            out[name] = [to_json_schema(inner) for inner in schema[name]]
     return out
 
 
@@ -102,32 +102,32 @@ def _translate_type(schema: Object, out: Object) -> None:
         out["maximum"] = out.get("maximum", 2**31 - 1)
 
 
-def dotted(path: Path) -> str:
+def dotted_path(path: Path) -> str:
     text = ""
     for step in path:
         text += f"[{step}]" if isinstance(step, int) else f".{step}" if text else step
     return text
 
 
-def findings(checker: Draft202012Validator, value: Any) -> list[Finding]:
+def find_errors(checker: Draft202012Validator, value: Any) -> list[PathError]:
     """Returns all errors, sorted by field."""
-    found = [_finding(error) for error in checker.iter_errors(value)]
-    return sorted(found, key=lambda finding: finding[1].field)
+    found = [_convert_error(error) for error in checker.iter_errors(value)]
+    return sorted(found, key=lambda pair: pair[1].field)
 
 
-def _finding(error: ValidationError) -> Finding:
+def _convert_error(error: ValidationError) -> PathError:
     path = cast(Path, tuple(error.instance_path))
-    field = dotted(path)
-    facts = error.kind.as_dict()
-    special = _SPECIAL.get(error.kind.name)
-    if special is not None:
-        return path, special(field, error.instance, facts)
-    return path, invalid_value(field, error.instance, f"{field} in body {_plain(error, facts)}")
+    field = dotted_path(path)
+    details = error.kind.as_dict()
+    build = _ERROR_BUILDERS.get(error.kind.name)
+    if build is not None:
+        return path, build(field, error.instance, details)
+    return path, invalid_value(field, error.instance, f"{field} in body {_generic_message(error, details)}")
 
 
-def _plain(error: ValidationError, facts: Object) -> str:
+def _generic_message(error: ValidationError, details: Object) -> str:
     template = _MESSAGES.get(error.kind.name)
-    return template.format(limit=facts.get("limit"), pattern=facts.get("pattern")) if template else error.message
+    return template.format(limit=details.get("limit"), pattern=details.get("pattern")) if template else error.message
 
 
 _MESSAGES = {
@@ -141,8 +141,8 @@ _MESSAGES = {
 }
 
 
-def _type(field: str, value: Any, facts: Object) -> Fault:
-    expected = [kind for kind in facts.get("types", ()) if kind != "null"]
+def _type_error(field: str, value: Any, details: Object) -> FieldError:
+    expected = [kind for kind in details.get("types", ()) if kind != "null"]
     actual = _type_name(value)
     detail = f'{field} in body must be of type {",".join(expected)}: "{actual}"'
     return invalid_value(field, actual, detail, "FieldValueTypeInvalid")
@@ -153,41 +153,43 @@ def _type_name(value: Any) -> str:
     return names.get(type(value), "null")
 
 
-def _required(field: str, value: Any, facts: Object) -> Fault:
-    missing = facts["property"]
-    return plain_fault(f"{field}.{missing}" if field else missing, "FieldValueRequired")
+def _required_error(field: str, value: Any, details: Object) -> FieldError:
+    missing = details["property"]
+    return field_error(f"{field}.{missing}" if field else missing, "FieldValueRequired")
 
 
-def _enum(field: str, value: Any, facts: Object) -> Fault:
-    options = facts.get("options") or []
-    listed = ", ".join(shown(option) for option in options if option is not None)
-    return Fault(field, "FieldValueNotSupported", f"Unsupported value: {shown(value)}: supported values: {listed}")
+def _enum_error(field: str, value: Any, details: Object) -> FieldError:
+    options = details.get("options") or []
+    listed = ", ".join(format_value(option) for option in options if option is not None)
+    return FieldError(
+        field, "FieldValueNotSupported", f"Unsupported value: {format_value(value)}: supported values: {listed}"
+    )
 
 
-def _too_long(field: str, value: Any, facts: Object) -> Fault:
-    return plain_fault(field, "FieldValueTooLong", f"may not be more than {facts['limit']} bytes")
+def _too_long_error(field: str, value: Any, details: Object) -> FieldError:
+    return field_error(field, "FieldValueTooLong", f"may not be more than {details['limit']} bytes")
 
 
-def _too_many(field: str, value: Any, facts: Object) -> Fault:
-    detail = f"{len(value)}: must have at most {facts['limit']} items"
-    return plain_fault(field, "FieldValueTooMany", detail)
+def _too_many_error(field: str, value: Any, details: Object) -> FieldError:
+    detail = f"{len(value)}: must have at most {details['limit']} items"
+    return field_error(field, "FieldValueTooMany", detail)
 
 
-def _too_few(field: str, value: Any, facts: Object) -> Fault:
-    return invalid_value(field, len(value), f"{field} in body should have at least {facts['limit']} items")
+def _too_few_error(field: str, value: Any, details: Object) -> FieldError:
+    return invalid_value(field, len(value), f"{field} in body should have at least {details['limit']} items")
 
 
-def _format(field: str, value: Any, facts: Object) -> Fault:
-    detail = f"{field} in body must be of type {facts['format']}: {shown(value)}"
+def _format_error(field: str, value: Any, details: Object) -> FieldError:
+    detail = f"{field} in body must be of type {details['format']}: {format_value(value)}"
     return invalid_value(field, value, detail, "FieldValueTypeInvalid")
 
 
-_SPECIAL: dict[str, Callable[[str, Any, Object], Fault]] = {
-    "type": _type,
-    "required": _required,
-    "enum": _enum,
-    "maxLength": _too_long,
-    "maxItems": _too_many,
-    "minItems": _too_few,
-    "format": _format,
+_ERROR_BUILDERS: dict[str, Callable[[str, Any, Object], FieldError]] = {
+    "type": _type_error,
+    "required": _required_error,
+    "enum": _enum_error,
+    "maxLength": _too_long_error,
+    "maxItems": _too_many_error,
+    "minItems": _too_few_error,
+    "format": _format_error,
 }

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from hooks.local.kubernetes import KubernetesApi
-from hooks.local.kubernetes.registry.lifecycle import Options
-from hooks.local.kubernetes.registry.store import Change
+from hooks.local.kubernetes.registry.lifecycle import WriteOptions
+from hooks.local.kubernetes.registry.store import StoreEvent
 from tests.properties.component_campaign.transitions.source import CLAIM_SPEC, NAMESPACE, PVC, Part
 from tests.support.component.user import Object
 
@@ -16,12 +16,12 @@ class VolumeControllers:
 
     def __init__(self, api: KubernetesApi) -> None:
         self._store = api._store
-        self._life = api._workloads._life
-        self._claims = api._workloads._served.required("", "v1", CLAIMS)
-        self._stateful_sets = api._workloads._served.required("apps", "v1", "statefulsets")
+        self._life = api._workload_controller._lifecycle
+        self._claims = api._workload_controller._catalog.require("", "v1", CLAIMS)
+        self._stateful_sets = api._workload_controller._catalog.require("apps", "v1", "statefulsets")
         self._store.observers.append(self._observe)
 
-    def _observe(self, _table: str, change: Change) -> None:
+    def _observe(self, _table: str, change: StoreEvent) -> None:
         live, kind = change.new, change.new.get("kind")
         if change.verb == "DELETED" or "deletionTimestamp" in live["metadata"]:
             return
@@ -37,7 +37,7 @@ class VolumeControllers:
             return
         manifest = Part(name, "StatefulSet", when_deleted="Delete").manifest()
         manifest["metadata"]["ownerReferences"] = [_reference(database)]
-        self._life.create(self._stateful_sets, NAMESPACE, manifest, Options(manager="database-operator"))
+        self._life.create(self._stateful_sets, NAMESPACE, manifest, WriteOptions(manager="database-operator"))
 
     def _scale(self, live: Object, before: int) -> None:
         name, replicas = live["metadata"]["name"], live["spec"]["replicas"]
@@ -45,13 +45,13 @@ class VolumeControllers:
         for ordinal in range(replicas):
             self._create_claim(f"data-{name}-{ordinal}", live if policy.get("whenDeleted") == "Delete" else None)
         for ordinal in range(replicas, before) if policy.get("whenScaled") == "Delete" else ():
-            self._life.delete(self._claims, (NAMESPACE, f"data-{name}-{ordinal}"), Options(), {})
+            self._life.delete(self._claims, (NAMESPACE, f"data-{name}-{ordinal}"), WriteOptions(), {})
 
     def _create_claim(self, name: str, owner: Object | None) -> None:
         if self._store.get(CLAIMS, (NAMESPACE, name)) is None:
             meta = {"name": name} | ({"ownerReferences": [_reference(owner)]} if owner else {})
             manifest = {"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": CLAIM_SPEC}
-            self._life.create(self._claims, NAMESPACE, manifest, Options(manager="kube-controller-manager"))
+            self._life.create(self._claims, NAMESPACE, manifest, WriteOptions(manager="kube-controller-manager"))
 
 
 def _reference(owner: Object) -> Object:

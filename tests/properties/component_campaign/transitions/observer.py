@@ -9,8 +9,8 @@ from collections.abc import Callable
 from math import inf
 from typing import NamedTuple
 
-from hooks.local.kubernetes.registry.store import Change
-from hooks.telemetry.log import ABOUT
+from hooks.local.kubernetes.registry.store import StoreEvent
+from hooks.telemetry.log import CONTEXT_FIELDS
 from tests.properties.component_campaign.transitions.source import PVC, VERSION, Version, is_kept, part_of
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import Object
@@ -67,12 +67,12 @@ class Observer:
     def claims(self, part: str) -> list[Object]:
         return [live for (kind, _), live in sorted(self.objects.items()) if kind == PVC and part_of(live) == part]
 
-    def _observe(self, _table: str, change: Change) -> None:
+    def _observe(self, _table: str, change: StoreEvent) -> None:
         live, meta = change.new, change.new["metadata"]
         if live.get("kind") not in APPLICATION:
             return
         key = live["kind"], meta["name"]
-        if self.takeover and ABOUT.get().get("kind") == "Component":
+        if self.takeover and CONTEXT_FIELDS.get().get("kind") == "Component":
             self._check_takeover(" ".join(key), change)
         if change.verb == "DELETED":
             del self.objects[key]
@@ -85,7 +85,7 @@ class Observer:
         if live["kind"] == "Job" and (live.get("status") or {}).get("succeeded"):
             self.checked.add(int((meta.get("annotations") or {}).get(VERSION, 0)))
 
-    def _check_takeover(self, name: str, change: Change) -> None:
+    def _check_takeover(self, name: str, change: StoreEvent) -> None:
         if change.old is None or change.verb == "DELETED":
             self.problems.append(f"the take-over has {change.verb.lower()} {name}")
         elif any(change.old.get(field) != change.new.get(field) for field in ("spec", "data")):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
@@ -19,7 +19,7 @@ from tests.support.component.user import definition
 
 async def trial(seed: int) -> Result:
     """The user and the faults have their own random numbers, so that a change of the operator changes few stories."""
-    result, delivery = Result(seed, "transitions"), Lagging(seeded(seed + 1))
+    result, delivery = Result(seed, "transitions"), Lagging(seeded_random(seed + 1))
     cluster = RunningCluster(delivery)
     await cluster.prepare()
 
@@ -28,10 +28,10 @@ async def trial(seed: int) -> Result:
 
     traffic = Traffic(cluster.net)
     VolumeControllers(cluster.api)
-    scene = Scene(cluster, seeded(seed + 10**9), note)
+    scene = Scene(cluster, seeded_random(seed + 10**9), note)
     await scene.kubectl.install(definition(DATABASES, "Database"))
     await scene.kubectl.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
-    faults = Faults(cluster, delivery, seeded(seed), note)
+    faults = Faults(cluster, delivery, seeded_random(seed), note)
     try:
         await Story(scene, faults.arm).play()
     except NotSettled as late:

@@ -12,13 +12,13 @@ from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import parse_qs, unquote_plus
 
-from hooks.aruba.cloud.client import Cloud, Limits
-from hooks.aruba.cloud.session import Origin
+from hooks.aruba.cloud.client import ClientLimits, CloudClient
+from hooks.aruba.cloud.session import CloudUrls
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.direct import Direct
+from hooks.aruba.credentials.direct import StaticCredentials
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Call
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
 from hooks.meta.deadline import Deadline
 from tests.support.loopback import Loopback
@@ -92,7 +92,7 @@ class App:
         await send({"type": "http.response.body", "body": reply.content})
 
     def count(self, method: str = "", path: str = "") -> int:
-        return sum(method in ("", one.method) and path in ("", one.path) for one in self.asked)
+        return sum(method in ("", item.method) and path in ("", item.path) for item in self.asked)
 
 
 class Keycloak:
@@ -152,20 +152,20 @@ class World:
         self.http = AsyncClient(transport=self.net)
         self.pair = ("id-1", "secret-1")
         self.observed: list[tuple[str, str, int, float]] = []
-        self.limits = Limits(rate, flight, page)
-        self.cloud = self.made(Direct(lambda: self.pair))
+        self.limits = ClientLimits(rate, flight, page)
+        self.cloud = self.made(StaticCredentials(lambda: self.pair))
 
-    def origin(self) -> Origin:
-        return Origin("http://cloud/", "http://login/token")
+    def origin(self) -> CloudUrls:
+        return CloudUrls("http://cloud/", "http://login/token")
 
-    def made(self, credentials: Any) -> Cloud:
+    def made(self, credentials: Any) -> CloudClient:
         seen = self.observed
-        return Cloud(
+        return CloudClient(
             self.origin,
             credentials,
             self.http,
             self.clock,
-            seeded(1),
+            seeded_random(1),
             self.limits,
             observe=lambda *told: seen.append(told),
         )

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from hooks.aruba.cloud.compact import compact
+from hooks.aruba.cloud.compact import compact_rows
 from tests.unit.aruba.cloud.script import Reply, World
 
 
@@ -29,7 +29,7 @@ async def test_a_listing_stores_equal_parts_once():
 def test_similar_values_stay_different(values):
     text = json.dumps([None, *({"member": value} for value in values), 7])
     rows = json.loads(text)
-    compact(rows)
+    compact_rows(rows)
     assert json.dumps(rows) == text
 
 
@@ -37,4 +37,4 @@ def test_deep_rows_do_not_exhaust_the_stack():
     rows = [{}, {}]
     for _ in range(5000):
         rows = [{"inner": row} for row in rows]
-    compact(rows)
+    compact_rows(rows)

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.cloud.errors import classify
+from hooks.aruba.cloud.errors import classify_response
 from hooks.aruba.model.failure import Cause, Failure
 
 Object = dict[str, Any]
@@ -18,7 +18,7 @@ RFC = "https://tools.ietf.org/html/rfc9110#section-15.5"
 
 
 def classified(body: Object, status: int = 0) -> Failure:
-    return classify(status or body["status"], PROBLEM, json.dumps(body).encode())
+    return classify_response(status or body["status"], PROBLEM, json.dumps(body).encode())
 
 
 def invalid(errors: Any, title: str = MANY) -> Object:
@@ -102,7 +102,7 @@ def test_recorded_bodies_of_other_codes(example: str) -> None:
 
 
 def test_a_gateway_error_without_a_body_gets_a_default_title() -> None:
-    failure = classify(502, {}, b"")
+    failure = classify_response(502, {}, b"")
     assert (failure.cause, failure.title, failure.text) == (
         Cause.TECHNICAL,
         "Unknown API error",

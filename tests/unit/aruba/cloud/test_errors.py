@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from hooks.aruba.cloud.errors import classify, unanswered
+from hooks.aruba.cloud.errors import classify_response, connection_failure
 from hooks.aruba.model.failure import Cause
 from hooks.http import ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, RemoteProtocolError
 from tests.support.time import EPOCH
@@ -19,7 +19,7 @@ TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
 
 def classified(status, body=None, headers=None):
     content = body if isinstance(body, bytes) else b"" if body is None else json.dumps(body).encode()
-    return classify(status, PROBLEM if headers is None else headers, content)
+    return classify_response(status, PROBLEM if headers is None else headers, content)
 
 
 def errors(*entries):
@@ -88,7 +88,7 @@ def test_case_14_only_a_404_from_the_api_itself_means_gone(body, headers, cause)
 
 
 def test_after_the_401_page_of_a_gateway_the_outcome_is_unknown() -> None:
-    assert classify(401, {}, b"<html>Unauthorized</html>").sent
+    assert classify_response(401, {}, b"<html>Unauthorized</html>").sent
 
 
 @pytest.mark.parametrize(
@@ -202,7 +202,7 @@ def test_case_85_control_characters_and_line_breaks_are_removed():
     ],
 )
 def test_case_89_every_form_of_retry_after_is_read(value, more, seconds):
-    assert classify(429, {"Retry-After": value} | more, b"", EPOCH).retry_after == seconds
+    assert classify_response(429, {"Retry-After": value} | more, b"", EPOCH).retry_after == seconds
 
 
 @pytest.mark.parametrize(
@@ -217,13 +217,13 @@ def test_case_89_every_form_of_retry_after_is_read(value, more, seconds):
     ],
 )
 def test_case_41_only_a_failed_connection_proves_that_nothing_was_sent(cause, sent, kind):
-    failure = unanswered(cause, "api.example")
+    failure = connection_failure(cause, "api.example")
     assert (failure.cause, failure.sent, failure.status) == (kind, sent, 0)
     assert "api.example" in failure.text
 
 
 def test_an_exception_without_text_is_shown_by_its_class():
-    assert unanswered(ReadError(""), "api.example").text == "the request to api.example failed: ReadError"
+    assert connection_failure(ReadError(""), "api.example").text == "the request to api.example failed: ReadError"
 
 
 JSONISH = st.recursive(
@@ -240,7 +240,7 @@ JSONISH = st.recursive(
     headers=st.dictionaries(st.sampled_from(["content-type", "retry-after", "date"]), st.text()),
 )
 def test_every_response_can_be_classified(status, body, headers):
-    failure = classify(status, headers, body, EPOCH)
+    failure = classify_response(status, headers, body, EPOCH)
     assert failure.status == status
     assert 0 < len(failure.text) <= 1024
     assert failure.text.isprintable()

@@ -96,7 +96,7 @@ async def test_a_write_is_not_sent_if_its_credential_arrives_too_late():
     class Slow:
         async def credential(self, tenant, seconds):
             await asyncio.sleep(3.0)
-            return await source.credential(tenant, seconds)
+            return await source.get_credential(tenant, seconds)
 
     world = World()
     source = world.cloud._credentials

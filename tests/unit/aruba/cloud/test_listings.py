@@ -383,7 +383,7 @@ async def test_each_collection_has_its_own_cache_entry():
 
 
 async def test_the_cache_is_limited(monkeypatch):
-    monkeypatch.setattr("hooks.aruba.cloud.listings.CACHED_ROWS", 200)
+    monkeypatch.setattr("hooks.aruba.cloud.listings.MAX_CACHED_ROWS", 200)
     world = World(shelf(MANY))
     point = world.ago()
     assert len((await world.listing(point)).rows) == 250
@@ -394,9 +394,9 @@ async def test_the_cache_is_limited(monkeypatch):
         world.api.handler = lambda asked: Reply(200, {"total": 90, "values": [row(name) for name in MANY[:90]]})
         await world.listing(point, path=f"/projects/{project}/providers/Aruba.Network/vpcs")
     (connection,) = world.cloud._connections.values()
-    assert connection.listings.last(VPCS) is None
+    assert connection.listings.last_listing(VPCS) is None
     await asyncio.sleep(901)
-    assert connection.listings.last("/projects/p3/providers/Aruba.Network/vpcs") is None
+    assert connection.listings.last_listing("/projects/p3/providers/Aruba.Network/vpcs") is None
 
 
 async def test_case_95_ten_thousand_rows_are_read_in_pages():

@@ -32,25 +32,25 @@ GOOD = st.from_regex(r"[A-Za-z0-9_-][A-Za-z0-9._~-]{0,30}", fullmatch=True)
 @pytest.mark.parametrize("bad", BAD)
 def test_case_9_an_invalid_id_raises(bad):
     with pytest.raises(ValueError, match="is not valid in the path"):
-        paths.item("/projects", bad)
+        paths.item_path("/projects", bad)
 
 
 @pytest.mark.parametrize("bad", [bad for bad in BAD if bad != "a/b"])
 def test_case_9_a_path_with_an_invalid_segment_raises(bad):
     with pytest.raises(ValueError, match="path"):
-        paths.checked(f"/projects/{bad}/resources")
+        paths.validate(f"/projects/{bad}/resources")
 
 
 @pytest.mark.parametrize("bad", ["", "projects", "//evil.example", "http://evil.example/projects", "/", "/projects/"])
 def test_a_path_must_be_relative_to_the_gateway(bad):
     with pytest.raises(ValueError, match="path"):
-        paths.checked(bad)
+        paths.validate(bad)
 
 
 @given(st.text())
 def test_an_accepted_id_becomes_one_unchanged_segment_of_the_url(text):
     try:
-        path = paths.item("/projects/p1/providers/Aruba.Network/vpcs", text)
+        path = paths.item_path("/projects/p1/providers/Aruba.Network/vpcs", text)
     except ValueError:
         return
     url = URL("https://api.example" + path)
@@ -61,7 +61,7 @@ def test_an_accepted_id_becomes_one_unchanged_segment_of_the_url(text):
 @given(st.lists(GOOD, min_size=1))
 def test_plain_segments_are_accepted(parts):
     path = "/" + "/".join(parts)
-    assert paths.checked(path) == path
+    assert paths.validate(path) == path
 
 
 @pytest.mark.parametrize(
@@ -80,4 +80,4 @@ def test_plain_segments_are_accepted(parts):
     ],
 )
 def test_project_and_label_are_read_from_a_path(path, project, label):
-    assert (paths.project(path), paths.label(path)) == (project, label)
+    assert (paths.project_of(path), paths.collection_label(path)) == (project, label)

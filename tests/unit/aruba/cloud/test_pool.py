@@ -4,12 +4,12 @@ import asyncio
 
 import pytest
 
-from hooks.aruba.cloud.client import Cloud, Limits
-from hooks.aruba.cloud.session import Origin
-from hooks.aruba.credentials.direct import Direct
+from hooks.aruba.cloud.client import ClientLimits, CloudClient
+from hooks.aruba.cloud.session import CloudUrls
+from hooks.aruba.credentials.direct import StaticCredentials
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
-from hooks.clock import SystemClock, seeded
+from hooks.clock import SystemClock, seeded_random
 from hooks.http import AsyncClient
 from hooks.http import Limits as PoolLimits
 from hooks.meta.deadline import Deadline
@@ -29,7 +29,7 @@ class Server:
             while head := await reader.readuntil(b"\r\n\r\n"):
                 lines = head.lower().split(b"\r\n")
                 await reader.readexactly(
-                    next((int(one[15:]) for one in lines if one.startswith(b"content-length:")), 0)
+                    next((int(line[15:]) for line in lines if line.startswith(b"content-length:")), 0)
                 )
                 writer.write(b"HTTP/1.1 200 OK\r\ncontent-type: application/json\r\n")
                 writer.write(b"content-length: %d\r\n\r\n%b" % (len(BODY), BODY))
@@ -48,8 +48,8 @@ async def test_case_88_the_pool_still_works_after_many_cancelled_calls():
     base = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
     clock = SystemClock()
     async with AsyncClient(limits=PoolLimits(max_connections=10)) as http:
-        origin, source = Origin(base, f"{base}/token"), Direct(lambda: ("id-1", "secret-1"))
-        cloud = Cloud(lambda: origin, source, http, clock, seeded(1), Limits(rate=100_000.0))
+        origin, source = CloudUrls(base, f"{base}/token"), StaticCredentials(lambda: ("id-1", "secret-1"))
+        cloud = CloudClient(lambda: origin, source, http, clock, seeded_random(1), ClientLimits(rate=100_000.0))
 
         def call():
             return cloud.write("t", Call("PUT", "/projects/p1", {}), Deadline(clock.monotonic() + 8))

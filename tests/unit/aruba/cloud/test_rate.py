@@ -5,8 +5,8 @@ from email.utils import format_datetime
 
 import pytest
 
-from hooks.aruba.cloud.rate import Rate
-from hooks.aruba.model.asker import Asker, Standing
+from hooks.aruba.cloud.rate import RateLimiter
+from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from tests.support.time import EPOCH, LoopClock
@@ -14,19 +14,19 @@ from tests.unit.aruba.cloud.script import CREATE, ByTenant, Reply, World
 
 
 async def test_the_rate_allows_a_small_burst_and_then_a_steady_pace():
-    rate = Rate(LoopClock(), 50.0)
-    waits = [rate.take(2.0) for _ in range(60)]
+    rate = RateLimiter(LoopClock(), 50.0)
+    waits = [rate.take_slot(2.0) for _ in range(60)]
     assert waits[:10] == [0.0] * 10
     assert waits[10] == pytest.approx(0.02)
     assert waits[59] == pytest.approx(1.0)
 
 
 async def test_a_caller_that_would_wait_too_long_takes_no_slot():
-    rate = Rate(LoopClock(), 1.0)
-    assert [rate.take(2.0) for _ in range(4)] == [0.0, 1.0, 2.0, None]
-    assert rate.wait() == 3.0
+    rate = RateLimiter(LoopClock(), 1.0)
+    assert [rate.take_slot(2.0) for _ in range(4)] == [0.0, 1.0, 2.0, None]
+    assert rate.next_slot_in() == 3.0
     await asyncio.sleep(1)
-    assert rate.take(2.0) == 2.0
+    assert rate.take_slot(2.0) == 2.0
 
 
 async def test_requests_are_sent_at_the_configured_rate():
@@ -44,7 +44,7 @@ async def test_requests_far_over_the_limit_fail_at_once_as_busy():
     answers = await asyncio.gather(*(world.send() for _ in range(10)))
     refused = [answer for answer in answers if isinstance(answer, Failure)]
     assert len(refused) == 10 - 5
-    assert {(one.cause, one.sent) for one in refused} == {(Cause.BUSY, False)}
+    assert {(item.cause, item.sent) for item in refused} == {(Cause.BUSY, False)}
     assert refused[0].retry_after == pytest.approx(2.5)
     assert world.clock.monotonic() - before == pytest.approx(2.0)
 
@@ -95,7 +95,7 @@ async def test_reserve_returns_the_reason_of_a_failure():
 async def test_case_89_a_pause_applies_to_all_calls_to_the_collection(value, pause):
     headers = {} if value is None else {"retry-after": value}
     world = World(lambda asked: Reply(429, {"title": "Too Many Requests"}, headers))
-    world.cloud.begin_pass(Asker("shop", CREATE.path, Standing.WORKING))
+    world.cloud.begin_pass(Requester("shop", CREATE.path, Activity.WORKING))
     failure = await world.send()
     assert (failure.cause, failure.sent, failure.status, failure.retry_after) == (Cause.THROTTLED, False, 429, pause)
     world.api.handler = lambda asked: Reply(200, {"total": 0, "values": []})

@@ -4,8 +4,8 @@ import asyncio
 from collections import Counter
 from math import ceil
 
-from hooks.aruba.cloud.turns import WAITING_PER_COLLECTION
-from hooks.aruba.model.asker import Asker, Standing
+from hooks.aruba.cloud.turns import MAX_QUEUED_PER_COLLECTION
+from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
@@ -18,9 +18,9 @@ def post(project, collection="vpcs"):
     return Call("POST", f"/projects/{project}/providers/Aruba.Network/{collection}", {})
 
 
-async def one_pass(world, namespace, project, standing=Standing.WORKING):
-    world.cloud.begin_pass(Asker(namespace, post(project).path, standing))
-    return await world.cloud.take_turn("t", world.deadline()) or await world.send(post(project))
+async def one_pass(world, namespace, project, standing=Activity.WORKING):
+    world.cloud.begin_pass(Requester(namespace, post(project).path, standing))
+    return await world.cloud.admit_write("t", world.deadline()) or await world.send(post(project))
 
 
 async def crowd(world, projects):
@@ -29,14 +29,14 @@ async def crowd(world, projects):
     for project in projects:
         passes.append(asyncio.ensure_future(one_pass(world, "a", project)))
         await asyncio.sleep(0.0001)
-    return [one.result() for one in passes if one.done()], [one for one in passes if not one.done()]
+    return [item.result() for item in passes if item.done()], [item for item in passes if not item.done()]
 
 
 async def test_passes_without_a_turn_return_at_once_and_are_spread_at_the_rate():
     world = World(rate=10.0)
     answers, waiting = await crowd(world, ["p1"] * 60)
-    assert len(waiting) == WAITING_PER_COLLECTION
-    returning = Counter(ceil(one.retry_after) for one in answers if isinstance(one, Failure))
+    assert len(waiting) == MAX_QUEUED_PER_COLLECTION
+    returning = Counter(ceil(answer.retry_after) for answer in answers if isinstance(answer, Failure))
     assert all(9 <= returning[second] <= 11 for second in (1, 2, 3, 4))
     assert await one_pass(world, "b", "p1") == Live({})
     assert world.clock.monotonic() < 0.1
@@ -60,14 +60,14 @@ async def test_a_busy_project_leaves_a_turn_for_another_of_its_namespace():
 async def test_failing_objects_of_many_namespaces_stay_within_one_share():
     world = World(rate=50.0)
     for at in range(60):
-        await one_pass(world, f"n{at}", "p1", Standing.FAILING)
+        await one_pass(world, f"n{at}", "p1", Activity.FAILING)
     assert world.api.count() == 20
 
 
 async def test_case_91_objects_at_rest_read_at_an_even_pace():
     world = World(lambda asked: Reply(200, {"total": 0, "values": []}), rate=10.0)
     for at in range(22):
-        world.cloud.begin_pass(Asker("a", post(at).path, Standing.AT_REST))
+        world.cloud.begin_pass(Requester("a", post(at).path, Activity.AT_REST))
         assert (await world.listing(world.ago(), path=post(at).path)).complete
     assert world.clock.monotonic() >= 1.99
 

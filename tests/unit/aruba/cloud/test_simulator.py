@@ -5,16 +5,16 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.aruba.cloud.client import Cloud, Limits
-from hooks.aruba.cloud.session import Origin
-from hooks.aruba.credentials.direct import Direct
+from hooks.aruba.cloud.client import ClientLimits, CloudClient
+from hooks.aruba.cloud.session import CloudUrls
+from hooks.aruba.credentials.direct import StaticCredentials
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Reading
-from hooks.clock import seeded
+from hooks.clock import seeded_random
 from hooks.http import AsyncClient
 from hooks.meta.deadline import Deadline
-from hooks.simulator import ADMIN, Simulator, token_path
+from hooks.simulator import ADMIN_PATH, Simulator, token_path
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
@@ -28,9 +28,11 @@ class Site:
         self.clock = LoopClock()
         self.simulator = Simulator(self.clock, clients={"one": "secret-1"})
         self.http = AsyncClient(transport=Loopback({"cloud": self.simulator.app}))
-        origin = Origin("http://cloud", "http://cloud" + token_path())
-        source = Direct(lambda: ("one", "secret-1"))
-        self.cloud = Cloud(lambda: origin, source, self.http, self.clock, seeded(1), Limits(1000.0, 50, page))
+        origin = CloudUrls("http://cloud", "http://cloud" + token_path())
+        source = StaticCredentials(lambda: ("one", "secret-1"))
+        self.cloud = CloudClient(
+            lambda: origin, source, self.http, self.clock, seeded_random(1), ClientLimits(1000.0, 50, page)
+        )
         self.project = ""
 
     @property
@@ -41,7 +43,7 @@ class Site:
         return Deadline(self.clock.monotonic() + 8)
 
     async def admin(self, method, path, body=None):
-        answer = await self.http.request(method, f"http://cloud{ADMIN}/{path}", json=body)
+        answer = await self.http.request(method, f"http://cloud{ADMIN_PATH}/{path}", json=body)
         assert answer.status_code == 200, answer.text
         return answer.json()
 

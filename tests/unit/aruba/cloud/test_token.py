@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.direct import Direct
+from hooks.aruba.credentials.direct import StaticCredentials
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
@@ -278,11 +278,13 @@ async def test_tenants_with_the_same_credential_share_a_token():
 
 
 async def test_direct_mode_strips_whitespace_from_credentials():
-    assert await Direct(lambda: ("id-1\n", " secret-1\n")).credential("any") == Credential("id-1", "secret-1")
+    assert await StaticCredentials(lambda: ("id-1\n", " secret-1\n")).get_credential("any") == Credential(
+        "id-1", "secret-1"
+    )
 
 
 def test_case_83_a_credential_does_not_show_its_secret():
     credential = Credential("id-1", "canary")
-    assert "canary" not in f"{credential} {credential!r} {credential.key}"
-    assert credential.key == Credential("id-1", "canary").key
-    assert len({Credential(*pair).key for pair in [("a", "bc"), ("ab", "c"), ("a", "b"), ("", "abc")]}) == 4
+    assert "canary" not in f"{credential} {credential!r} {credential.cache_key}"
+    assert credential.cache_key == Credential("id-1", "canary").cache_key
+    assert len({Credential(*pair).cache_key for pair in [("a", "bc"), ("ab", "c"), ("a", "b"), ("", "abc")]}) == 4

@@ -200,8 +200,8 @@ async def test_case_88_requests_finish_after_their_pass_was_cancelled():
     calls = [CREATE._replace(path=CREATE.path.replace("p1", f"p{at % 2}")) for at in range(30)]
     passes = [asyncio.create_task(world.send(call)) for call in calls]
     await asyncio.sleep(1.2)
-    for one in passes:
-        one.cancel()
+    for item in passes:
+        item.cancel()
     await asyncio.gather(*passes, return_exceptions=True)
     await asyncio.sleep(3)
     assert world.api.count() == 30
@@ -215,8 +215,8 @@ async def test_case_88_cancelled_calls_free_their_slots():
     for _ in range(5):
         reads = [asyncio.create_task(world.item(f"v{n}", world.ago(), proof=True)) for n in range(10)]
         await asyncio.sleep(0.1)
-        for one in reads:
-            one.cancel()
+        for read in reads:
+            read.cancel()
     await asyncio.sleep(100)
     assert (await world.item("v1", world.ago(), proof=True)).live == Live(row("v1"))
 
@@ -238,7 +238,7 @@ async def test_the_number_of_parallel_requests_is_limited():
     answers = await asyncio.gather(*(world.send() for _ in range(30)))
     assert most == 3
     refused = [answer for answer in answers if isinstance(answer, Failure)]
-    assert {(one.cause, one.sent) for one in refused} == {(Cause.BUSY, False)}
+    assert {(item.cause, item.sent) for item in refused} == {(Cause.BUSY, False)}
     assert len(refused) == 30 - 3 * 4  # 3 requests per half second, for 2 seconds
 
 

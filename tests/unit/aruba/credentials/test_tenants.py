@@ -8,8 +8,8 @@ from collections.abc import Callable
 import pytest
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import FAILED_PAUSE, REJECTED_PAUSE, Ages, Tenants
-from hooks.aruba.credentials.vault_reader import Lookup, Outcome
+from hooks.aruba.credentials.tenants import FAILED_BACKOFF, REJECTED_BACKOFF, CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
 from hooks.aruba.model.failure import Failure
 from tests.support.time import LoopClock
 
@@ -19,29 +19,32 @@ ONE, TWO = Credential("id-1", "secret-1"), Credential("id-2", "secret-2")
 class Source:
     """A fake lookup that returns `now` after `delay` seconds and records the tenants in `asked`."""
 
-    def __init__(self, **tenants: Lookup) -> None:
+    def __init__(self, **tenants: VaultLookup) -> None:
         self.now = {name.replace("_", "-"): lookup for name, lookup in tenants.items()}
         self.delay: dict[str, float] = {}
         self.asked: list[str] = []
-        self.tenants = Tenants(self.look_up, lambda: Ages(300, 3600), LoopClock(), self.run)
+        self.tenants = TenantCredentialCache(self.look_up, lambda: CacheAges(300, 3600), LoopClock(), self.run)
 
-    def look_up(self, tenant: str) -> Lookup:
-        return self.now.get(tenant, Lookup(Outcome.MISSING, None, "there is no secret"))
+    def look_up(self, tenant: str) -> VaultLookup:
+        return self.now.get(tenant, VaultLookup(LookupOutcome.MISSING, None, "there is no secret"))
 
-    async def run(self, look_up: Callable[[str], Lookup], tenant: str) -> Lookup:
+    async def run(self, look_up: Callable[[str], VaultLookup], tenant: str) -> VaultLookup:
         self.asked.append(tenant)
         await asyncio.sleep(self.delay.get(tenant, 0.01))
         return look_up(tenant)
 
     async def ask(self, tenant: str = "t-1") -> Credential | Failure:
-        return await self.tenants.credential(tenant)
+        return await self.tenants.get_credential(tenant)
 
 
-def found(pair: Credential) -> Lookup:
-    return Lookup(Outcome.OK, pair)
+def found(pair: Credential) -> VaultLookup:
+    return VaultLookup(LookupOutcome.OK, pair)
 
 
-DOWN, GONE = Lookup(Outcome.DOWN, None, "Vault is sealed"), Lookup(Outcome.MISSING, None, "there is no secret")
+DOWN, GONE = (
+    VaultLookup(LookupOutcome.DOWN, None, "Vault is sealed"),
+    VaultLookup(LookupOutcome.MISSING, None, "there is no secret"),
+)
 
 
 async def test_parallel_callers_share_one_lookup_per_tenant() -> None:
@@ -82,13 +85,13 @@ async def test_case_75_during_an_outage_the_old_credential_serves_for_an_hour() 
     for _ in range(3590):
         await asyncio.sleep(1)
         assert await source.ask() == ONE
-    assert 3300 / FAILED_PAUSE[1] <= len(source.asked) <= 3300 / FAILED_PAUSE[1] + 6
+    assert 3300 / FAILED_BACKOFF[1] <= len(source.asked) <= 3300 / FAILED_BACKOFF[1] + 6
     await asyncio.sleep(11)
     failure = await source.ask()
     assert isinstance(failure, Failure)
     assert failure.text == "no credentials for tenant t-1: Vault is sealed"
     source.now["t-1"] = found(ONE)
-    await asyncio.sleep(FAILED_PAUSE[1])
+    await asyncio.sleep(FAILED_BACKOFF[1])
     assert await source.ask() == ONE
 
 
@@ -113,12 +116,12 @@ async def test_a_missing_credential_is_looked_up_less_and_less_often() -> None:
 async def test_case_79_a_rejected_credential_is_looked_up_again_once() -> None:
     source = Source(t_1=found(ONE))
     await source.ask()
-    await asyncio.sleep(REJECTED_PAUSE)
+    await asyncio.sleep(REJECTED_BACKOFF)
     source.now["t-1"] = found(TWO)
     for _ in range(100):
-        source.tenants.refused("t-1", ONE)
+        source.tenants.report_rejected("t-1", ONE)
     assert await asyncio.gather(*(source.ask() for _ in range(20))) == [TWO] * 20
-    source.tenants.refused("t-1", ONE)  # a late report about the old credential has no effect
+    source.tenants.report_rejected("t-1", ONE)  # a late report about the old credential has no effect
     assert await source.ask() == TWO
     assert len(source.asked) == 2
 
@@ -128,19 +131,19 @@ async def test_case_77_a_credential_that_stays_rejected_is_looked_up_rarely() ->
     for _ in range(100):
         pair = await source.ask()
         assert pair == ONE
-        source.tenants.refused("t-1", ONE)
+        source.tenants.report_rejected("t-1", ONE)
         await asyncio.sleep(1)
-    assert 8 <= len(source.asked) <= 100 / REJECTED_PAUSE + 1
+    assert 8 <= len(source.asked) <= 100 / REJECTED_BACKOFF + 1
 
 
-@pytest.mark.parametrize("lookup", [DOWN, Lookup(Outcome.REFUSED, None, "refused")])
-async def test_case_79_a_rejected_credential_is_kept_while_vault_is_unavailable(lookup: Lookup) -> None:
+@pytest.mark.parametrize("lookup", [DOWN, VaultLookup(LookupOutcome.REFUSED, None, "refused")])
+async def test_case_79_a_rejected_credential_is_kept_while_vault_is_unavailable(lookup: VaultLookup) -> None:
     """No other credential is available, and the rejection may be a mistake."""
     source = Source(t_1=found(ONE))
     await source.ask()
-    await asyncio.sleep(REJECTED_PAUSE)
+    await asyncio.sleep(REJECTED_BACKOFF)
     source.now["t-1"] = lookup
-    source.tenants.refused("t-1", ONE)
+    source.tenants.report_rejected("t-1", ONE)
     assert await source.ask() == ONE
 
 

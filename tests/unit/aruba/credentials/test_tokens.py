@@ -8,8 +8,8 @@ from datetime import timedelta
 import pytest
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import REJECTED_PAUSE, Ages, Tenants
-from hooks.aruba.credentials.vault_reader import Lookup, Outcome
+from hooks.aruba.credentials.tenants import REJECTED_BACKOFF, CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from tests.unit.aruba.cloud.script import CREATE, Reply, World
@@ -35,9 +35,9 @@ class Vault:
         self.pair = pair
         self.reads = 0
 
-    def look_up(self, tenant: str) -> Lookup:
+    def look_up(self, tenant: str) -> VaultLookup:
         self.reads += 1
-        return Lookup(Outcome.OK, self.pair)
+        return VaultLookup(LookupOutcome.OK, self.pair)
 
 
 async def at_once(look_up, tenant):
@@ -47,9 +47,9 @@ async def at_once(look_up, tenant):
 async def test_case_79_after_a_401_one_lookup_and_one_token_request_suffice() -> None:
     """100 requests are in flight when the credential is replaced. None fails, and one lookup and one token suffice."""
     world, vault = World(), Vault(Credential("id-1", "secret-1"))
-    cloud = world.made(Tenants(vault.look_up, Ages, world.clock, at_once))
+    cloud = world.made(TenantCredentialCache(vault.look_up, CacheAges, world.clock, at_once))
     assert await cloud.write("t-100", CREATE, world.deadline()) == Live({})
-    await asyncio.sleep(REJECTED_PAUSE)
+    await asyncio.sleep(REJECTED_BACKOFF)
     vault.pair, world.keycloak.clients = Credential("id-2", "secret-2"), {"id-2": "secret-2"}
     world.api.handler = lambda asked: Reply(401 if asked.bearer == "token-1" else 200, {}, delay=0.02)
     answers = await asyncio.gather(*(cloud.write("t-100", CREATE, world.deadline()) for _ in range(100)))
@@ -60,11 +60,11 @@ async def test_case_79_after_a_401_one_lookup_and_one_token_request_suffice() ->
 
 async def test_case_79_a_rejected_credential_is_not_looked_up_with_every_call() -> None:
     world, vault = World(), Vault(Credential("id-1", "wrong"))
-    cloud = world.made(Tenants(vault.look_up, Ages, world.clock, at_once))
+    cloud = world.made(TenantCredentialCache(vault.look_up, CacheAges, world.clock, at_once))
     for _ in range(60):
         failure = await cloud.write("t-100", CREATE, world.deadline())
         assert isinstance(failure, Failure)
         assert failure.cause is Cause.CREDENTIALS
         await asyncio.sleep(1)
-    assert vault.reads <= 60 / REJECTED_PAUSE + 2
+    assert vault.reads <= 60 / REJECTED_BACKOFF + 2
     assert world.api.count() == 0

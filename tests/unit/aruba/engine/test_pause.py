@@ -7,42 +7,49 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from hooks.aruba.engine.pause import IN_A_CROWD, LONG, LOOKING, SHORT, WORKERS, Pauses
+from hooks.aruba.engine.pause import (
+    BUSY_FACTOR,
+    LONG_DELAY,
+    MAX_POLL_WAITERS,
+    MAX_WAITING_WORKERS,
+    SHORT_DELAY,
+    ReplyDelayer,
+)
 from hooks.contract.replies import RetryLater, SyncReply
 from hooks.contract.requests import SyncCall
-from hooks.runtime.replies import BEHIND
+from hooks.runtime.replies import RETRY_WHEN_STORED
 
 
 def always(reply: SyncReply | RetryLater) -> AsyncMock:
     return AsyncMock(return_value=reply)
 
 
-async def delayed_reply(pauses: Pauses, call: SyncCall, reply: SyncReply | RetryLater) -> None:
-    if (delay := pauses.delay(call, await pauses.reply(call, always(reply)))) is not None:
+async def delayed_reply(pauses: ReplyDelayer, call: SyncCall, reply: SyncReply | RetryLater) -> None:
+    if (delay := pauses.delay(call, await pauses.reconcile_through_polls(call, always(reply)))) is not None:
         await delay
 
 
 @pytest.mark.parametrize(
     ("related", "replied", "delayed"),
-    [("Creating", "Pending", WORKERS // 2), ("Creating", "Failed", 0), ("Failed", "Pending", 0)],
+    [("Creating", "Pending", MAX_WAITING_WORKERS // 2), ("Creating", "Failed", 0), ("Failed", "Pending", 0)],
 )
 async def test_only_a_few_unchanged_replies_wait_for_changing_objects(related: str, replied: str, delayed: int) -> None:
     meta = {"name": "net", "namespace": "default", "uid": "u-1"}
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": meta, "status": {"phase": "Pending"}}
     others = {"Project.a/v1": {"default/shop": {"metadata": {}, "status": {"phase": related}}}}
     call = SyncCall.model_validate({"parent": parent, "related": others})
-    reply, pauses = SyncReply(status={"phase": replied}, resyncAfterSeconds=30), Pauses(asyncio.sleep, replicas=2)
+    reply, pauses = SyncReply(status={"phase": replied}, resyncAfterSeconds=30), ReplyDelayer(asyncio.sleep, replicas=2)
     for _ in range(2):
         calls = [asyncio.ensure_future(delayed_reply(pauses, call, reply)) for _ in range(30)]
         assert len((await asyncio.wait(calls, timeout=0.01))[1]) == delayed
         await asyncio.gather(*calls)
 
 
-@pytest.mark.parametrize(("reply", "delayed"), [(BEHIND, True), (RetryLater(1, "the cloud is busy"), False)])
+@pytest.mark.parametrize(("reply", "delayed"), [(RETRY_WHEN_STORED, True), (RetryLater(1, "the cloud is busy"), False)])
 async def test_a_call_that_shows_an_old_status_also_waits(reply: RetryLater, delayed: bool) -> None:
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}}
     call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": {"metadata": {}}}}})
-    waiting = asyncio.ensure_future(delayed_reply(Pauses(asyncio.sleep, replicas=1), call, reply))
+    waiting = asyncio.ensure_future(delayed_reply(ReplyDelayer(asyncio.sleep, replicas=1), call, reply))
     assert bool((await asyncio.wait([waiting], timeout=0.01))[1]) is delayed
     await waiting
 
@@ -52,7 +59,9 @@ async def test_the_reply_for_a_suspended_object_does_not_wait() -> None:
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
     call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": {"metadata": {}}}}})
     async with asyncio.timeout(0.01):
-        await delayed_reply(Pauses(asyncio.sleep, replicas=1), call, SyncReply(status=status, resyncAfterSeconds=30))
+        await delayed_reply(
+            ReplyDelayer(asyncio.sleep, replicas=1), call, SyncReply(status=status, resyncAfterSeconds=30)
+        )
 
 
 @pytest.mark.parametrize(
@@ -61,13 +70,13 @@ async def test_the_reply_for_a_suspended_object_does_not_wait() -> None:
 async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(reason: str, due: float, more: int) -> None:
     status = {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
-    call, pauses = SyncCall.model_validate({"parent": parent}), Pauses(asyncio.sleep, replicas=1)
+    call, pauses = SyncCall.model_validate({"parent": parent}), ReplyDelayer(asyncio.sleep, replicas=1)
     reconcile = always(SyncReply(status=status, resyncAfterSeconds=due))
-    await asyncio.gather(*(pauses.reply(call, reconcile) for _ in range(30)))
-    assert reconcile.await_count == 30 + LOOKING * more
+    await asyncio.gather(*(pauses.reconcile_through_polls(call, reconcile) for _ in range(30)))
+    assert reconcile.await_count == 30 + MAX_POLL_WAITERS * more
 
 
-@pytest.mark.parametrize(("reason", "in_a_crowd"), [("Synchronizing", SHORT), ("ShallSynchronize", LONG)])
+@pytest.mark.parametrize(("reason", "in_a_crowd"), [("Synchronizing", SHORT_DELAY), ("ShallSynchronize", LONG_DELAY)])
 async def test_in_a_crowd_only_the_last_step_of_a_reference_is_urgent(reason: str, in_a_crowd: float) -> None:
     status, pauses = {"phase": "Pending"}, []
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
@@ -78,6 +87,6 @@ async def test_in_a_crowd_only_the_last_step_of_a_reference_is_urgent(reason: st
         pauses.append(seconds)
         await asyncio.sleep(seconds)
 
-    waiting, reply = Pauses(sleep, replicas=1), SyncReply(status=status, resyncAfterSeconds=30)
-    await asyncio.gather(*(delayed_reply(waiting, call, reply) for _ in range(WORKERS)))
-    assert (pauses[0], pauses[-1]) == (SHORT, in_a_crowd * IN_A_CROWD)
+    waiting, reply = ReplyDelayer(sleep, replicas=1), SyncReply(status=status, resyncAfterSeconds=30)
+    await asyncio.gather(*(delayed_reply(waiting, call, reply) for _ in range(MAX_WAITING_WORKERS)))
+    assert (pauses[0], pauses[-1]) == (SHORT_DELAY, in_a_crowd * BUSY_FACTOR)

@@ -5,13 +5,13 @@ from __future__ import annotations
 from copy import deepcopy
 from typing import Any
 
-from hooks.aruba.importing import Found, Import, Place, select
+from hooks.aruba.importing import FoundResource, ImportResult, ImportTarget, build_import
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.live import Live
 
 Object = dict[str, Any]
 CATALOG = discover()
-PLACE = Place("shop")
+PLACE = ImportTarget("shop")
 P = "/projects/p1"
 NET, COMPUTE, STORAGE = (f"{P}/providers/Aruba.{name}" for name in ("Network", "Compute", "Storage"))
 VPC = f"{NET}/vpcs/v1"
@@ -48,7 +48,7 @@ SERVER = {
 BOOT = {"sizeGb": 30, "billingPeriod": "Hour", "dataCenter": "ITBG-2", "bootable": True, "image": "LU24-001"}
 
 
-def found(kind: str, resource_id: str, properties: Object | None = None, **more: Any) -> Found:
+def found(kind: str, resource_id: str, properties: Object | None = None, **more: Any) -> FoundResource:
     """Returns a resource. `more` can replace `state`, `name`, `tags`, `region` (None omits it), `path` and `data`."""
     region = more.get("region", "ITBG-Bergamo")
     metadata: Object = {"id": resource_id, "name": more.get("name", f"{kind.lower()}-{resource_id}")}
@@ -58,10 +58,10 @@ def found(kind: str, resource_id: str, properties: Object | None = None, **more:
     body = {"metadata": metadata, "properties": deepcopy(properties or {}), "data": more.get("data")}
     if kind != "Project":
         body["status"] = {"state": more.get("state", "Active"), "failureReason": more.get("trouble")}
-    return Found(CATALOG[kind], more.get("path", PATHS[kind]), Live(body))
+    return FoundResource(CATALOG[kind], more.get("path", PATHS[kind]), Live(body))
 
 
-def shop() -> dict[str, Found]:
+def shop() -> dict[str, FoundResource]:
     """Returns the resources by ID. The second volume has no zone, and children have no region."""
     subnet = {"type": "Advanced", "network": {"address": "10.20.1.0/24"}, "dhcp": {"enabled": True}, "default": False}
     rows = [
@@ -79,19 +79,19 @@ def shop() -> dict[str, Found]:
     return {row.live.id: row for row in rows}
 
 
-def selected(rows: dict[str, Found] | list[Found]) -> Import:
-    return select(CATALOG, list(rows.values()) if isinstance(rows, dict) else rows, PLACE)
+def selected(rows: dict[str, FoundResource] | list[FoundResource]) -> ImportResult:
+    return build_import(CATALOG, list(rows.values()) if isinstance(rows, dict) else rows, PLACE)
 
 
-def manifests(made: Import) -> dict[str, Object]:
+def manifests(made: ImportResult) -> dict[str, Object]:
     """Returns the manifests by resource ID."""
-    return {one.found.live.id: one.manifest for one in made.adopted}
+    return {item.found.live.id: item.manifest for item in made.adopted}
 
 
-def reasons(made: Import) -> dict[str, str]:
+def reasons(made: ImportResult) -> dict[str, str]:
     """Returns the reasons for the resources that are left out, by ID."""
-    return {one.found.live.id: one.reason for one in made.left}
+    return {item.found.live.id: item.reason for item in made.skipped}
 
 
-def spec(made: Import, resource_id: str) -> Object:
+def spec(made: ImportResult, resource_id: str) -> Object:
     return dict(manifests(made)[resource_id]["spec"])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from hooks.aruba.importing import Found, select
+from hooks.aruba.importing import FoundResource, build_import
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Collection, Kind, Names, Translation
@@ -76,16 +76,16 @@ CATALOG = Catalog([*discover(), TOY])
 
 def toy(**properties):
     body = {"metadata": {"id": "t1", "name": "toy-one"}, "status": {"state": "Active"}, "properties": properties}
-    return Found(TOY, TOYS, Live(body))
+    return FoundResource(TOY, TOYS, Live(body))
 
 
 def made(**properties):
-    return select(CATALOG, [*shop().values(), toy(**properties)], PLACE)
+    return build_import(CATALOG, [*shop().values(), toy(**properties)], PLACE)
 
 
 def test_translated_values_nested_fields_and_references():
     rows = [*shop().values(), found("KeyPair", "k0", {"value": "ssh-rsa A"}, name="zed")]
-    result = select(
+    result = build_import(
         CATALOG, [*rows, toy(size="L9", note="", parts=["a", "b"], wheels={"count": 4}, keys=["k1", "k0"])], PLACE
     )
     assert spec(result, "t1") == {

@@ -72,12 +72,12 @@ def ended(capsys, *words):
 
 def test_manifests_go_to_stdout_and_the_api_is_only_read(site, capsys):
     code, out, err = ended(capsys, "--project", site.project, "--namespace", "shop", "--tenant", "ARU-1")
-    documents = [one for one in yaml.safe_load_all(out) if one]
+    documents = [item for item in yaml.safe_load_all(out) if item]
     assert (code, err) == (0, "")
     assert len(documents) == len(site.admin("GET", "state")["resources"]) == 19
     assert documents[0]["kind"] == "Project"
-    assert {one["metadata"]["namespace"] for one in documents} == {"shop"}
-    assert {one["spec"]["tenant"] for one in documents} == {"ARU-1"}
+    assert {document["metadata"]["namespace"] for document in documents} == {"shop"}
+    assert {document["spec"]["tenant"] for document in documents} == {"ARU-1"}
     assert "the default VPC" in out
     assert {call["method"] for call in site.calls()} == {"GET"}
 
@@ -91,7 +91,7 @@ def test_left_out_resources_are_in_both_outputs_and_the_exit_code_is_1(site, cap
     assert all(f"# {line}\n" in out for line in lines)
     assert lines[0].startswith("ElasticIP Spare-Ip (")
     assert "is left out: the cloud reports Failed" in lines[0]
-    assert not [one for one in yaml.safe_load_all(out) if one and one["kind"] == "KeyPair"]
+    assert not [item for item in yaml.safe_load_all(out) if item and item["kind"] == "KeyPair"]
 
 
 def test_each_object_gets_its_own_file(site, capsys, tmp_path):
@@ -190,7 +190,7 @@ def test_the_option_project_is_required(capsys):
 
 def test_one_resource_comes_with_what_it_refers_to(site, capsys):
     out = ended(capsys, "--project", site.project, "--resource", "elasticip/spare-ip")[1]
-    assert [one["kind"] for one in yaml.safe_load_all(out)] == ["Project", "ElasticIP"]
+    assert [item["kind"] for item in yaml.safe_load_all(out)] == ["Project", "ElasticIP"]
     code, out, err = ended(capsys, "--project", site.project, "--resource", "nope")
     assert (code, out, "matches nothing" in err) == (2, "", True)
 
@@ -202,7 +202,7 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(si
         item = {"metadata": meta, "spec": {"tenant": "ARU-7"}, "status": {"resourceID": resource}}
         cluster.paths[f"{KINDS}/{plural}"] = {"items": [item]}
     monkeypatch.setattr(
-        "hooks.cli.import_.existing.connection",
+        "hooks.cli.import_.existing.open_client",
         lambda args: (AsyncClient(transport=cluster, base_url="http://kube.test"), "default"),
     )
     row = ended(capsys, "--list", "--context", "c")[1].splitlines()[1].split()
@@ -212,7 +212,7 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(si
     assert (code, made["spec"]["tenant"], made["metadata"]["namespace"]) == (0, "ARU-7", "team")
     assert made["metadata"]["name"].startswith("spare-ip-")
     code, out, _ = ended(capsys, "--project", site.project, "-n", "other", "--context", "c")
-    references = [one["spec"]["projectReference"] for one in yaml.safe_load_all(out)]
+    references = [entry["spec"]["projectReference"] for entry in yaml.safe_load_all(out)]
     assert (code, references) == (0, [{"name": "mine", "namespace": "team"}] * 18)
 
 
@@ -255,7 +255,7 @@ def test_the_steps_keep_what_the_namespaces_allow_already(site, capsys, monkeypa
     cluster.paths["/api/v1/namespaces/shop"] = {"metadata": {"annotations": annotations}}
     cluster.paths["/api/v1/namespaces/team"] = {"metadata": {"annotations": {REFERENCE_GRANTS: "blue"}}}
     monkeypatch.setattr(
-        "hooks.cli.import_.existing.connection",
+        "hooks.cli.import_.existing.open_client",
         lambda args: (AsyncClient(transport=cluster, base_url="http://kube.test"), "default"),
     )
     err = ended(capsys, "--project", site.project, "-n", "shop", "--context", "c")[2]

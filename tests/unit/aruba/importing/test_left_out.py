@@ -25,7 +25,7 @@ def test_a_key_pair_without_a_value_and_the_server_that_uses_it():
         "k1": "the cloud returns no value for spec.value",
         "c1": "it refers to KeyPair Ops (k1), which is left out",
     }
-    assert str(made.left[0]) == "KeyPair Ops (k1) is left out: the cloud returns no value for spec.value"
+    assert str(made.skipped[0]) == "KeyPair Ops (k1) is left out: the cloud returns no value for spec.value"
 
 
 def test_a_server_whose_boot_volume_is_missing_in_the_response():
@@ -59,7 +59,7 @@ def test_a_resource_of_another_object_needs_take_over():
 def test_a_resource_that_is_being_updated_is_imported_with_a_remark():
     made = selected(shop() | {"v1": found("VPC", "v1", state="Updating")})
     assert reasons(made) == {}
-    assert "Updating" in next(one.remarks[0] for one in made.adopted if one.found.live.id == "v1")
+    assert "Updating" in next(item.remarks[0] for item in made.adopted if item.found.live.id == "v1")
 
 
 def test_a_reference_to_a_missing_resource():
@@ -98,7 +98,7 @@ def test_a_resource_that_belongs_to_another_vpc():
 def test_a_reason_is_always_one_line():
     row = found("VPC", "v1", state="Failed", trouble="a\n---\nkind: Secret", name="x\ny: z")
     made = selected(shop() | {"v1": row})
-    assert all("\n" not in str(left) for left in made.left)
+    assert all("\n" not in str(left) for left in made.skipped)
 
 
 def test_a_left_out_resource_does_not_change_the_names_of_others():

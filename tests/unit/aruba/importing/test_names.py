@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from hooks.aruba.importing.names import name_all
+from hooks.aruba.importing.names import assign_names
 from tests.unit.aruba.importing.shop import found
 
 VALID = re.compile(r"[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?")
@@ -14,7 +14,7 @@ IDS = ("66a10244f62b99c686572a9f", "66a10244f62b99c686572aa0")
 
 
 def names(*rows):
-    named = name_all(rows)
+    named = assign_names(rows)
     return [named[row.key] for row in rows]
 
 
@@ -61,6 +61,6 @@ def test_names_stay_unique_if_suffixes_are_equal():
 
 
 def test_long_equal_names_stay_within_the_limit():
-    made = names(*(found("VPC", one, name="x" * 70) for one in IDS))
+    made = names(*(found("VPC", item, name="x" * 70) for item in IDS))
     assert len(set(made)) == 2
     assert all(len(name) == 63 for name in made)

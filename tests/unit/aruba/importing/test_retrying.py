@@ -29,7 +29,7 @@ async def listing():
     )
     told = []
     async with AsyncClient() as http, RetryingCloud(settings, http, LoopClock(), "", told.append) as it:
-        return await it.listing(VPCS), told
+        return await it.list_resources(VPCS), told
 
 
 @pytest.mark.parametrize("reply", [{"status_code": 503}, {"status_code": 429, "headers": {"retry-after": "7"}}])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.aruba.importing import Place, select
+from hooks.aruba.importing import ImportTarget, build_import
 from hooks.aruba.model.annotations import owner_tag
 from tests.unit.aruba.importing.shop import (
     ANYWHERE,
@@ -29,7 +29,7 @@ def ref(name):
 
 def test_a_whole_project_is_imported():
     made = selected(shop())
-    assert made.left == ()
+    assert made.skipped == ()
     assert set(manifests(made)) == set(shop())
     assert spec(made, "c1") == {
         "region": "ITBG-Bergamo",
@@ -48,12 +48,12 @@ def test_a_whole_project_is_imported():
 
 def test_every_object_comes_after_the_ones_that_it_refers_to():
     seen = set()
-    for one in selected(dict(reversed(shop().items()))).adopted:
-        for field in one.found.kind.references:
-            value = one.manifest["spec"].get(field.name) or []
+    for item in selected(dict(reversed(shop().items()))).adopted:
+        for field in item.found.kind.references:
+            value = item.manifest["spec"].get(field.name) or []
             for named in value if isinstance(value, list) else [value]:
                 assert (field.to.kind, named["name"]) in seen
-        seen.add((one.manifest["kind"], one.manifest["metadata"]["name"]))
+        seen.add((item.manifest["kind"], item.manifest["metadata"]["name"]))
 
 
 def test_annotations_have_the_id_and_the_cloud_name_if_it_differs():
@@ -103,10 +103,10 @@ def test_old_billing_periods_are_converted_and_empty_descriptions_omitted():
 def test_owner_tags_are_not_part_of_the_spec():
     tag = owner_tag("some-uid")
     rows = shop() | {"k1": found("KeyPair", "k1", {"value": "ssh-rsa A"}, tags=["shop", tag, "k8s-other"])}
-    made = select(CATALOG, list(rows.values()), Place("shop", take_over=True))
+    made = build_import(CATALOG, list(rows.values()), ImportTarget("shop", take_over=True))
     assert spec(made, "k1")["tags"] == ["shop", "k8s-other"]
     assert manifests(made)["k1"]["metadata"]["annotations"]["arubacloud.com/adoption-policy"] == "always"
-    remarks = {one.found.live.id: one.remarks for one in made.adopted}
+    remarks = {item.found.live.id: item.remarks for item in made.adopted}
     assert tag in remarks["k1"][0]
     assert "tags" not in spec(made, "v1")
     assert "arubacloud.com/adoption-policy" not in manifests(made)["v1"]["metadata"]["annotations"]
@@ -116,7 +116,7 @@ def test_a_missing_region_comes_from_related_resources_but_no_zone():
     rows = {key: row for key, row in shop().items() if row.kind.names.kind != "CloudServer"}
     rows["v1"] = found("VPC", "v1", region="ITMI-Milan")
     made = selected(rows)
-    assert [spec(made, one)["region"] for one in ("s1", "g1", "r1")] == ["ITMI-Milan"] * 3
+    assert [spec(made, item)["region"] for item in ("s1", "g1", "r1")] == ["ITMI-Milan"] * 3
     assert spec(selected(shop()), "b2")["zone"] == spec(made, "b2")["zone"] == ""
 
 
@@ -128,9 +128,9 @@ def test_a_region_is_spelt_like_the_one_of_the_owner():
 
 
 def test_the_tenant_is_set_only_if_it_is_given():
-    made = select(CATALOG, list(shop().values()), Place("shop", "ARU-1"))
-    assert {one.manifest["spec"]["tenant"] for one in made.adopted} == {"ARU-1"}
-    assert not any("tenant" in one.manifest["spec"] for one in selected(shop()).adopted)
+    made = build_import(CATALOG, list(shop().values()), ImportTarget("shop", "ARU-1"))
+    assert {item.manifest["spec"]["tenant"] for item in made.adopted} == {"ARU-1"}
+    assert not any("tenant" in item.manifest["spec"] for item in selected(shop()).adopted)
 
 
 def test_resources_that_the_platform_creates_get_a_remark():
@@ -140,12 +140,12 @@ def test_resources_that_the_platform_creates_get_a_remark():
         "r1": rule,
         "b1": found("BlockStorage", "b1", BOOT, state="Used", managed="KaaS"),
     }
-    remarks = {one.found.live.id: " / ".join(one.remarks) for one in selected(rows).adopted}
+    remarks = {item.found.live.id: " / ".join(item.remarks) for item in selected(rows).adopted}
     assert "the default SecurityGroup" in remarks["g1"]
     assert "it belongs to the default SecurityGroup" in remarks["r1"]
     assert "does not allow its deletion" in remarks["r1"]
     assert "managed by KaaS" in remarks["b1"]
-    assert [remarks[one] for one in ("p1", "v1", "s1", "k1", "e1", "c1")] == [""] * 6
+    assert [remarks[item] for item in ("p1", "v1", "s1", "k1", "e1", "c1")] == [""] * 6
 
 
 def test_a_server_without_an_address_and_data_volumes():

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.aruba.importing import survey
+from hooks.aruba.importing import read_project
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -24,41 +24,43 @@ class Cloud:
         self.asked = []
         self.got = []
 
-    async def listing(self, path):
+    async def list_resources(self, path):
         self.asked.append(path)
         if path == self.failing:
             return Failure(Cause.FORBIDDEN, "no such right")
         return Listing(tuple(self.rows.get(path, ())), path != self.incomplete, EPOCH)
 
-    async def item(self, path, resource_id):
+    async def get_resource(self, path, resource_id):
         self.got.append(f"{path}/{resource_id}")
         return Reading(self.whole.get(resource_id), EPOCH)
 
     async def survey(self):
-        return await survey(Catalog(CATALOG[kind] for kind in PATHS), shop()["p1"], self.listing, self.item)
+        return await read_project(
+            Catalog(CATALOG[kind] for kind in PATHS), shop()["p1"], self.list_resources, self.get_resource
+        )
 
 
 async def test_every_collection_is_read_once_and_all_resources_are_found():
     cloud = Cloud(shop())
     seen = await cloud.survey()
-    assert {one.live.id for one in seen.found} == set(shop())
+    assert {item.live.id for item in seen.found} == set(shop())
     assert sorted(cloud.asked) == sorted(path for kind, path in PATHS.items() if kind != "Project")
     assert cloud.got == []
-    assert seen.doubts == ()
+    assert seen.warnings == ()
 
 
 async def test_the_children_of_each_owner_are_read():
     second = found("VPC", "v2")
     inside = found("Subnet", "s2", shop()["s1"].live.body["properties"], path=VPC.replace("v1", "v2") + "/subnets")
     seen = await Cloud(shop() | {"v2": second, "s2": inside}).survey()
-    assert {one.live.id: one.ids for one in seen.found}["s2"] == {"project": "p1", "vpc": "v2", "subnet": "s2"}
+    assert {item.live.id: item.ids for item in seen.found}["s2"] == {"project": "p1", "vpc": "v2", "subnet": "s2"}
 
 
 async def test_a_row_without_required_values_is_read_with_a_get():
     rows = shop()
     cloud = Cloud(rows | {"k1": found("KeyPair", "k1", {}), "k2": found("KeyPair", "k2", {})})
     cloud.whole["k1"] = rows["k1"].live
-    seen = {one.live.id: one.live for one in (await cloud.survey()).found}
+    seen = {item.live.id: item.live for item in (await cloud.survey()).found}
     assert cloud.got == [f"{PATHS['KeyPair']}/k1", f"{PATHS['KeyPair']}/k2"]
     assert seen["k1"].get("value") == "ssh-ed25519 AAAA ops"
     assert seen["k2"].get("value") is None
@@ -67,14 +69,14 @@ async def test_a_row_without_required_values_is_read_with_a_get():
 async def test_deleted_resources_are_skipped_and_invalid_ids_are_reported():
     rows = shop() | {"e9": found("ElasticIP", "e9", state="Deleted"), "x": found("KeyPair", "../x", {"value": "a"})}
     seen = await Cloud(rows).survey()
-    assert {one.live.id for one in seen.found} == set(shop())
-    assert seen.doubts == ("KeyPair keypair-../x (../x) is left out: the cloud returns no valid ID for it",)
+    assert {item.live.id for item in seen.found} == set(shop())
+    assert seen.warnings == ("KeyPair keypair-../x (../x) is left out: the cloud returns no valid ID for it",)
 
 
 async def test_an_incomplete_listing_is_reported():
     cloud = Cloud(shop())
     cloud.incomplete = f"{GROUP}/securityRules"
-    assert "securityrules" in (await cloud.survey()).doubts[0]
+    assert "securityrules" in (await cloud.survey()).warnings[0]
 
 
 async def test_a_failure_ends_the_survey():
@@ -84,6 +86,6 @@ async def test_a_failure_ends_the_survey():
 
 
 def test_a_row_without_any_fields_can_be_printed():
-    from hooks.aruba.importing import Found
+    from hooks.aruba.importing import FoundResource
 
-    assert str(Found(CATALOG["VPC"], PATHS["VPC"], Live({}))) == "VPC without a name ()"
+    assert str(FoundResource(CATALOG["VPC"], PATHS["VPC"], Live({}))) == "VPC without a name ()"

@@ -6,24 +6,24 @@ from typing import Any
 
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.validation import Defaults, read_defaults, read_dependents
+from hooks.component.engine.read.validation import DependentDefaults, read_defaults, read_dependents
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Item
 from hooks.meta.objects import Raw
-from hooks.meta.resources import Resource, Resources
+from hooks.meta.resources import ApiResource, ApiResources
 
 SERVED = (
-    Resource("", "v1", "ConfigMap", "configmaps", True),
-    Resource("", "v1", "Secret", "secrets", True),
-    Resource("", "v1", "Namespace", "namespaces", False),
-    Resource("apps", "v1", "Deployment", "deployments", True),
-    Resource("rbac.authorization.k8s.io", "v1", "ClusterRole", "clusterroles", False),
-    Resource("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", False),
-    Resource("apiregistration.k8s.io", "v1", "APIService", "apiservices", False),
+    ApiResource("", "v1", "ConfigMap", "configmaps", True),
+    ApiResource("", "v1", "Secret", "secrets", True),
+    ApiResource("", "v1", "Namespace", "namespaces", False),
+    ApiResource("apps", "v1", "Deployment", "deployments", True),
+    ApiResource("rbac.authorization.k8s.io", "v1", "ClusterRole", "clusterroles", False),
+    ApiResource("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", False),
+    ApiResource("apiregistration.k8s.io", "v1", "APIService", "apiservices", False),
 )
-CLUSTER = Resources(SERVED)
+CLUSTER = ApiResources(SERVED)
 
 
 def manifest(kind: str, name: str, api_version: str = "v1", namespace: str = "", **fields: Any) -> Raw:
@@ -59,21 +59,21 @@ def widget(**fields: Any) -> Raw:
     return manifest("Widget", "w", "x.io/v1", **fields)
 
 
-def defaults(**spec: Any) -> Defaults:
+def defaults(**spec: Any) -> DependentDefaults:
     """Returns the defaults of a Component in the Namespace `home`."""
     found = read_defaults(ComponentSpec.model_validate({"sourceRef": {}} | spec), "home", "c0ffee")
-    assert isinstance(found, Defaults)
+    assert isinstance(found, DependentDefaults)
     return found
 
 
-def read(*objects: Any, cluster: Resources = CLUSTER, **spec: Any) -> tuple[Dependent, ...]:
+def read(*objects: Any, cluster: ApiResources = CLUSTER, **spec: Any) -> tuple[Dependent, ...]:
     """Returns the dependents of valid manifests."""
     found = read_dependents(objects, defaults(**spec), cluster)
     assert not isinstance(found, Fault), found.text
     return found
 
 
-def faults(*objects: Any, cluster: Resources = CLUSTER, **spec: Any) -> Fault:
+def faults(*objects: Any, cluster: ApiResources = CLUSTER, **spec: Any) -> Fault:
     """Returns the faults of invalid manifests."""
     found = read_dependents(objects, defaults(**spec), cluster)
     assert isinstance(found, Fault), found

@@ -6,16 +6,16 @@ import asyncio
 from datetime import timedelta
 from typing import Any
 
-from hooks.component.engine.act.rollout import Rollout, find_foreign
-from hooks.component.engine.decide.removal import SETTLED
+from hooks.component.engine.act.rollout import Rollout, find_foreign_instance
+from hooks.component.engine.decide.removal import SETTLE_TIME
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
 from hooks.component.model.status import Item
 from hooks.http import AsyncClient
-from hooks.kube import Kube
-from hooks.kube.objects import Objects
+from hooks.kube import KubeClient
+from hooks.kube.objects import DynamicClient
 from hooks.meta.objects import Raw
 from tests.support.component.cluster import KUBE, Cluster
 from tests.unit.component.engine.manifests import config_map, crd, manifest, read, stored, written
@@ -38,7 +38,7 @@ async def create(cluster: Cluster, path: str, body: Raw) -> None:
     assert answer.status_code == 201, answer.text
 
 
-async def define_widgets(cluster: Cluster, kube: Kube) -> OwnerId:
+async def define_widgets(cluster: Cluster, kube: KubeClient) -> OwnerId:
     """Creates the definition as the Component `app` does. Returns the owner ID."""
     uid = await kube.cluster_id(cluster.soon())
     assert isinstance(uid, str)
@@ -61,19 +61,19 @@ async def test_a_read_that_began_too_early_proves_nothing() -> None:
     async def slow(scope: Any, receive: Any, send: Any) -> None:
         async def late(message: Any) -> None:
             if scope["path"].endswith("/configmaps"):
-                await asyncio.sleep(SETTLED.total_seconds())
+                await asyncio.sleep(SETTLE_TIME.total_seconds())
             await send(message)
 
         await cluster.api.app(scope, receive, late)
 
     cluster.net.hosts["slow.test"] = slow
     client = AsyncClient(transport=cluster.net, base_url="http://slow.test")
-    kube = Kube(client, cluster.clock, GROUP, VERSION, NAME)
+    kube = KubeClient(client, cluster.clock, GROUP, VERSION, NAME)
     record = stored(read(config_map(namespace="default"))[0]).model_copy(
         update={"since": cluster.clock.now() - timedelta(seconds=1)}
     )
-    objects = Objects(client, cluster.clock, NAME)
-    plan = await Rollout(objects, kube, cluster.soon(), "").advance(deleted(cluster, record), {})
+    objects = DynamicClient(client, cluster.clock, NAME)
+    plan = await Rollout(objects, kube, cluster.soon(), "").apply_waves(deleted(cluster, record), {})
     assert isinstance(plan, Plan)
     assert [item.name for item in plan.inventory] == ["a"]
 
@@ -82,14 +82,14 @@ async def test_objects_of_a_kind_that_is_new_are_found() -> None:
     """Another replica has created them. This one still uses its list of the served kinds."""
     cluster = await Cluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
-    kube = Kube(client, cluster.clock, GROUP, VERSION, NAME)
+    kube = KubeClient(client, cluster.clock, GROUP, VERSION, NAME)
     await cluster.objects.resources(cluster.soon())
     owner = await define_widgets(cluster, kube)
     _, widget = read(crd(), WIDGET)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", written(widget, owner))
-    since = cluster.clock.now() - SETTLED
+    since = cluster.clock.now() - SETTLE_TIME
     record = stored(widget).model_copy(update={"since": since})
-    plan = await Rollout(cluster.objects, kube, cluster.soon(), "").advance(deleted(cluster, record), {})
+    plan = await Rollout(cluster.objects, kube, cluster.soon(), "").apply_waves(deleted(cluster, record), {})
     assert isinstance(plan, Plan)
     assert (await cluster.client.get("/apis/x.io/v1/namespaces/default/widgets")).json()["items"] == []
 
@@ -97,10 +97,10 @@ async def test_objects_of_a_kind_that_is_new_are_found() -> None:
 async def test_foreign_objects_of_a_kind_that_is_new_are_found() -> None:
     cluster = await Cluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
-    kube = Kube(client, cluster.clock, GROUP, VERSION, NAME)
+    kube = KubeClient(client, cluster.clock, GROUP, VERSION, NAME)
     await cluster.objects.resources(cluster.soon())
     await define_widgets(cluster, kube)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", WIDGET)
     component = deleted(cluster, stored(read(crd())[0]))
-    found = await find_foreign(component, cluster.objects, kube, cluster.soon())
+    found = await find_foreign_instance(component, cluster.objects, kube, cluster.soon())
     assert str(found).startswith("Widget default/w belongs to somebody else")

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.engine.decide.alternatives import displaced, without_displaced
-from hooks.component.engine.decide.managed_fields import prepared
+from hooks.component.engine.decide.alternatives import find_displaced, without_displaced
+from hooks.component.engine.decide.managed_fields import prepare_managed_fields
 from hooks.component.model.names import NAME
 from hooks.component.model.policies import UpdatePolicy
-from hooks.meta.resources import Resource, Resources
+from hooks.meta.resources import ApiResource, ApiResources
 
 ROLLING = {"strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%"}}}
 RECREATE = {"strategy": {"type": "Recreate"}}
@@ -52,11 +52,11 @@ def main(**fields):
     ],
 )
 def test_only_what_the_manifest_excludes_is_displaced(old, new, gone):
-    assert ["/".join(path[1:]) for path in displaced(thing(new), thing(old))] == gone
+    assert ["/".join(path[1:]) for path in find_displaced(thing(new), thing(old))] == gone
 
 
 def test_the_fields_of_custom_kinds_are_not_guessed():
-    assert displaced(thing(RECREATE, api_version="things.example/v1"), thing(ROLLING)) == []
+    assert find_displaced(thing(RECREATE, api_version="things.example/v1"), thing(ROLLING)) == []
 
 
 def test_a_null_for_a_displaced_field_is_left_out():
@@ -68,15 +68,20 @@ def test_a_null_for_a_displaced_field_is_left_out():
 def test_the_operator_becomes_the_only_owner_of_a_displaced_field():
     shared = {"f:replicas": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}}}}
     live = thing(ROLLING, entry("other", shared))
-    assert prepared(live, thing(ROLLING), UpdatePolicy.SSA_MERGE) is None
-    assert prepared(live, thing(RECREATE), UpdatePolicy.SSA_MERGE) == [
+    assert prepare_managed_fields(live, thing(ROLLING), UpdatePolicy.SSA_MERGE) is None
+    assert prepare_managed_fields(live, thing(RECREATE), UpdatePolicy.SSA_MERGE) == [
         entry("other", {"f:replicas": {}}),
         entry(NAME, {"f:strategy": {"f:rollingUpdate": {}}}, "Apply"),
     ]
 
 
 def test_only_entries_of_removed_versions_get_another_one():
-    served = Resources(Resource("apps", version, "Thing", "things", True, frozenset()) for version in ("v1", "v2"))
+    served = ApiResources(
+        ApiResource("apps", version, "Thing", "things", True, frozenset()) for version in ("v1", "v2")
+    )
     newer = entry("other", {"f:c": {}}, version="apps/v2")
     live = thing({}, entry("other", {"f:a": {}}, version="apps/v1beta1"), entry("other", {"f:b": {}}), newer)
-    assert prepared(live, thing({}), UpdatePolicy.SSA_MERGE, served) == [entry("other", {"f:a": {}, "f:b": {}}), newer]
+    assert prepare_managed_fields(live, thing({}), UpdatePolicy.SSA_MERGE, served) == [
+        entry("other", {"f:a": {}, "f:b": {}}),
+        newer,
+    ]

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from hooks.component.engine.read.validation import check_against, read_dependents
+from hooks.component.engine.read.validation import check_pruning, read_dependents
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import PREFIX
 from tests.unit.component.engine.manifests import CLUSTER, api_service, config_map, crd, defaults, faults, manifest
@@ -161,7 +161,7 @@ def check(objects):
     if isinstance(found, Fault):
         assert found.text.isprintable()
     else:
-        check_against([], found)
+        check_pruning([], found)
 
 
 def test_wrong_values_in_any_field_give_dependents_or_faults():

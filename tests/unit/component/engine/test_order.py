@@ -5,19 +5,19 @@ from __future__ import annotations
 import pytest
 
 from hooks.component.engine.decide.order import apply_key, delete_key
-from hooks.component.model.kinds import manages, selected_types
+from hooks.component.model.kinds import covers_kind, selected_types
 from hooks.component.model.spec import TypeSelector
 from hooks.component.model.status import ManagedType
-from hooks.meta.resources import Resource, Resources
+from hooks.meta.resources import ApiResource, ApiResources
 from tests.unit.component.engine.manifests import SERVED, api_service, config_map, crd, manifest, read, stored, widget
 
 RBAC = "rbac.authorization.k8s.io"
 OTHERS = [
-    Resource("admissionregistration.k8s.io", "v1", "MutatingWebhookConfiguration", "x", False),
-    Resource("storage.k8s.io", "v1", "StorageClass", "storageclasses", False),
-    Resource("", "v1", "Service", "services", True),
-    Resource("", "v1", "Pod", "pods", True),
-    Resource(RBAC, "v1", "RoleBinding", "rolebindings", True),
+    ApiResource("admissionregistration.k8s.io", "v1", "MutatingWebhookConfiguration", "x", False),
+    ApiResource("storage.k8s.io", "v1", "StorageClass", "storageclasses", False),
+    ApiResource("", "v1", "Service", "services", True),
+    ApiResource("", "v1", "Pod", "pods", True),
+    ApiResource(RBAC, "v1", "RoleBinding", "rolebindings", True),
 ]
 OBJECTS = (
     widget(),
@@ -39,7 +39,7 @@ OBJECTS = (
 
 
 def dependents():
-    found = read(*OBJECTS, cluster=Resources([*SERVED, *OTHERS]))
+    found = read(*OBJECTS, cluster=ApiResources([*SERVED, *OTHERS]))
     return found, [managed for dependent in found for managed in dependent.managed_types]
 
 
@@ -105,13 +105,13 @@ def test_instances_are_deleted_first_in_their_wave():
 )
 def test_cs_73_wildcards_of_groups(pattern, group, matches):
     types = selected_types([TypeSelector(group=pattern, kind="*")])
-    assert manages(types, group, "v1", "Widget") is matches
+    assert covers_kind(types, group, "v1", "Widget") is matches
 
 
 def test_kinds_and_versions_must_match_too():
     types = [ManagedType(group="x.io", version="*", kind="Widget"), ManagedType(group="y.io", version="v1", kind="*")]
-    assert manages(types, "x.io", "v9", "Widget")
-    assert not manages(types, "x.io", "v9", "Gadget")
-    assert manages(types, "y.io", "v1", "Gadget")
-    assert not manages(types, "y.io", "v2", "Gadget")
-    assert not manages([], "y.io", "v1", "Gadget")
+    assert covers_kind(types, "x.io", "v9", "Widget")
+    assert not covers_kind(types, "x.io", "v9", "Gadget")
+    assert covers_kind(types, "y.io", "v1", "Gadget")
+    assert not covers_kind(types, "y.io", "v2", "Gadget")
+    assert not covers_kind([], "y.io", "v1", "Gadget")

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from hooks.component.engine.observe.ownership import is_ours, judge, owner_id
+from hooks.component.engine.observe.ownership import check_adoption, is_owned_by, owner_id
 from hooks.component.model.names import ADOPTION_POLICY, MOVED, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 
@@ -27,23 +27,23 @@ def test_cs_5_the_ids_of_an_owner():
 
 
 def test_the_label_decides_whose_an_object_is():
-    assert is_ours(live(OURS), OURS)
-    assert not is_ours(live(OTHER), OURS)
-    assert not is_ours(live(), OURS)
+    assert is_owned_by(live(OURS), OURS)
+    assert not is_owned_by(live(OTHER), OURS)
+    assert not is_owned_by(live(), OURS)
     forged = live(OTHER)
     forged["metadata"]["annotations"][OWNER_ID] = OURS.text
-    assert not is_ours(forged, OURS)
+    assert not is_owned_by(forged, OURS)
 
 
 @pytest.mark.parametrize("policy", AdoptionPolicy)
 def test_an_object_of_the_same_component_is_always_taken_over(policy):
-    assert judge(live(OURS), OURS, policy) is None
+    assert check_adoption(live(OURS), OURS, policy) is None
 
 
 def test_cs_66_an_object_without_owner():
-    assert judge(live(), OURS, AdoptionPolicy.IF_UNOWNED) is None
-    assert judge(live(), OURS, AdoptionPolicy.ALWAYS) is None
-    assert judge(live(), OURS, AdoptionPolicy.NEVER) == (
+    assert check_adoption(live(), OURS, AdoptionPolicy.IF_UNOWNED) is None
+    assert check_adoption(live(), OURS, AdoptionPolicy.ALWAYS) is None
+    assert check_adoption(live(), OURS, AdoptionPolicy.NEVER) == (
         "ConfigMap home/a already exists without owner, and its adoption policy is never: delete it with its data, "
         f"or set its annotation {ADOPTION_POLICY} to if-unowned, which overwrites it"
     )
@@ -51,8 +51,8 @@ def test_cs_66_an_object_without_owner():
 
 @pytest.mark.parametrize("policy", [AdoptionPolicy.IF_UNOWNED, AdoptionPolicy.NEVER])
 def test_cs_67_an_object_of_another_component(policy):
-    assert judge(live(OTHER), OURS, AdoptionPolicy.ALWAYS) is None
-    assert judge(live(OTHER), OURS, policy) == (
+    assert check_adoption(live(OTHER), OURS, AdoptionPolicy.ALWAYS) is None
+    assert check_adoption(live(OTHER), OURS, policy) == (
         "ConfigMap home/a already exists and is owned by Component team/bank: to move it, give its manifest there the "
         f"annotation {MOVED}, or set its annotation {ADOPTION_POLICY} to always, which overwrites it"
     )
@@ -61,9 +61,9 @@ def test_cs_67_an_object_of_another_component(policy):
 def test_an_owner_without_annotation_is_named_by_its_label():
     found = live(OTHER)
     found["metadata"]["annotations"] = None
-    assert OTHER.label in str(judge(found, OURS, AdoptionPolicy.IF_UNOWNED))
+    assert OTHER.label in str(check_adoption(found, OURS, AdoptionPolicy.IF_UNOWNED))
 
 
 def test_cs_68_components_of_one_name_in_two_clusters_are_two_owners():
-    refusal = judge(live(owner_id("c2", "team", "shop")), OURS, AdoptionPolicy.IF_UNOWNED)
+    refusal = check_adoption(live(owner_id("c2", "team", "shop")), OURS, AdoptionPolicy.IF_UNOWNED)
     assert "Component team/shop of the cluster c2" in str(refusal)

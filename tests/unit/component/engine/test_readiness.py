@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from hooks.component.engine.observe.kstatus import Assessment
-from hooks.component.engine.observe.readiness import assess
+from hooks.component.engine.observe.kstatus import ReadinessResult
+from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.hints import HintFault, check_hints
 from hooks.component.model.names import STATUS_HINT
 from hooks.component.model.status import Readiness
@@ -19,11 +19,11 @@ CURRENT, WAITS, FAILED, UNKNOWN = Readiness.CURRENT, Readiness.IN_PROGRESS, Read
 OBSERVED, READY_CONDITION, TEST = "has-observed-generation", "has-ready-condition", "conditions=Test"
 
 
-def checked(obj: dict[str, Any], hints: str | None = None) -> Assessment:
+def checked(obj: dict[str, Any], hints: str | None = None) -> ReadinessResult:
     if hints is not None:
         obj["metadata"]["annotations"] = {STATUS_HINT: hints}
-    found = assess(obj, LATER)
-    assert isinstance(found, Assessment)
+    found = assess_readiness(obj, LATER)
+    assert isinstance(found, ReadinessResult)
     assert found.ready is (found.readiness is CURRENT)
     assert bool(found.text) is not found.ready
     return found
@@ -31,7 +31,7 @@ def checked(obj: dict[str, Any], hints: str | None = None) -> Assessment:
 
 @pytest.mark.parametrize("kind", READY)
 def test_the_sample_of_each_kind_is_ready(kind: str) -> None:
-    assert checked(live(kind)) == Assessment(CURRENT)
+    assert checked(live(kind)) == ReadinessResult(CURRENT)
 
 
 @pytest.mark.parametrize(
@@ -89,9 +89,11 @@ def test_an_object_without_status_waits_for_what_the_hints_promise() -> None:
 def test_all_conditions_of_the_hint_are_needed() -> None:
     healthy = {"type": "Healthy", "status": "True"}
     obj = live("Certificate", {"status.conditions": [healthy]})
-    assert checked(obj, "conditions=Healthy") == Assessment(CURRENT)
-    assert checked(obj, "conditions=Healthy;Synced") == Assessment(WAITS, "condition Synced is not True")
-    assert checked(obj, "conditions=Healthy,conditions=Synced") == Assessment(WAITS, "condition Synced is not True")
+    assert checked(obj, "conditions=Healthy") == ReadinessResult(CURRENT)
+    assert checked(obj, "conditions=Healthy;Synced") == ReadinessResult(WAITS, "condition Synced is not True")
+    assert checked(obj, "conditions=Healthy,conditions=Synced") == ReadinessResult(
+        WAITS, "condition Synced is not True"
+    )
 
 
 @pytest.mark.parametrize(
@@ -105,7 +107,7 @@ def test_valid_hints(text: str) -> None:
     "text", ["ready", "conditions", "conditions=", "conditions=;", f"{OBSERVED}=1", f"{READY_CONDITION}=", "=A"]
 )
 def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
-    fault = assess(live("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{text}"}}), LATER)
+    fault = assess_readiness(live("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{text}"}}), LATER)
     assert fault == HintFault(
         f'the annotation component-operator.cs.sap.com/status-hint contains "{text}": expected a '
         "comma-separated list of has-observed-generation, has-ready-condition and conditions=A;B"
@@ -204,13 +206,13 @@ def test_what_an_object_waits_for(kind: str, changes: dict[str, Any], readiness:
 
 def test_a_new_pod_has_15_seconds_to_find_a_node() -> None:
     pod = live("Pod", {PHASE: "Pending", STATUS_0: "False", REASON_0: "Unschedulable"})
-    early, late = (assess(pod, CREATED + timedelta(seconds=age)) for age in (14, 15))
-    assert early == Assessment(WAITS, "no node was found for it yet")
-    assert late == Assessment(FAILED, "no node can run it: condition PodScheduled is False (Unschedulable)")
+    early, late = (assess_readiness(pod, CREATED + timedelta(seconds=age)) for age in (14, 15))
+    assert early == ReadinessResult(WAITS, "no node was found for it yet")
+    assert late == ReadinessResult(FAILED, "no node can run it: condition PodScheduled is False (Unschedulable)")
 
 
 @pytest.mark.parametrize("value", [None, 1, "text", [None], {"conditions": 1}, {"conditions": [1]}])
 @pytest.mark.parametrize("field", ["apiVersion", "kind", "metadata", "status"])
 def test_hints_on_a_malformed_object_raise_nothing(field: str, value: object) -> None:
     obj = live("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{READY_CONDITION},{TEST}"}})
-    assert isinstance(assess({**obj, field: value}, LATER), Assessment)
+    assert isinstance(assess_readiness({**obj, field: value}, LATER), ReadinessResult)

@@ -8,13 +8,13 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.read.validation import MOST, check_against, read_defaults
+from hooks.component.engine.read.validation import MAX_OBJECTS, check_pruning, read_defaults
 from hooks.component.model.faults import invalid
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key, ManagedType
-from hooks.meta.resources import Resource, Resources
+from hooks.meta.resources import ApiResource, ApiResources
 from tests.unit.component.engine.manifests import (
     CLUSTER,
     SERVED,
@@ -57,8 +57,8 @@ def test_the_namespace_of_the_component_is_the_default():
 
 @pytest.mark.parametrize(("scope", "namespace"), [("Namespaced", "home"), ("Cluster", "")])
 def test_a_definition_in_the_set_decides_about_the_scope(scope, namespace):
-    other = Resource("x.io", "v1", "Widget", "widgets", scope == "Cluster")
-    for cluster in (CLUSTER, Resources([*SERVED, other])):
+    other = ApiResource("x.io", "v1", "Widget", "widgets", scope == "Cluster")
+    for cluster in (CLUSTER, ApiResources([*SERVED, other])):
         assert read(widget(), crd(scope), cluster=cluster)[0].key.namespace == namespace
 
 
@@ -88,7 +88,7 @@ def test_unknown_kinds():
 
 
 def test_a_kind_that_the_api_server_cannot_describe_now_is_no_fault_of_the_manifests():
-    cluster = Resources(SERVED, frozenset({"y.io"}))
+    cluster = ApiResources(SERVED, frozenset({"y.io"}))
     found = faults(gadget(), config_map(), cluster=cluster)
     assert found == invalid("Gadget g: the API server cannot say now whether it serves Gadget in y.io/v1")
     assert "cannot say now" not in faults(gadget(), config_map(apply_order="x"), cluster=cluster).text
@@ -198,7 +198,7 @@ def test_cs_63_duplicate_objects():
 
 
 def test_one_object_in_two_versions_is_a_duplicate():
-    cluster = Resources([*SERVED, Resource("apps", "v2", "Deployment", "deployments", True)])
+    cluster = ApiResources([*SERVED, ApiResource("apps", "v2", "Deployment", "deployments", True)])
     deployments = [manifest("Deployment", "d", f"apps/{version}") for version in ("v1", "v2")]
     assert "duplicate object" in str(faults(*deployments, cluster=cluster))
 
@@ -253,9 +253,9 @@ def test_no_objects_are_a_valid_set():
 
 
 def test_too_many_objects():
-    many = [config_map(f"a{number}") for number in range(MOST + 1)]
+    many = [config_map(f"a{number}") for number in range(MAX_OBJECTS + 1)]
     assert faults(*many).details == ("the manifests have 3501 objects: use several Components with at most 3500 each",)
-    assert len(read(*many[1:])) == MOST
+    assert len(read(*many[1:])) == MAX_OBJECTS
 
 
 def test_all_faults_come_together_and_the_status_names_the_first_ones():
@@ -273,33 +273,36 @@ def test_all_faults_come_together_and_the_status_names_the_first_ones():
 @pytest.mark.parametrize("needed", [crd(), api_service(), manifest("Namespace", "n")], ids=lambda each: each["kind"])
 def test_what_others_need_cannot_be_dropped(needed):
     members = [widget(namespace="n"), gadget(namespace="n")]
-    known = Resources(
-        [*SERVED, *(Resource(group, "v1", kind, "x", True) for group, kind in (("x.io", "Widget"), ("y.io", "Gadget")))]
+    known = ApiResources(
+        [
+            *SERVED,
+            *(ApiResource(group, "v1", kind, "x", True) for group, kind in (("x.io", "Widget"), ("y.io", "Gadget"))),
+        ]
     )
     inventory = [stored(dependent) for dependent in read(needed, *members, cluster=known)]
-    found = check_against(inventory, read(*members, cluster=known))
+    found = check_pruning(inventory, read(*members, cluster=known))
     assert found is not None
     assert len(found.details) == 1
     assert (
         f"{inventory[0].key} is no longer in the manifests, but objects that need it are: add it again, or remove "
         in found.text
     )
-    assert check_against(inventory, read(needed, *members, cluster=known)) is None
-    assert check_against(inventory, read()) is None
+    assert check_pruning(inventory, read(needed, *members, cluster=known)) is None
+    assert check_pruning(inventory, read()) is None
 
 
 def test_a_namespace_that_stays_can_leave_the_manifests():
     inside = config_map(namespace="n")
     for policy, stays in (("orphan", True), ("orphan-on-apply", True), ("orphan-on-delete", False)):
         inventory = [stored(dependent) for dependent in read(manifest("Namespace", "n", delete_policy=policy), inside)]
-        assert (check_against(inventory, read(inside)) is None) is stays
+        assert (check_pruning(inventory, read(inside)) is None) is stays
 
 
 def test_objects_that_are_still_to_be_deleted_count_too():
     inventory = [stored(dependent) for dependent in read(*(config_map(f"old{number}") for number in range(3000)))]
     wanted = read(*(config_map(f"new{number}") for number in range(501)))
-    assert "501 objects in the manifests and 3000 that are still to be deleted" in str(check_against(inventory, wanted))
-    assert check_against(inventory, wanted[1:]) is None
+    assert "501 objects in the manifests and 3000 that are still to be deleted" in str(check_pruning(inventory, wanted))
+    assert check_pruning(inventory, wanted[1:]) is None
 
 
 # What is applied
@@ -345,6 +348,6 @@ def test_cs_61_string_data_of_a_secret_is_folded_into_data():
 
 
 def test_string_data_of_other_kinds_stays():
-    known = Resources([*SERVED, Resource("x.io", "v1", "Secret", "secrets", True)])
+    known = ApiResources([*SERVED, ApiResource("x.io", "v1", "Secret", "secrets", True)])
     (found,) = read(manifest("Secret", "s", "x.io/v1", stringData={"a": 1}), cluster=known)
     assert found.body["stringData"] == {"a": 1}

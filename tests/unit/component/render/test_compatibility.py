@@ -12,7 +12,7 @@ OVERLAY = {f"app/{CONFIG}": "includedKustomizations: [../base]", "app/kustomizat
 
 
 def texts(files: Files, **spec: object) -> list[str]:
-    return [one["data"]["text"] for one in objects_of(files, **spec)]
+    return [obj["data"]["text"] for obj in objects_of(files, **spec)]
 
 
 @pytest.mark.parametrize("start", ["\n  ", "  ---\n", "---", "------\n", "# a\n---\n  "])
@@ -87,5 +87,5 @@ def test_the_notes_can_refuse_values_but_not_an_upgrade():
     files = chart(a=showing(".Release.IsUpgrade"), B=showing(".Release.IsUpgrade", "b")) | {
         "templates/NOTES.txt": notes
     }
-    assert [one["data"]["text"] for one in run(job_of(files)._replace(release=2)).objects] == ["true", "true"]
+    assert [obj["data"]["text"] for obj in run(job_of(files)._replace(release=2)).objects] == ["true", "true"]
     assert "NOTES.txt, line 1: give the password" in fault_of(files, values={"bad": True})

@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from hooks.component.render.documents import read
-from hooks.meta.nesting import DEPTH
+from hooks.component.render.documents import find_objects
+from hooks.meta.nesting import MAX_DEPTH
 
 HEAD = "apiVersion: v1\nkind: Thing\n"
 
@@ -17,13 +17,13 @@ def thing(**fields):
 
 
 def objects(text):
-    found, faults = read({"a.yaml": text})
+    found, faults = find_objects({"a.yaml": text})
     assert not faults
     return found
 
 
 def fault(text):
-    found, faults = read({"a.yaml": text})
+    found, faults = find_objects({"a.yaml": text})
     assert not found
     (only,) = faults
     return only
@@ -167,16 +167,16 @@ def test_faults_name_the_place(text, said):
 def test_lines_count_from_the_start_of_the_file():
     text = f"---\n---\n{HEAD}---\n\n{HEAD}a: [1\nb: 2"
     said = "a.yaml, document 2, near line 9: did not find expected ',' or ']'"
-    assert read({"a.yaml": text}) == ([thing()], [said])
+    assert find_objects({"a.yaml": text}) == ([thing()], [said])
 
 
 def deep(levels):
     return f"{HEAD}a: {'[' * levels}{']' * levels}"
 
 
-@pytest.mark.parametrize("levels", [DEPTH, 5_000])
+@pytest.mark.parametrize("levels", [MAX_DEPTH, 5_000])
 def test_deep_objects_are_refused(levels):
-    assert fault(deep(levels)) == f"a.yaml, document 1: the object has more than {DEPTH} levels"
+    assert fault(deep(levels)) == f"a.yaml, document 1: the object has more than {MAX_DEPTH} levels"
 
 
 def test_the_parser_refuses_still_deeper_ones():
@@ -184,7 +184,7 @@ def test_the_parser_refuses_still_deeper_ones():
 
 
 def test_the_deepest_object():
-    assert len(objects(deep(DEPTH - 1))) == 1
+    assert len(objects(deep(MAX_DEPTH - 1))) == 1
 
 
 def test_aliases_cannot_fill_the_memory():
@@ -194,6 +194,6 @@ def test_aliases_cannot_fill_the_memory():
 
 
 def test_faults_of_all_files_are_reported():
-    found, faults = read({"a.yaml": "a: [", "b.yaml": HEAD, "c.yaml": "- 1"})
+    found, faults = find_objects({"a.yaml": "a: [", "b.yaml": HEAD, "c.yaml": "- 1"})
     assert found == [thing()]
     assert [text.partition(",")[0] for text in faults] == ["a.yaml", "c.yaml"]

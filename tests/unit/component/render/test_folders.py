@@ -8,9 +8,9 @@ import pytest
 
 from hooks.component.render import kustomize
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
-from hooks.component.render.pool import Pool
-from hooks.component.render.process import TOO_SLOW, Stopped
-from hooks.component.render.templates import CONFIG, IGNORE
+from hooks.component.render.pool import WorkerPool
+from hooks.component.render.process import TOO_SLOW, WorkerStopped
+from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
 from tests.support.rendering import chart, fault_of, inside, job_of, objects_of, run, showing
 
 K = "kustomization.yaml"
@@ -27,7 +27,7 @@ def config_map(name="a", text="plain"):
 
 
 def texts(files, **spec):
-    return {one["metadata"]["name"]: one["data"]["text"] for one in objects_of(files, **spec)}
+    return {obj["metadata"]["name"]: obj["data"]["text"] for obj in objects_of(files, **spec)}
 
 
 BASE = {f"base/{K}": "resources: [a.yaml]", "base/a.yaml": config_map(text=LEGEND), "base/README.md": "{{"}
@@ -85,17 +85,17 @@ def test_only_named_files_count_as_inputs():
 
 
 def test_an_ignored_file_stays_out():
-    files = {K: "resources: [a.yaml]", "a.yaml": config_map(), IGNORE: "a.yaml"}
-    assert f"or {IGNORE} leaves it out" in fault_of(files)
+    files = {K: "resources: [a.yaml]", "a.yaml": config_map(), IGNORE_FILE: "a.yaml"}
+    assert f"or {IGNORE_FILE} leaves it out" in fault_of(files)
 
 
 @pytest.mark.parametrize(("path", "other", "entry"), [("a", "a/b", "b"), ("a/b", "a", "..")])
 def test_an_included_folder_may_lie_inside_or_around(path, other, entry):
     files = {
-        f"{path}/{CONFIG}": f"{{includedKustomizations: [{entry}], values: {{who: own}}}}",
+        f"{path}/{CONFIG_FILE}": f"{{includedKustomizations: [{entry}], values: {{who: own}}}}",
         f"{path}/{K}": f"resources: [own.yaml, {entry}/other.yaml]",
         f"{path}/own.yaml": showing(".who", "own"),
-        f"{other}/{CONFIG}": "values: {who: other}",
+        f"{other}/{CONFIG_FILE}": "values: {who: other}",
         f"{other}/other.yaml": showing(".who", "other"),
     }
     assert texts(files, path=path) == {"own": "own", "other": "other"}
@@ -106,12 +106,12 @@ def test_templates_can_be_switched_off():
         "a.yaml": config_map(text=LEGEND),
         "b.yaml": config_map("b", "{{ $labels.pod }}"),
         "c.yaml": "5",
-        IGNORE: "c.*",
+        IGNORE_FILE: "c.*",
     }
     assert texts(files, skipTemplates=True) == {"a": LEGEND, "b": "{{ $labels.pod }}"}
     assert fault_of(inside("app", files), path="app") == (
         'app/b.yaml, line 1: undefined variable "$labels". If this is not meant as a template, '
-        f"set spec.skipTemplates to true, or leave the file out with app/{IGNORE}"
+        f"set spec.skipTemplates to true, or leave the file out with app/{IGNORE_FILE}"
     )
     assert texts(chart(a=showing("1")), skipTemplates=True) == {"shown": "1"}
 
@@ -159,7 +159,7 @@ def test_a_forgotten_path_is_named(files, message):
 
 def test_another_mistake_is_no_forgotten_path():
     assert "spec.path" not in fault_of(BASE | {K: "resources: [missing]"}, skipTemplates=True)
-    assert "spec.path" not in fault_of(BASE | {IGNORE: "base", "a.yaml": "5"})
+    assert "spec.path" not in fault_of(BASE | {IGNORE_FILE: "base", "a.yaml": "5"})
 
 
 def pod(name):
@@ -183,7 +183,7 @@ def test_many_objects_are_patched_as_few_are(monkeypatch, patches, sizes):
 
     files = {"a.yaml": "\n---\n".join([config_map(), *map(pod, "edcba")])}
     changes = {"patches": patches, "images": [{"name": "old", "newName": "new"}]}
-    whole, changed, seen = objects_of(files, postBuild=changes), kustomize._changed, []
+    whole, changed, seen = objects_of(files, postBuild=changes), kustomize._patch_objects, []
     monkeypatch.setattr(kustomize, "BATCH", 2)
     monkeypatch.setattr(kustomize, "_changed", counted)
     assert objects_of(files, postBuild=changes) == whole
@@ -195,13 +195,13 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
         running = True
 
         async def ask(self, request, seconds):
-            return Stopped(TOO_SLOW, place)
+            return WorkerStopped(TOO_SLOW, place)
 
     monkeypatch.chdir(tmp_path)
     run(job_of(BASE, path="base", skipTemplates=True)._replace(trace=True))
     place = (tmp_path / TRACE_FILE).read_text()
     assert place == IN_KUSTOMIZE
-    assert "kustomize, which handles about 1,200 objects" in (await Pool([Slow()]).run(job_of({}))).fault
+    assert "kustomize, which handles about 1,200 objects" in (await WorkerPool([Slow()]).run(job_of({}))).fault
 
 
 @pytest.mark.parametrize(

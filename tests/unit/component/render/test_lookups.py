@@ -10,10 +10,10 @@ from contextlib import aclosing
 
 import pytest
 
-from hooks.component.render.job import Job
-from hooks.component.render.pool import HOLD, SLOW, Pool
-from hooks.component.render.process import TOO_SLOW, Asked, Rendered, Stopped, WorkerProcess
-from hooks.component.render.renderer import LOOKUPS, Renderer
+from hooks.component.render.job import RenderJob
+from hooks.component.render.pool import ANSWER_WAIT, BORROW_SECONDS, WorkerPool
+from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerProcess, WorkerQuery, WorkerStopped
+from hooks.component.render.renderer import MAX_LOOKUPS, Renderer
 from hooks.meta.outcomes import KubeFailure
 from tests.support.rendering import CHAINS, chained, job_of, next_link, showing
 
@@ -26,19 +26,19 @@ class Counted(WorkerProcess):
 
     jobs = 0
 
-    async def ask(self, request, seconds):
+    async def send(self, request, seconds):
         self.jobs += not self._in_job
-        return await super().ask(request, seconds)
+        return await super().send(request, seconds)
 
 
 @pytest.mark.real_time
 async def test_all_allowed_lookups_need_one_run():
     async with aclosing(Counted()) as worker:
-        renderer = Renderer(Pool([worker], PATIENCE))
+        renderer = Renderer(WorkerPool([worker], PATIENCE))
         for name in CHAINS:
-            count = LOOKUPS if name == "chart" else 20
+            count = MAX_LOOKUPS if name == "chart" else 20
             result = await renderer.render(name, job_of(chained(name, count))._replace(answers={}), next_link)
-            assert [one["data"]["text"] for one in result.objects] == [str(count)], result.fault
+            assert [obj["data"]["text"] for obj in result.objects] == [str(count)], result.fault
         assert worker.jobs == len(CHAINS)
 
 
@@ -58,7 +58,7 @@ async def test_a_job_that_ends_at_a_question_leaves_a_usable_worker():
 
     away = KubeFailure("no answer")
     async with aclosing(WorkerProcess()) as worker:
-        renderer = Renderer(pool := Pool([worker], PATIENCE, PATIENCE))
+        renderer = Renderer(pool := WorkerPool([worker], PATIENCE, PATIENCE))
         assert await renderer.render("a", ONE, failing) is away
         assert (pool.running, pool.restarts) == (1, 0)
         assert (await renderer.render("b", ONE, killing)).objects[0]["data"] == {"text": "1"}
@@ -81,21 +81,21 @@ class Curious:
     async def ask(self, request, seconds):
         message = marshal.loads(request)  # noqa: S302 - the pool wrote it
         if self._job is None:
-            self._job, self._questions = Job(*message), []
+            self._job, self._questions = RenderJob(*message), []
             self.jobs += 1
         elif message is None:
-            return self._end(Rendered([], "unanswered", tuple(self._questions)))
+            return self._end(RenderResult([], "unanswered", tuple(self._questions)))
         else:
             self._job.answers[self._questions[-1]] = message
         while len(self._questions) < self._job.values:
             await asyncio.sleep(min(self._job.revised, seconds))
             if (seconds := seconds - self._job.revised) < 0:
-                return self._end(Stopped(TOO_SLOW))
+                return self._end(WorkerStopped(TOO_SLOW))
             name = self._job.answers[self._questions[-1]][0]["data"]["next"] if self._questions else "0"
             self._questions.append(question := ("object", "v1", "ConfigMap", "a", name, ""))
             if question not in self._job.answers:
-                return Asked(question)
-        return self._end(Rendered([], questions=tuple(self._questions)))
+                return WorkerQuery(question)
+        return self._end(RenderResult([], queries=tuple(self._questions)))
 
     def _end(self, result):
         self._job = None
@@ -106,7 +106,7 @@ class Curious:
 
 
 def curious(links, work=0.0, home="red"):
-    return job_of({})._replace(values=links, revised=work, home=home)
+    return job_of({})._replace(values=links, revised=work, tenant=home)
 
 
 def cluster(seconds, asked=None):
@@ -121,31 +121,31 @@ def cluster(seconds, asked=None):
 
 async def test_waiting_for_the_cluster_is_no_render_time():
     """Also not in the second worker, which a Namespace only borrows."""
-    pool = Pool(workers := [Curious(), Curious()])
+    pool = WorkerPool(workers := [Curious(), Curious()])
     results = await asyncio.gather(*(Renderer(pool).render("uid", curious(10), cluster(2)) for _ in workers))
     assert [result.fault for result in results] == ["", ""]
     assert ([worker.jobs for worker in workers], pool.restarts) == ([1, 1], 0)
 
 
 async def test_the_work_between_all_questions_shares_the_time():
-    result = await Renderer(Pool([Curious()])).render("uid", curious(20, work=1), cluster(0))
+    result = await Renderer(WorkerPool([Curious()])).render("uid", curious(20, work=1), cluster(0))
     assert result.fault == "rendering took longer than 10 s"
 
 
 @pytest.mark.parametrize("home", ["red", "blue"])
-@pytest.mark.parametrize(("links", "seconds"), [(2, 8), (LOOKUPS, 0.01)], ids=["slow answers", "many answers"])
+@pytest.mark.parametrize(("links", "seconds"), [(2, 8), (MAX_LOOKUPS, 0.01)], ids=["slow answers", "many answers"])
 async def test_a_job_that_waits_for_the_cluster_gives_way(home, links, seconds):
-    renderer, clock, asked = Renderer(Pool([worker := Curious()])), asyncio.get_running_loop().time, []
+    renderer, clock, asked = Renderer(WorkerPool([worker := Curious()])), asyncio.get_running_loop().time, []
     waiting = asyncio.ensure_future(renderer.render("slow", curious(links), cluster(seconds, asked)))
-    await asyncio.sleep(2 * SLOW + 0.001)
+    await asyncio.sleep(2 * BORROW_SECONDS + 0.001)
     await renderer.render("other", curious(0, home=home), cluster(0))
-    assert clock() <= 2 * SLOW + 0.001 + HOLD
+    assert clock() <= 2 * BORROW_SECONDS + 0.001 + ANSWER_WAIT
     assert not (await waiting).fault
     assert (len(asked), worker.jobs) == (links, 3)
 
 
 async def test_quick_answers_do_not_start_a_job_again_while_others_wait():
-    renderer = Renderer(Pool([worker := Curious()]))
+    renderer = Renderer(WorkerPool([worker := Curious()]))
     await asyncio.gather(*(renderer.render(home, curious(20, home=home), cluster(0.01)) for home in "abc"))
     assert worker.jobs == 3
 
@@ -154,8 +154,8 @@ async def test_the_lookups_of_the_last_render_do_not_count_against_the_limit():
     async def elsewhere(question):
         return ({"data": {"next": "1000"}}, "") if question[4] == "0" else await next_link(question)
 
-    renderer = Renderer(Pool([Curious()]))
+    renderer = Renderer(WorkerPool([Curious()]))
     for ask in (next_link, next_link, elsewhere):
-        assert not (await renderer.render("uid", curious(LOOKUPS), ask)).fault
+        assert not (await renderer.render("uid", curious(MAX_LOOKUPS), ask)).fault
     assert renderer.renders == 2
-    assert "look up fewer" in (await renderer.render("more", curious(LOOKUPS + 1), next_link)).fault
+    assert "look up fewer" in (await renderer.render("more", curious(MAX_LOOKUPS + 1), next_link)).fault

@@ -14,8 +14,8 @@ import pytest
 import uvloop
 
 from hooks.component.render import process as module
-from hooks.component.render.pool import Pool
-from hooks.component.render.process import TOO_SLOW, Stopped, WorkerProcess
+from hooks.component.render.pool import WorkerPool
+from hooks.component.render.process import TOO_SLOW, WorkerProcess, WorkerStopped
 from tests.support.rendering import job_of
 
 pytestmark = pytest.mark.real_time
@@ -65,7 +65,7 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
 
 async def test_a_killed_process_is_replaced_and_its_job_is_finished():
     async with aclosing(WorkerProcess()) as worker:
-        pool = Pool([worker], PATIENCE, PATIENCE)
+        pool = WorkerPool([worker], PATIENCE, PATIENCE)
         await ask(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
         asking = asyncio.create_task(pool.run(JOB))
@@ -114,6 +114,6 @@ def test_failures_are_values(command, said, loop):
 async def fails(command, said):
     async with aclosing(WorkerProcess(command)) as worker:
         stopped = await ask(worker, seconds=0.2 if said == TOO_SLOW else PATIENCE)
-        assert isinstance(stopped, Stopped)
+        assert isinstance(stopped, WorkerStopped)
         assert stopped.text.startswith(said)
         assert not worker.running

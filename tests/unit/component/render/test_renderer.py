@@ -9,9 +9,9 @@ import marshal
 import pytest
 
 from hooks.component.render import pipeline, renderer
-from hooks.component.render.job import Job
-from hooks.component.render.pool import PAUSE, Pool
-from hooks.component.render.process import TOO_SLOW, Rendered, Stopped
+from hooks.component.render.job import RenderJob
+from hooks.component.render.pool import FAILURE_TTL, WorkerPool
+from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerStopped
 from hooks.component.render.renderer import Renderer
 from hooks.meta.outcomes import KubeFailure
 from tests.support.rendering import InProcess, fault_of, job_of, showing
@@ -29,7 +29,7 @@ LOOKING = job_of({"a.yaml": showing('(lookup "v1" "Secret" "a" "b").text')})
 
 
 async def test_a_result_is_kept_until_its_version_or_an_answer_changes():
-    one = Renderer(Pool([InProcess()]))
+    one = Renderer(WorkerPool([InProcess()]))
     first = await one.render("uid", LOOKING, answering({"text": "old"}))
     assert await one.render("uid", LOOKING, answering({"text": "old"})) is first
     changed = await one.render("uid", LOOKING, answering({"text": "new"}))
@@ -40,7 +40,7 @@ async def test_a_result_is_kept_until_its_version_or_an_answer_changes():
 
 
 async def test_a_failed_lookup_never_counts_as_a_missing_object():
-    one, away = Renderer(Pool([InProcess()])), KubeFailure("no answer")
+    one, away = Renderer(WorkerPool([InProcess()])), KubeFailure("no answer")
     assert await one.render("uid", LOOKING, answering(away)) is away
     await one.render("uid", LOOKING, NOTHING)
     assert await one.render("uid", LOOKING, answering(away)) is away
@@ -50,12 +50,12 @@ async def test_a_failed_lookup_never_counts_as_a_missing_object():
 async def test_lookups_are_limited(monkeypatch, limit):
     monkeypatch.setattr(renderer, limit, 5)
     job = job_of({"a": '{{ range 10 }}{{ lookup "v1" "Secret" "a" (print .) }}{{ end }}'})
-    assert "look up fewer objects" in (await Renderer(Pool([InProcess()])).render("uid", job, NOTHING)).fault
+    assert "look up fewer objects" in (await Renderer(WorkerPool([InProcess()])).render("uid", job, NOTHING)).fault
 
 
 async def test_the_cache_is_bounded():
     job = job_of({"a.yaml": showing('repeat 1000 "x"')})
-    one = Renderer(Pool([InProcess()]), cache_bytes=24_000)  # room for two
+    one = Renderer(WorkerPool([InProcess()]), cache_bytes=24_000)  # room for two
     for uid in "12121231":
         await one.render(uid, job, NOTHING)
     assert one.renders == 4
@@ -73,24 +73,24 @@ class Scripted:
         self.running = True
 
     async def ask(self, request, seconds):
-        job = Job(*marshal.loads(request))  # noqa: S302 - the pool wrote it
+        job = RenderJob(*marshal.loads(request))  # noqa: S302 - the pool wrote it
         await asyncio.sleep(seconds if job.name == "endless" else 0.5)
         if job.name == "endless":
-            return Stopped(TOO_SLOW, "a.yaml, line 3" if job.trace else "")
-        return Rendered([])
+            return WorkerStopped(TOO_SLOW, "a.yaml, line 3" if job.trace else "")
+        return RenderResult([])
 
 
 async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
-    one, clock = Renderer(Pool([Scripted(), Scripted()])), asyncio.get_running_loop().time
+    one, clock = Renderer(WorkerPool([Scripted(), Scripted()])), asyncio.get_running_loop().time
     job = job_of({}, name="endless")
     endless = asyncio.ensure_future(one.render("endless", job, NOTHING))
     await asyncio.sleep(1)
     await asyncio.gather(*(one.render(uid, job_of({}), NOTHING) for uid in "abc"))
     assert clock() == 2.5
     assert (await endless).fault.startswith("rendering took longer than 10 s, and stopped near a.yaml, line 3")
-    await one.render("endless", job._replace(now=job.now + PAUSE - 1), NOTHING)
+    await one.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), NOTHING)
     assert (clock(), one.refusals) == (13, 1)
-    await one.render("endless", job._replace(now=job.now + PAUSE), NOTHING)
+    await one.render("endless", job._replace(now=job.now + FAILURE_TTL), NOTHING)
     assert (one.refusals, one.pool.restarts) == (2, 4)
 
 

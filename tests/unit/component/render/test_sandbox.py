@@ -13,13 +13,13 @@ from math import inf
 import pytest
 
 from hooks.clock import SystemClock
-from hooks.component.controllers.health import TOO_COSTLY, Health
+from hooks.component.controllers.health import TOO_COSTLY, HealthChecker
 from hooks.component.engine.read.component import read_component
 from hooks.component.model.status import Key
 from hooks.component.monitoring.health import sandbox_warning
-from hooks.component.render.pool import Pool
+from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import COMMAND, WorkerProcess
-from hooks.component.render.sandbox import WITH_PORTS, landlock_version
+from hooks.component.render.sandbox import LANDLOCK_WITH_PORTS, landlock_version
 from hooks.meta.deadline import Deadline
 from tests.support.rendering import chart, engine, fault_of, job_of, objects_of, showing
 from tests.support.sops import age_key, encrypted, pgp_key
@@ -115,17 +115,17 @@ def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux limits the memory")
 async def test_the_workers_are_as_before_after_all_hostile_input():
     workers, normal = [WorkerProcess(), WorkerProcess()], job_of(chart(a=showing("bitwiseOr 1 2")))
-    async with aclosing(Pool(workers, seconds=120, trace=120)) as pool:
+    async with aclosing(WorkerPool(workers, seconds=120, trace=120)) as pool:
         before = await pool.run(normal)
-        memory = sum(worker.memory() for worker in workers)
+        memory = sum(worker.resident_bytes() for worker in workers)
         for name, (files, message) in (REFUSED | STOPPING).items():
             # Only the endless one must run out of time.
             hurried = name == "endless"
-            result = await (Pool(workers, 1, trace=10) if hurried else pool).run(job_of(files))
+            result = await (WorkerPool(workers, 1, trace=10) if hurried else pool).run(job_of(files))
             assert message in result.fault, name
             assert await pool.run(normal) == before, name
         assert pool.running == 1
-        assert sum(worker.memory() for worker in workers) < 1.2 * memory
+        assert sum(worker.resident_bytes() for worker in workers) < 1.2 * memory
 
 
 @pytest.mark.real_time
@@ -134,7 +134,7 @@ async def test_all_libraries_and_kustomize_work_inside_the_sandbox():
     files = kustomization("resources: [a.yaml]", a=encrypted("a", "age", age), b=encrypted("b", "pgp", pgp))
     files |= {".component-ignore": "c", "a.yaml": showing('cat (readFile "a") (readFile "b") (len (bcrypt "a"))')}
     files |= {"d": '{{ genCAWithKey "ca" 1 (genPrivateKey "ecdsa") }}'}
-    async with aclosing(Pool([WorkerProcess()], seconds=120)) as pool:
+    async with aclosing(WorkerPool([WorkerProcess()], seconds=120)) as pool:
         result = await pool.run(job_of(files)._replace(keys={"a.agekey": age.private, "b.asc": pgp.private}))
     assert (result.fault, [item["data"] for item in result.objects]) == ("", [{"text": "age pgp 60"}])
 
@@ -147,13 +147,13 @@ async def test_an_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped
         spec = {"sourceRef": {}, "healthCheckExprs": rules}
         component = read_component({"metadata": {"namespace": "a", "uid": "b"}, "spec": spec})
         live = {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": "c"}, "all": list(range(1000))}
-        found = await Health(pool, SystemClock()).readiness(component, Deadline(inf), {Key.of(live): live})
+        found = await HealthChecker(pool, SystemClock()).build_check(component, Deadline(inf), {Key.of(live): live})
         return found(live, None).ready if callable(found) else found.text
 
     endless = "all.all(a, all.all(b, all.all(c, all.all(d, d >= 0))))"
-    async with aclosing(Pool([WorkerProcess()], seconds=120)) as pool:
+    async with aclosing(WorkerPool([WorkerProcess()], seconds=120)) as pool:
         assert await judged(pool, "all.size() == 1000") is True
-        assert await judged(Pool(pool.workers, 0.5, trace=0.5), endless) == TOO_COSTLY
+        assert await judged(WorkerPool(pool.workers, 0.5, trace=0.5), endless) == TOO_COSTLY
 
 
 def test_a_schema_reads_no_other_document(tmp_path):
@@ -196,7 +196,7 @@ main()
 """
 
 
-@pytest.mark.skipif(landlock_version() < WITH_PORTS, reason="this kernel has no Landlock for ports")
+@pytest.mark.skipif(landlock_version() < LANDLOCK_WITH_PORTS, reason="this kernel has no Landlock for ports")
 def test_with_landlock_a_worker_reaches_only_its_folder_and_the_gateway(tmp_path):
     (tmp_path / "secret").write_text("secret")
     (tmp_path / "scratch").mkdir()

@@ -8,7 +8,7 @@ from base64 import b64encode
 import pytest
 
 from hooks.component.controllers.lookups import api_resources
-from hooks.component.render.templates import CONFIG
+from hooks.component.render.templates import CONFIG_FILE
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.user import blueprint
 from tests.support.rendering import chart, fault_of, inside, job_of, objects_of, run, showing
@@ -26,7 +26,7 @@ def item(text: str, first: str = "- ") -> str:
 
 
 def names(files: dict[str, str]) -> list[str]:
-    return [one["metadata"]["name"] for one in objects_of(files)]
+    return [obj["metadata"]["name"] for obj in objects_of(files)]
 
 
 TOGETHER = {
@@ -85,7 +85,7 @@ def test_a_list_that_is_cut_off() -> None:
 def test_json_and_endings_in_any_case() -> None:
     files = {"a.YAML": A, "b.Yml": B, "c.json": as_json("c") + as_json("d"), "e.JSON": "\ufeff" + as_json("e")}
     assert names(files) == list("abcde")
-    base = {"app/kustomization.yaml": "resources: [../base]", f"app/{CONFIG}": "includedKustomizations: [../base]"}
+    base = {"app/kustomization.yaml": "resources: [../base]", f"app/{CONFIG_FILE}": "includedKustomizations: [../base]"}
     assert (
         len(objects_of(base | inside("base", {"a.YAML": A, "c.json": as_json("c"), "x.json": "{}"}), path="app")) == 2
     )
@@ -120,7 +120,7 @@ def test_a_damaged_json_manifest_is_not_skipped(text: str) -> None:
     ],
 )
 def test_files_of_other_tools_are_skipped(name: str, text: str) -> None:
-    assert names({"a.yaml": A, CONFIG: "templateSuffix: .tpl", name: text}) == ["a"]
+    assert names({"a.yaml": A, CONFIG_FILE: "templateSuffix: .tpl", name: text}) == ["a"]
 
 
 def test_the_documents_of_values_are_merged() -> None:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.settings import _http_sources
+from hooks.component.settings import _parse_http_sources
 from hooks.component.sources.web import is_allowed
 
-ALLOWED = _http_sources("https://files.test/team/, http://open.test:8080")
+ALLOWED = _parse_http_sources("https://files.test/team/, http://open.test:8080")
 
 
 @pytest.mark.parametrize(
@@ -15,8 +15,8 @@ ALLOWED = _http_sources("https://files.test/team/, http://open.test:8080")
 )
 def test_allowed(url):
     assert is_allowed(url, ALLOWED)
-    assert is_allowed(url, _http_sources("any"))
-    assert not is_allowed(url, _http_sources("none"))
+    assert is_allowed(url, _parse_http_sources("any"))
+    assert not is_allowed(url, _parse_http_sources("none"))
 
 
 @pytest.mark.parametrize(
@@ -42,4 +42,4 @@ def test_not_allowed(url):
 @pytest.mark.parametrize("text", ["files.test", "none,https://files.test", "https://files.test/?a", ","])
 def test_a_wrong_setting(text):
     with pytest.raises(ValueError, match="expected"):
-        _http_sources(text)
+        _parse_http_sources(text)

@@ -8,10 +8,10 @@ from hashlib import sha256
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.component.model.faults import Cause
+from hooks.component.model.faults import FaultCause
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.sources.source import Source
+from hooks.component.sources.source import FetchedSource
 from hooks.meta.outcomes import KubeFailure
 from tests.support.component.cluster import KUBE, Cluster
 
@@ -72,7 +72,7 @@ async def test_two_components_can_store_a_version_at_once():
     cluster.net.latency = 0.01
     await cluster.blueprint("web", a="1")
     one, other = await asyncio.gather(look(cluster), look(cluster))
-    assert isinstance(one, Source)
+    assert isinstance(one, FetchedSource)
     assert one == other
     assert await cluster.versions() == ["1"]
 
@@ -125,7 +125,7 @@ async def test_wrong_binary_files_are_refused(binary, said):
     cluster = await Cluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": binary})
     fault = await look(cluster)
-    assert fault.reason is Cause.REFUSED
+    assert fault.reason is FaultCause.REFUSED
     assert said in fault.text
 
 
@@ -135,17 +135,17 @@ async def test_a_blueprint_in_another_namespace():
     wanted = spec({"name": "web", "namespace": "kube-system"})
     assert (await look(cluster, wanted)).files == {"a.yaml": "1"}
     assert (await cluster.list(BLUEPRINT_VERSION))[0]["metadata"]["namespace"] == "kube-system"
-    (rule,) = await cluster.sources.watched("default", wanted.sourceRef)
+    (rule,) = await cluster.sources.watch_rules("default", wanted.sourceRef)
     assert (rule.resource, rule.namespace, rule.names) == ("blueprints", "kube-system", ["web"])
 
 
 async def test_a_missing_blueprint_is_waited_for():
     cluster = await Cluster().prepare()
     missing = await look(cluster)
-    assert missing.reason is Cause.MISSING
+    assert missing.reason is FaultCause.MISSING
     assert "Blueprint default/web does not exist" in missing.text
     await cluster.blueprint("web", a="1")
-    assert isinstance(await look(cluster), Source)
+    assert isinstance(await look(cluster), FetchedSource)
 
 
 async def test_a_blueprint_that_is_being_deleted_is_no_source():
@@ -154,7 +154,7 @@ async def test_a_blueprint_that_is_being_deleted_is_no_source():
     await cluster.objects.patch(BLUEPRINT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.soon())
     await cluster.delete(BLUEPRINT, "web")
     missing = await look(cluster)
-    assert missing.reason is Cause.MISSING
+    assert missing.reason is FaultCause.MISSING
     assert "being deleted" in missing.text
     assert await cluster.versions() == []
 
@@ -164,11 +164,11 @@ async def test_cs_15_and_16_a_pin_waits_for_its_version_and_names_both(field, fo
     cluster = await Cluster().prepare()
     await cluster.blueprint("web", a="1")
     missing = await look(cluster, spec(**{field: "another"}))
-    assert missing.reason is Cause.MISSING
+    assert missing.reason is FaultCause.MISSING
     assert f"spec.{field} is another, but the source has {found}" in missing.text
     assert await cluster.versions() == []
     artifact = (await look(cluster)).status.artifact
-    assert isinstance(await look(cluster, spec(**{field: getattr(artifact, field)})), Source)
+    assert isinstance(await look(cluster, spec(**{field: getattr(artifact, field)})), FetchedSource)
 
 
 async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_is_gone():
@@ -180,7 +180,7 @@ async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_i
     assert await look(cluster, keep=keep) == first
     await cluster.delete(BLUEPRINT, "web")
     assert await look(cluster, keep=keep) == first
-    assert (await look(cluster)).reason is Cause.MISSING
+    assert (await look(cluster)).reason is FaultCause.MISSING
 
 
 async def test_a_kept_version_yields_to_another_source_another_pin_and_its_own_deletion():
@@ -202,7 +202,7 @@ async def test_a_path_outside_of_the_source_is_refused(path):
     cluster = await Cluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"good/a.yaml": "1", path: "2"}})
     refused = await look(cluster)
-    assert refused.reason is Cause.REFUSED
+    assert refused.reason is FaultCause.REFUSED
     assert f"Blueprint default/web: {path!r} in spec.files" in refused.text
 
 
@@ -210,7 +210,7 @@ async def test_a_file_cannot_be_a_folder():
     cluster = await Cluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a": "1", "a/b/c": "2"}})
     refused = await look(cluster)
-    assert refused.reason is Cause.REFUSED
+    assert refused.reason is FaultCause.REFUSED
     assert "'a' in spec.files is a file and the folder of 'a/b/c'" in refused.text
 
 
@@ -230,8 +230,8 @@ def refusing(app, code, message):
 @pytest.mark.parametrize(
     ("code", "message", "result", "told"),
     [
-        (500, "etcdserver: request is too large", Cause.REFUSED, "Blueprint default/web is too large"),
-        (413, "Request entity too large: limit is 3145728", Cause.REFUSED, "Blueprint default/web is too large"),
+        (500, "etcdserver: request is too large", FaultCause.REFUSED, "Blueprint default/web is too large"),
+        (413, "Request entity too large: limit is 3145728", FaultCause.REFUSED, "Blueprint default/web is too large"),
         (403, "quota", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
         (409, "busy", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
     ],
@@ -253,7 +253,7 @@ async def test_long_names_of_blueprints():
     names = ["a" * 169 + "." + "b" * length for length in (17, 18, 60, 83)]
     for name in names:
         await cluster.blueprint(name, a="1")
-        assert isinstance(await look(cluster, spec(name)), Source)
+        assert isinstance(await look(cluster, spec(name)), FetchedSource)
     stored = {
         version["spec"]["blueprint"]: version["metadata"]["name"] for version in await cluster.list(BLUEPRINT_VERSION)
     }

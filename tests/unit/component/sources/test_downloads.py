@@ -10,10 +10,10 @@ from starlette.responses import Response, StreamingResponse
 
 from hooks import stack
 from hooks.component import archive
-from hooks.component.model.faults import Cause
+from hooks.component.model.faults import FaultCause
 from hooks.component.sources import download
-from hooks.component.sources.cache import REFUSED, UNUSED, Cache
-from hooks.component.sources.download import Address, Downloader
+from hooks.component.sources.cache import IDLE_TTL, REFUSAL_TTL, ArchiveCache
+from hooks.component.sources.download import ArchiveAddress, Downloader
 from hooks.http import AsyncClient
 from hooks.meta.deadline import Deadline
 from tests.support.artifacts import Artifacts, digest_of, listening, pack
@@ -26,13 +26,13 @@ DIGEST = digest_of(DATA)
 
 
 class Server(Artifacts):
-    def __init__(self, size=archive.UNPACKED):
+    def __init__(self, size=archive.MAX_UNPACKED_BYTES):
         net = Loopback({})
         super().__init__(net)
-        self.cache = Cache(Downloader(AsyncClient(transport=net)).download, LoopClock(), size)
+        self.cache = ArchiveCache(Downloader(AsyncClient(transport=net)).download, LoopClock(), size)
 
     async def files(self, path="/a", digest=DIGEST, header="", namespace="red"):
-        return await self.cache.files(Address(self.url + path, digest, header), Deadline(math.inf), namespace)
+        return await self.cache.get(ArchiveAddress(self.url + path, digest, header), Deadline(math.inf), namespace)
 
     def slowly(self, seconds):
         async def chunks():
@@ -45,9 +45,9 @@ class Server(Artifacts):
 
 @pytest.mark.real_time
 async def test_a_real_socket_and_a_server_that_calls_the_gzip_an_encoding():
-    async with listening() as artifacts, stack.pool() as client:
+    async with listening() as artifacts, stack.outbound_client() as client:
         url = artifacts.put("/a", DATA, **{"content-encoding": "gzip", "set-cookie": "a=b"})
-        assert await Downloader(client).download(Address(url, DIGEST)) == FILES
+        assert await Downloader(client).download(ArchiveAddress(url, DIGEST)) == FILES
         assert not client.cookies
 
 
@@ -65,7 +65,7 @@ async def test_a_download_that_never_ends_is_reported_and_tried_again():
     server = Server()
     server.slowly(1000)
     await server.files()
-    await asyncio.sleep(download.DOWNLOAD_TIME)
+    await asyncio.sleep(download.DOWNLOAD_TIMEOUT)
     server.put("/a", DATA)
     assert "no complete answer in time" in (await server.files()).text
     assert await server.files() == FILES
@@ -79,7 +79,7 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
     server.put("/large", DATA)
     server.put("/small", small)
     await server.files()
-    assert (await server.files("/large")).reason is Cause.MISSING
+    assert (await server.files("/large")).reason is FaultCause.MISSING
     assert await server.files("/small", digest_of(small)) == {"b": b""}
     server.put("/other", DATA)
     assert await server.files("/other", namespace="blue") == FILES
@@ -105,11 +105,11 @@ async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
     server = Server()
     server.put("/a", pack({"b": ""}))
     refused = await server.files()
-    assert refused.reason is Cause.REFUSED
+    assert refused.reason is FaultCause.REFUSED
     assert f"not {DIGEST}" in refused.text
     server.put("/a", DATA)
     assert await server.files() == refused
-    await asyncio.sleep(REFUSED + 1)
+    await asyncio.sleep(REFUSAL_TTL + 1)
     assert await server.files() == FILES
     assert "cannot be checked" in (await server.files(digest="blake3:00")).text
 
@@ -120,8 +120,8 @@ async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
     server.put("/a", DATA, etag=DIGEST)
     assert await server.files("/evil", header="ETag") == {"evil": b""}
     assert await server.files("/a", header="ETag") == FILES
-    assert (await server.files("/evil")).reason is Cause.REFUSED
-    assert (await server.files("/a", "an older one", "ETag")).reason is Cause.VERSION_GONE
+    assert (await server.files("/evil")).reason is FaultCause.REFUSED
+    assert (await server.files("/a", "an older one", "ETag")).reason is FaultCause.VERSION_GONE
 
 
 @pytest.mark.parametrize("target", ["/a", "file:///etc/passwd", "http://artifacts.test:99999/b", "http://[", "//xn--"])
@@ -138,7 +138,7 @@ async def test_the_cache_drops_the_least_recently_used_and_the_unused():
         assert await server.files(f"/{name}") == FILES
     assert server.downloads == ["/a", "/b", "/c", "/b"]
     for _ in range(2):
-        await asyncio.sleep(UNUSED - 1)
+        await asyncio.sleep(IDLE_TTL - 1)
         await server.files("/a")
     await server.files("/b")
     assert server.downloads[4:] == ["/b"]

@@ -8,9 +8,9 @@ from unittest.mock import ANY
 import pytest
 from starlette.responses import RedirectResponse, Response
 
-from hooks.component.model.faults import Cause
+from hooks.component.model.faults import FaultCause
 from hooks.component.model.spec import ComponentSpec, SourceRef
-from hooks.component.sources.resolve import Sources
+from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import Staleness
 from tests.support.artifacts import GROUP, Artifacts, Flux, Repository, minimal_definition, pack
 from tests.support.component.app import AppUser
@@ -28,7 +28,7 @@ class World(Cluster):
         self.flux = Flux(self.user, self.server, [minimal_definition("GitRepository")])
 
     async def restart(self):
-        self.sources = Sources(self.objects, self.client, self.clock, lambda: True)
+        self.sources = SourceResolver(self.objects, self.client, self.clock, lambda: True)
 
     async def look(self, ref, keep=None, last=None, **pins):
         spec = ComponentSpec.model_validate({"sourceRef": ref, **pins})
@@ -46,15 +46,15 @@ def at(**fields):
 async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
     """Sources of Flux are read in the version that the cluster serves (O#96)."""
     world, ref = World(), SourceRef.model_validate({"fluxBucket": {"name": "a"}})
-    assert await world.sources.watched("default", ref) == []
+    assert await world.sources.watch_rules("default", ref) == []
     await world.user.apply(minimal_definition("Bucket").replace("name: v1", "name: v1beta2"))
     await asyncio.sleep(1)
-    (rule,) = await world.sources.watched("default", ref)
+    (rule,) = await world.sources.watch_rules("default", ref)
     assert (rule.apiVersion, rule.resource, rule.namespace) == (f"{GROUP}/v1beta2", "buckets", "default")
     await asyncio.sleep(60)
     world.net.hosts[KUBE] = silent
     async with asyncio.timeout(3):
-        assert await world.sources.watched("default", ref) == []
+        assert await world.sources.watch_rules("default", ref) == []
 
 
 async def test_a_source_that_is_not_ready():
@@ -77,7 +77,7 @@ async def test_a_kept_version_yields_to_another_source_and_its_removal_but_not_t
         assert (await world.look(other, first.status)).files == {"a": b"2"}
     await world.restart()
     world.server.answers[world.server.downloads[0]] = Response(status_code=503)
-    assert (await world.look(ref, first.status)).reason is Cause.MISSING
+    assert (await world.look(ref, first.status)).reason is FaultCause.MISSING
     del world.server.answers[world.server.downloads[0]]
     assert (await world.look(ref, first.status)).files == {"a": b"2"}
 
@@ -107,12 +107,12 @@ async def test_redirects_and_other_headers():
 @pytest.mark.parametrize(
     ("ref", "result", "text"),
     [
-        (at(url="file:///etc/passwd"), Cause.REFUSED, "no valid URL"),
-        (at(url="http://nobody.test"), Cause.SOURCE_UNREACHABLE, "cannot be reached"),
-        (at(url=f"{URL}/silent"), Cause.SOURCE_UNREACHABLE, "no complete answer in time"),
-        (at(revisionHeader="Release"), Cause.REFUSED, "no header Release"),
-        (at(digestHeader="Long"), Cause.REFUSED, "more than 512 characters"),
-        (at(digestHeader="ü"), Cause.REFUSED, "no name of a header"),
+        (at(url="file:///etc/passwd"), FaultCause.REFUSED, "no valid URL"),
+        (at(url="http://nobody.test"), FaultCause.SOURCE_UNREACHABLE, "cannot be reached"),
+        (at(url=f"{URL}/silent"), FaultCause.SOURCE_UNREACHABLE, "no complete answer in time"),
+        (at(revisionHeader="Release"), FaultCause.REFUSED, "no header Release"),
+        (at(digestHeader="Long"), FaultCause.REFUSED, "more than 512 characters"),
+        (at(digestHeader="ü"), FaultCause.REFUSED, "no name of a header"),
     ],
 )
 async def test_faults_of_a_url(ref, result, text):
@@ -184,4 +184,4 @@ async def test_a_server_that_cannot_be_reached_leaves_the_version_in_memory():
     del world.net.hosts["artifacts.test"]
     assert await world.look(at(), last=first.status) == first._replace(stale=Staleness(ANY, "1", outdated=False))
     await world.restart()
-    assert (await world.look(at(), last=first.status)).reason is Cause.SOURCE_UNREACHABLE
+    assert (await world.look(at(), last=first.status)).reason is FaultCause.SOURCE_UNREACHABLE

@@ -6,7 +6,7 @@ from base64 import b64encode
 
 import pytest
 
-from hooks.component.model.faults import Cause
+from hooks.component.model.faults import FaultCause
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.secrets import SECRET, read_secrets
 from tests.support.component.cluster import Cluster
@@ -50,10 +50,14 @@ async def test_digests_follow_what_is_used(fields):
 @pytest.mark.parametrize(
     ("fields", "result", "text"),
     [
-        ({"valuesFrom": [{**A, "key": "k"}]}, Cause.MISSING, "has no key k: add it, or change spec.valuesFrom[0].key"),
-        ({"decryption": {"secretRef": B}}, Cause.MISSING, "change spec.decryption.secretRef"),
-        ({"decryption": {"secretRef": A, "provider": "kms"}}, Cause.REFUSED, "spec.decryption.provider is 'kms'"),
-        ({"postBuild": {"substituteFrom": [A]}}, Cause.REFUSED, "key values of Secret default/a is no text"),
+        (
+            {"valuesFrom": [{**A, "key": "k"}]},
+            FaultCause.MISSING,
+            "has no key k: add it, or change spec.valuesFrom[0].key",
+        ),
+        ({"decryption": {"secretRef": B}}, FaultCause.MISSING, "change spec.decryption.secretRef"),
+        ({"decryption": {"secretRef": A, "provider": "kms"}}, FaultCause.REFUSED, "spec.decryption.provider is 'kms'"),
+        ({"postBuild": {"substituteFrom": [A]}}, FaultCause.REFUSED, "key values of Secret default/a is no text"),
     ],
 )
 async def test_faults(fields, result, text):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.aruba.engine.decide.failures import CREATING, DELETING, backoff, rule_for
+from hooks.aruba.engine.decide.failures import DELETE_RULES, WRITE_RULES, backoff, rule_for
 from hooks.aruba.model.failure import Cause, Failure
 
 ROWS = {
@@ -25,7 +25,7 @@ ROWS = {
 
 
 def test_both_tables_have_a_rule_for_every_class() -> None:
-    assert set(ROWS) == set(Cause) == set(CREATING) == set(DELETING)
+    assert set(ROWS) == set(Cause) == set(WRITE_RULES) == set(DELETE_RULES)
 
 
 @pytest.mark.parametrize("deleting", [False, True])
@@ -36,13 +36,13 @@ def test_a_rule_has_reason_stalled_flag_and_maximum_backoff(cause: Cause, deleti
 
 
 def test_the_advice_follows_the_text_of_the_failure() -> None:
-    assert CREATING[Cause.SEMANTIC].after("Create failed") == "Create failed. Correct the spec"
-    assert CREATING[Cause.CONFLICT].after("Create failed") == "Create failed"
+    assert WRITE_RULES[Cause.SEMANTIC].append_advice("Create failed") == "Create failed. Correct the spec"
+    assert WRITE_RULES[Cause.CONFLICT].append_advice("Create failed") == "Create failed"
 
 
 def test_a_failure_can_override_the_reason_of_its_rule() -> None:
     held = rule_for(Failure(Cause.HELD, "text", reason="SnapshotsExist"), deleting=True)
-    assert held == DELETING[Cause.HELD]._replace(reason="SnapshotsExist")
+    assert held == DELETE_RULES[Cause.HELD]._replace(reason="SnapshotsExist")
 
 
 @pytest.mark.parametrize("cause", Cause)

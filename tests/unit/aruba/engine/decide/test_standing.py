@@ -2,22 +2,22 @@
 
 import pytest
 
-from hooks.aruba.engine.decide.standing import asker
-from hooks.aruba.model.asker import Standing
+from hooks.aruba.engine.decide.standing import rate_limit_identity
+from hooks.aruba.model.asker import Activity
 from tests.unit.aruba.engine.scene import ago, scene
 
 
 @pytest.mark.parametrize(
     ("reason", "generation", "next_attempt", "expected"),
     [
-        ("Available", 1, None, Standing.AT_REST),
-        ("CreateOutcomeUnknown", 1, None, Standing.FAILING),
-        ("CreateOutcomeUnknown", 0, None, Standing.WORKING),
-        ("InUse", 1, None, Standing.WORKING),
-        ("InUse", 1, ago(1), Standing.FAILING),
+        ("Available", 1, None, Activity.AT_REST),
+        ("CreateOutcomeUnknown", 1, None, Activity.FAILING),
+        ("CreateOutcomeUnknown", 0, None, Activity.WORKING),
+        ("InUse", 1, None, Activity.WORKING),
+        ("InUse", 1, ago(1), Activity.FAILING),
     ],
 )
 def test_only_a_failure_of_the_present_generation_counts(reason, generation, next_attempt, expected):
     ready = {"type": "Ready", "status": str(reason == "Available"), "reason": reason, "observedGeneration": generation}
     status = {"conditions": [ready], "nextAttemptTime": next_attempt}
-    assert asker(scene("VPC", status=status).context()).standing is expected
+    assert rate_limit_identity(scene("VPC", status=status).context()).activity is expected

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.decide.step import ReferenceState, Situation, classify, find_violations
+from hooks.aruba.engine.decide.step import ReferenceState, Situation, classify_situation, find_violations
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
@@ -46,7 +46,7 @@ def situation(
     wrong: tuple[Violation, ...] = (),
 ) -> Situation:
     comparison = Diff(changes=calls, wrong_parents=strays)
-    return classify(item.context(), Observation(ResourceState.READY), comparison, wrong, Dependents())
+    return classify_situation(item.context(), Observation(ResourceState.READY), comparison, wrong, Dependents())
 
 
 # Validation rules
@@ -181,5 +181,5 @@ def test_a_new_reconcile_request_ends_every_backoff(handled: str, expected: bool
 )
 def test_kind_and_policy_decide_whether_a_lost_resource_is_created_again(kind: str, word: Any, expected: bool) -> None:
     item = scene(kind, noted={} if word is None else {"on_external_delete": word})
-    found = classify(item.context(), Observation(ResourceState.GONE), Diff(), (), Dependents())
+    found = classify_situation(item.context(), Observation(ResourceState.GONE), Diff(), (), Dependents())
     assert found.recreates_lost is expected

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.observe.diff import Diff, DiffKind, ImmutableField, UnmanagedLink, compare
+from hooks.aruba.engine.observe.diff import Diff, DiffKind, ImmutableField, UnmanagedLink, compute_diff
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.live import Live
@@ -24,7 +24,7 @@ STORAGE = "/projects/prj-a-id/providers/Aruba.Storage/blockStorages"
 
 def compared(item: Scene, seen: Live | None, path: str | None = None) -> Diff:
     ctx = item.context()
-    return compare(ctx if path is None else replace(ctx, path=path), seen)
+    return compute_diff(ctx if path is None else replace(ctx, path=path), seen)
 
 
 # Digests
@@ -148,7 +148,7 @@ def server(status: dict[str, Any] | None = None, others: tuple[Any, ...] = (), *
 
 
 def shown_server(subnets: list[str], *uris: str) -> Live:
-    cards = [{"subnet": f"{NETWORK}/vpcs/net-a-id/subnets/{one}"} for one in subnets]
+    cards = [{"subnet": f"{NETWORK}/vpcs/net-a-id/subnets/{subnet}"} for subnet in subnets]
     group = f"{NETWORK}/vpcs/net-a-id/securityGroups/shop-web-id"
     links = [{"uri": uri} for uri in (group, *uris)]
     boot = {"uri": f"{STORAGE}/shop-web1-boot-id"}

@@ -8,7 +8,7 @@ import pytest
 
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.preflight import check_neighbours
+from hooks.aruba.engine.observe.preflight import check_before_create
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -154,7 +154,7 @@ NEIGHBOURS = [
 @pytest.mark.parametrize(("cidr", "state", "stands"), NEIGHBOURS)
 async def test_case_27_a_subnet_that_overlaps_an_existing_one(cidr: Any, state: str, stands: bool) -> None:
     known, other = new("Subnet").context(), subnet(cidr, state=state)
-    found = await check_neighbours(known, f"{VPC}/subnets", [subnet("10.99.0.0/24"), other], FakeCloud(), DEADLINE)
+    found = await check_before_create(known, f"{VPC}/subnets", [subnet("10.99.0.0/24"), other], FakeCloud(), DEADLINE)
     text = f"spec.cidr 10.20.1.0/24 overlaps {cidr} of subnet 'other-a' (other-a-id) in the same VPC"
     assert (found is not None) is stands
     if found is not None:
@@ -170,7 +170,7 @@ async def test_neighbours_are_checked_only_before_the_first_attempt() -> None:
     tried, ending = new("Subnet", mark=ago(300)), new("Subnet")
     ending.deleting = True
     for item in (tried, ending):
-        found = await check_neighbours(
+        found = await check_before_create(
             item.context(), f"{VPC}/subnets", [subnet("10.20.1.0/24")], FakeCloud(), DEADLINE
         )
         assert found is None
@@ -182,7 +182,7 @@ RULES = f"{GROUPS}/shop-web-id/securityRules"
 
 async def check_target(value: str, cloud: FakeCloud, kind: str = "SecurityGroup") -> Any:
     item = new("SecurityRule", target={"type": kind, "value": value})
-    return await check_neighbours(item.context(), RULES, [], cloud, DEADLINE)
+    return await check_before_create(item.context(), RULES, [], cloud, DEADLINE)
 
 
 @pytest.mark.parametrize("uri", [f"{GROUPS}/g-1", f"{GROUPS}/g-1/", f"{GROUPS.upper()}/g-1"])

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.observe.preflight import blocked_by, held_by_other
+from hooks.aruba.engine.observe.preflight import check_delete_blockers, check_exclusive_use
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing
@@ -25,7 +25,7 @@ def server(**status: Any) -> Scene:
 
 
 async def find_user(cloud: FakeCloud, *ids: str, item: Scene | None = None) -> Failure | None:
-    return await held_by_other((item or server()).assessment(), ids, ports(cloud), DEADLINE)
+    return await check_exclusive_use((item or server()).assessment(), ids, ports(cloud), DEADLINE)
 
 
 def in_use(text: str) -> Failure:
@@ -112,7 +112,7 @@ def snapshot(name: str, of: str = "disk-a", state: str = "Active") -> Live:
 
 async def check_delete(item: Scene, *how: Any) -> Failure | None:
     story = item.assessment()
-    return await blocked_by(story, story.resource_path, *how)
+    return await check_delete_blockers(story, story.resource_path, *how)
 
 
 async def check_with(*rows: Live) -> Failure | None:

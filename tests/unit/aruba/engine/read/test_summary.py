@@ -2,10 +2,10 @@
 
 import json
 
-from hooks.aruba.engine.read.summary import summary
+from hooks.aruba.engine.read.summary import summarize
 from hooks.aruba.kinds import discover
 from hooks.aruba.model import annotations
-from hooks.aruba.model.annotations import KNOWN, PROTECTION, go_finalizer
+from hooks.aruba.model.annotations import ALL_ANNOTATIONS, PROTECTION, go_finalizer
 from tests.support import kinds
 
 
@@ -13,13 +13,13 @@ def test_a_large_object_becomes_a_small_one():
     item, many = kinds.subject("CloudServer", userData="x" * 10**6), [f"arubacloud.com/{n}" for n in range(10**4)]
     item["metadata"] |= {
         "labels": dict.fromkeys(many, ""),
-        "annotations": dict.fromkeys(many, "") | dict.fromkeys(KNOWN, "x" * 10**4) | {PROTECTION: "true"},
+        "annotations": dict.fromkeys(many, "") | dict.fromkeys(ALL_ANNOTATIONS, "x" * 10**4) | {PROTECTION: "true"},
         "finalizers": [*many, go_finalizer("cloudserver")],
         "ownerReferences": [{"name": name} for name in many],
     }
     item["spec"] |= {"dataVolumeReferences": [{"name": name} for name in many], "vpcReference": {"name": "x" * 10**5}}
     item["status"] = {"projectReference": {"name": "x" * 10**5}}
-    kept = summary(discover(), "cloudservers", item)
+    kept = summarize(discover(), "cloudservers", item)
     assert len(json.dumps(kept)) < 24 * 2**10
     assert kept["metadata"]["annotations"][PROTECTION] == "true"
     assert kept["metadata"]["finalizers"] == [go_finalizer("cloudserver")]
@@ -28,4 +28,6 @@ def test_a_large_object_becomes_a_small_one():
 
 def test_no_annotation_of_the_operator_is_lost():
     texts = (value for value in vars(annotations).values() if isinstance(value, str))
-    assert set(KNOWN) == {text for text in texts if text.startswith("arubacloud.com/") and not text.endswith("-")}
+    assert set(ALL_ANNOTATIONS) == {
+        text for text in texts if text.startswith("arubacloud.com/") and not text.endswith("-")
+    }

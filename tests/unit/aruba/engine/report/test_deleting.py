@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 
 from hooks.aruba.engine.act.outcome import Done
-from hooks.aruba.engine.decide.step import Step, classify, decide
+from hooks.aruba.engine.decide.step import Step, classify_situation, decide
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.diff import Diff
-from hooks.aruba.engine.observe.not_found import deletion_accepted
+from hooks.aruba.engine.observe.not_found import is_deletion_accepted
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.report.reply import report
+from hooks.aruba.engine.report.reply import build_reply
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.contract.replies import SyncReply
 from tests.unit.aruba.engine.scene import NOW, Scene, ago, scene
@@ -36,10 +36,10 @@ def deleting_vpc(**status: Any) -> Scene:
 def after_a_failed_lookup(item: Scene) -> Scene:
     """Returns the object with the status that a pass with a failed lookup writes."""
     observation = Observation(ResourceState.UNREACHABLE, None, DOWN)
-    situation = classify(item.context(), observation, Diff(), (), Dependents())
+    situation = classify_situation(item.context(), observation, Diff(), (), Dependents())
     assert decide(situation) is Step.WAIT
     ctx = replace(item.assessment(situation), observation=observation)
-    reply = report(Step.WAIT, ctx, Done(), NOW)
+    reply = build_reply(Step.WAIT, ctx, Done(), NOW)
     assert isinstance(reply, SyncReply)
     assert reply.status["phase"] == "Deleting"
     return replace(item, status=dict(reply.status))
@@ -47,13 +47,13 @@ def after_a_failed_lookup(item: Scene) -> Scene:
 
 def test_an_accepted_delete_stays_accepted_after_a_failed_lookup() -> None:
     item = deleting_vpc()
-    assert deletion_accepted(item.context())
-    assert deletion_accepted(after_a_failed_lookup(item).context())
+    assert is_deletion_accepted(item.context())
+    assert is_deletion_accepted(after_a_failed_lookup(item).context())
 
 
 @pytest.mark.parametrize("until", [5, -5], ids=["due", "paused"])
 def test_other_deletes_do_not_become_accepted_after_a_failed_lookup(until: float) -> None:
     """Otherwise the operator would accept the next 404 without a check, although the cloud rejected the DELETE."""
     item = deleting_vpc(nextAttemptTime=ago(until))
-    assert not deletion_accepted(item.context())
-    assert not deletion_accepted(after_a_failed_lookup(item).context())
+    assert not is_deletion_accepted(item.context())
+    assert not is_deletion_accepted(after_a_failed_lookup(item).context())
