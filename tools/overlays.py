@@ -20,7 +20,7 @@ from types import MappingProxyType
 import yaml
 
 from hooks.aruba.kinds import discover
-from hooks.manifests.text import to_yaml
+from hooks.manifests.yaml_writer import to_yaml
 from tools.charts import COMPONENT, REPO_ROOT, Object, merge_values, render_chart
 
 FOLDER = "metacontroller/overlays"

@@ -7,10 +7,10 @@ from collections.abc import Callable
 from hooks.aruba.credentials.vault_reader import LookupOutcome
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.settings import Settings
-from hooks.clock import Clock
-from hooks.edge import PeerHealth
-from hooks.telemetry import Telemetry
-from hooks.telemetry.metrics import Metrics
+from hooks.common.clock import Clock
+from hooks.common.telemetry import Telemetry
+from hooks.common.telemetry.metrics import Metrics
+from hooks.server import PeerHealth
 
 OK, TIMED_OUT = 200, 408
 KUBERNETES, CLOUD, TOKENS, VAULT = "kubernetes", "cloud", "token endpoint", "vault"

@@ -7,14 +7,15 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, TypeVar
 
-from hooks import stack
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
 from hooks.aruba.cloud.session import CloudUrls
 from hooks.aruba.cloud.shapes import BodyParser
+from hooks.aruba.credential_selection import VaultPort, credential_source
+from hooks.aruba.disabled_groups import find_groups_in_use
 from hooks.aruba.engine.controllers import build_controllers
-from hooks.aruba.engine.pause import ReplyDelayer
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.summary import summarize
+from hooks.aruba.engine.reply_delay import ReplyDelayer
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP, VERSION
@@ -22,14 +23,12 @@ from hooks.aruba.model.ports import Outputs, Ports
 from hooks.aruba.monitoring import PeerMonitor
 from hooks.aruba.names import NAME
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import VaultPort, credential_source
-from hooks.aruba.still_used import find_groups_in_use
-from hooks.clock import Clock, Random
-from hooks.edge import OPEN_ACCESS, AccessPolicy
-from hooks.http import AsyncClient
+from hooks.common.clock import Clock, Random
+from hooks.common.http import AsyncClient
+from hooks.common.settings import SettingsWatcher
+from hooks.common.telemetry import Telemetry
 from hooks.kube import KubeClient
-from hooks.settings import SettingsWatcher
-from hooks.telemetry import Telemetry
+from hooks.server import OPEN_ACCESS, AccessPolicy, _stack
 
 T = TypeVar("T")
 METRICS_PREFIX = "aruba"
@@ -38,7 +37,7 @@ METRICS_PREFIX = "aruba"
 
 async def serve(settings: SettingsWatcher[Settings], args: Namespace) -> int:
     """Serves the webhooks until SIGTERM and returns the exit code."""
-    return await stack.serve(settings, args, start, user_agent=NAME, metrics=METRICS_PREFIX)
+    return await _stack.serve(settings, args, start, user_agent=NAME, metrics=METRICS_PREFIX)
 
 
 async def start(
@@ -48,9 +47,9 @@ async def start(
     clock: Clock,
     front: AccessPolicy = OPEN_ACCESS,
     **ports: Any,
-) -> stack.OperatorApp:
+) -> _stack.OperatorApp:
     """Assembles the operator for the groups of kinds that are enabled, and for those that still have objects."""
-    enabled, kinds = stack.settings_reader(settings)().kind_groups, discover()
+    enabled, kinds = _stack.settings_reader(settings)().kind_groups, discover()
     in_use = await find_groups_in_use(
         kinds, enabled, KubeClient(kube, clock, GROUP, VERSION, NAME, summarize=partial(summarize, kinds))
     )
@@ -74,12 +73,12 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     front: AccessPolicy = OPEN_ACCESS,
     vault: VaultPort | None = None,
     catalog: Catalog | None = None,
-) -> stack.OperatorApp:
+) -> _stack.OperatorApp:
     """Returns the operator. `kube` is the client for Kubernetes, `http` the one for the cloud and its token endpoint.
 
     `front` authenticates callers; `vault` replaces the calls to Vault in tests; `catalog` replaces `kind-groups`.
     """
-    read_settings = stack.settings_reader(settings)
+    read_settings = _stack.settings_reader(settings)
     current = read_settings()
     catalog = catalog or discover(current.kind_groups)
     monitoring = PeerMonitor(catalog, telemetry, clock, read_settings)
@@ -100,7 +99,7 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     new_delayer = partial(ReplyDelayer, clock.sleep, current.replicas)
     ports = Ports(cloud_port, kube_port, kube_port, Outputs(kube_port.secrets, cloud_port.download))
     by_plural = build_controllers(catalog, ports, _derive_from_settings(read_settings, engine_settings), new_delayer)
-    return stack.assemble_app(
+    return _stack.assemble_app(
         [by_plural], settings, kube=kube_port, clock=clock, telemetry=telemetry, access=front, peers=monitoring.peers
     )
 

@@ -9,9 +9,9 @@ from typing import ClassVar
 
 from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.phases import GROUP
-from hooks.settings import CommonSettings
-from hooks.settings.common import parsed_by
-from hooks.settings.parsing import count, duration, file, flag, one_of, path, rate, text, url
+from hooks.common.settings import CommonSettings
+from hooks.common.settings.base import parsed_by
+from hooks.common.settings.parsers import count, duration, file, flag, one_of, path, rate, text, url
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -14,12 +14,12 @@ from urllib.parse import quote, urlsplit
 from hooks.cli.serve import whole_number
 from hooks.cli.shared.kind_groups import add_kind_groups
 from hooks.cli.shared.operators import add_operator, import_operator_module
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import read_file
+from hooks.common.parsing.text import read_pem
 from hooks.manifests import composite_controllers, metacontroller_secrets
 from hooks.manifests.controllers import RESYNC_PERIOD, SecretLocation, WebhookAuth
-from hooks.manifests.text import render_manifest
-from hooks.reading.fault import InvalidFileError
-from hooks.reading.files import read_file
-from hooks.reading.text import read_pem
+from hooks.manifests.yaml_writer import render_manifest
 
 TOKEN_KEY = "token"  # noqa: S105 - the key's name
 

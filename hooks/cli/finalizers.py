@@ -20,14 +20,14 @@ from hooks.cli.shared.cluster import (
     path_name,
     with_cluster,
 )
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.text import list_first
+from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.engine.observe.ownership import is_owned_by, owner_id
 from hooks.component.model.names import API_VERSION, GROUP, NAME
 from hooks.component.names import PLURALS
-from hooks.contract.controller import finalizer_name
-from hooks.kube.wire import path_of
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Patched
-from hooks.meta.text import list_first
+from hooks.kube.transport import path_of
 
 _ADVICE = (
     "Without the operator, they would stay in Terminating when you delete them. "

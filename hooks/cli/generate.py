@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from hooks.aruba.manifests.files import OVERLAYS
 from hooks.cli.shared.operators import OPERATORS, import_operator_module
-from hooks.manifests.text import is_generated
+from hooks.manifests.yaml_writer import is_generated
 
 MANIFEST_PACKAGES = tuple(import_operator_module(operator, "manifests") for operator in OPERATORS)
 """Each package offers `generate_files()`, the text of its files by path, and `FOLDERS`, which contain no other files."""

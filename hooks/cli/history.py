@@ -7,10 +7,10 @@ from argparse import ArgumentParser, Namespace
 
 from hooks.cli.shared.arguments import add_scope, run_with_objects
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, find_component
-from hooks.cli.shared.objects import ObjectClient
+from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.revisions import current_revision, kept_revisions, require_history
-from hooks.meta.text import one_line
-from hooks.meta.times import format_time
+from hooks.common.text import one_line
+from hooks.common.times import format_time
 
 EXAMPLES = """
 %(prog)s shop

@@ -11,7 +11,7 @@ from types import MappingProxyType
 from hooks.cli.shared.installation import PACKAGE, data_root
 from hooks.cli.shared.kind_groups import add_kind_groups
 from hooks.cli.shared.operators import BOTH, OPERATORS
-from hooks.meta.text import list_first
+from hooks.common.text import list_first
 
 EXAMPLES = """
 %(prog)s --to operators      # all parts; then: helm install aruba operators/helm/aruba-cloud-operator ...

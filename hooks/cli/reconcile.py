@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from argparse import Namespace
 
-from hooks.cli.shared import asking
+from hooks.cli.shared import operator_requests
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import dig
-from hooks.cli.shared.hierarchy import ObjectView
-from hooks.cli.shared.objects import ObjectClient, is_reconciled
+from hooks.cli.shared.object_client import ObjectClient, is_reconciled
+from hooks.cli.shared.views import ObjectView
 
 EXAMPLES = """
 %(prog)s component/shop
 %(prog)s cloudserver/web1
 %(prog)s --all -n shop
 """
-add_arguments = asking.add_arguments
+add_arguments = operator_requests.add_arguments
 
 
 def run(args: Namespace) -> int:
@@ -23,12 +23,12 @@ def run(args: Namespace) -> int:
 
 
 async def request_reconcile(objects: ObjectClient, namespace: str, args: Namespace) -> int:
-    selected = await asking.select_objects(objects, namespace, args)
+    selected = await operator_requests.select_objects(objects, namespace, args)
     suspended = [obj.key for obj in selected if _is_suspended(obj)]
     for key in suspended:
         print(f"{key} is suspended, so it is skipped. Run: {key.command('resume')}")
     active = [obj for obj in selected if not _is_suspended(obj)]
-    await asking.patch_and_wait(objects, active, None if args.no_wait else is_reconciled)
+    await operator_requests.patch_and_wait(objects, active, None if args.no_wait else is_reconciled)
     return 1 if suspended else 0
 
 

@@ -14,7 +14,12 @@ from secrets import token_bytes
 import yaml
 
 from hooks.cli.shared.operators import check_installed
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
+from hooks.common.kube_types.objects import Raw
+from hooks.common.parsing.documents import read_objects
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import read_files
+from hooks.common.text import list_first
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model.faults import Fault
 from hooks.component.planning.offline import ClusterFacts, Preview, load_offline_component, read_manifests
@@ -22,11 +27,6 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first
-from hooks.reading.documents import read_objects
-from hooks.reading.fault import InvalidFileError
-from hooks.reading.files import read_files
 
 KUBE_VERSION = "v1.36.0"
 

@@ -6,17 +6,17 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
 
 from hooks.cli.shared.arguments import add_scope, add_timeout, run_with_objects
-from hooks.cli.shared.asking import FIELD_MANAGER
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, component_path, find_component
-from hooks.cli.shared.objects import CommandError, ObjectClient
+from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.shared.operator_requests import FIELD_MANAGER
 from hooks.cli.shared.revisions import current_revision, kept_revisions, require_history
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.text import one_line
+from hooks.common.times import format_precise
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Reason, Revision, State
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.text import one_line
-from hooks.meta.times import format_precise
 
 EXAMPLES = """
 %(prog)s shop                   # to the revision before the one in use

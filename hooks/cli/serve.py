@@ -13,9 +13,9 @@ from pathlib import Path
 import uvloop
 
 from hooks.cli.shared.operators import add_operator, check_installed, import_operator_module
-from hooks.clock import SystemClock
-from hooks.edge import CannotListen
-from hooks.settings import SettingsWatcher
+from hooks.common.clock import SystemClock
+from hooks.common.settings import SettingsWatcher
+from hooks.server import CannotListen
 
 COMPONENT_FLAGS = ("events-address", "default-service-account")
 """Settings that SAP's operator has as flags. Each flag acts like the environment variable of its setting."""

@@ -15,8 +15,8 @@ from pathlib import Path
 import uvicorn
 import uvloop
 
-from hooks.clock import SystemClock
-from hooks.simulator import ADMIN_PATH, Simulator, load_timings, token_path
+from hooks.common.clock import SystemClock
+from hooks.fakes.aruba_cloud import ADMIN_PATH, Simulator, load_timings, token_path
 
 _HOST = "127.0.0.1"
 _KEEP_ALIVE = 120  # seconds; longer than clients keep idle connections, so that none is closed when they reuse it

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from argparse import Namespace
 
-from hooks.cli.shared import asking
+from hooks.cli.shared import operator_requests
 from hooks.cli.shared.arguments import run_with_objects
-from hooks.cli.shared.hierarchy import ObjectView
-from hooks.cli.shared.objects import ObjectClient
+from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.shared.views import ObjectView
 
 EXAMPLES = """
 %(prog)s component/shop
 %(prog)s cloudserver/web1
 %(prog)s --all -n shop
 """
-add_arguments = asking.add_arguments
+add_arguments = operator_requests.add_arguments
 
 
 def run(args: Namespace) -> int:
@@ -22,8 +22,10 @@ def run(args: Namespace) -> int:
 
 
 async def suspend_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
-    selected = await asking.select_objects(objects, namespace, args)
-    return await asking.patch_and_wait(objects, selected, None if args.no_wait else _is_stopped, suspend=True)
+    selected = await operator_requests.select_objects(objects, namespace, args)
+    return await operator_requests.patch_and_wait(
+        objects, selected, None if args.no_wait else _is_stopped, suspend=True
+    )
 
 
 def _is_stopped(obj: ObjectView) -> bool:

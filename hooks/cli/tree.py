@@ -16,16 +16,16 @@ from hooks.cli.shared.arguments import (
     is_component_plugin,
     run_with_objects,
 )
-from hooks.cli.shared.choosing import find_named_objects, list_installed
-from hooks.cli.shared.forest import ObjectTree, TreeNode
-from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
+from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.formatting import shorten_message, terminal_width
 from hooks.cli.shared.inventory import inventory_of
-from hooks.cli.shared.objects import CommandError, ObjectClient
-from hooks.cli.shared.reader import CachedReader
-from hooks.cli.shared.text import shorten_message, terminal_width
+from hooks.cli.shared.lookup import find_named_objects, list_installed
+from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.shared.object_tree import ObjectTree, TreeNode
+from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first, one_line
 from hooks.component.model.resources import COMPONENT
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first, one_line
 
 EXAMPLES = """
 %(prog)s -A

@@ -7,41 +7,40 @@ from functools import partial
 
 from cachetools import LRUCache
 
-from hooks import stack
-from hooks.clock import Clock, Random
+from hooks.common.clock import Clock, Random
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.settings import SettingsWatcher
+from hooks.common.telemetry import Telemetry
 from hooks.component.clusters.remotes import Connect, RemoteClusterCache
 from hooks.component.clusters.target import ClusterResolver
 from hooks.component.controllers import build_controllers
-from hooks.component.controllers.cascade import CascadeDetector
 from hooks.component.controllers.dependencies import DependencyChecker
-from hooks.component.controllers.health import HealthChecker
-from hooks.component.controllers.history_store import HistoryStore
-from hooks.component.controllers.hook_store import HookStore
+from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.cascade import CascadeDetector
+from hooks.component.controllers.stores.helm_hooks import HookStore
+from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.engine.decide.dependencies import dependency_summary
 from hooks.component.model.names import GROUP, NAME, VERSION
+from hooks.component.monitoring.collectors import RemoteMonitor, RenderMonitor, sandbox_warning
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.dependent_events import DependentEventRecorder
 from hooks.component.monitoring.events import ComponentEventRecorder
-from hooks.component.monitoring.health import RemoteMonitor, RenderMonitor, sandbox_warning
-from hooks.component.monitoring.messages import MessageRedactor
+from hooks.component.monitoring.message_redactor import MessageRedactor
 from hooks.component.monitoring.notifications import FluxNotifier
 from hooks.component.monitoring.recorder import Recorder
-from hooks.component.monitoring.states import StateCollector
+from hooks.component.monitoring.state_metrics import StateCollector
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sandbox import landlock_version
 from hooks.component.settings import Settings
 from hooks.component.sources.resolve import SourceResolver
-from hooks.edge import OPEN_ACCESS, AccessPolicy, PeerHealth
-from hooks.http import AsyncClient
 from hooks.kube import KubeClient
 from hooks.kube.config import untrusted_client
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.settings import SettingsWatcher
-from hooks.telemetry import Telemetry
+from hooks.kube.dynamic import DynamicClient
+from hooks.server import OPEN_ACCESS, AccessPolicy, PeerHealth, _stack
 
 METRICS = "component"
 """Prefix of metric names."""
@@ -52,7 +51,7 @@ ABSENT_CACHE_SIZE = 20_000
 
 async def serve(settings: SettingsWatcher[Settings], args: Namespace) -> int:
     """Serves the webhooks until SIGTERM and returns the exit code."""
-    return await stack.serve(settings, args, assemble, user_agent=NAME, metrics=METRICS)
+    return await _stack.serve(settings, args, assemble, user_agent=NAME, metrics=METRICS)
 
 
 def worker_pool(settings: Settings) -> WorkerPool:
@@ -70,7 +69,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     front: AccessPolicy = OPEN_ACCESS,
     workers: WorkerPool | None = None,
     connect: Connect | None = None,
-) -> stack.OperatorApp:
+) -> _stack.OperatorApp:
     """Returns the operator. In tests, `workers` replaces the render processes, and `connect` other clusters."""
     peer, counters = PeerHealth(clock), Counters(telemetry.metrics)
 
@@ -81,7 +80,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
 
     port = KubeClient(kube, clock, GROUP, VERSION, NAME, observe, dependency_summary)
     objects = DynamicClient(kube, clock, NAME, observe)
-    current = stack.settings_reader(settings)
+    current = _stack.settings_reader(settings)
     sources = SourceResolver(
         objects,
         http,
@@ -136,7 +135,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
             LRUCache(ABSENT_CACHE_SIZE),
         )
     )
-    return stack.assemble_app(
+    return _stack.assemble_app(
         [controllers],
         settings,
         kube=port,

@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import ClassVar
 
+from hooks.common.settings import CommonSettings
+from hooks.common.settings.base import parsed_by
+from hooks.common.settings.parsers import count, flag, one_of, url
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.names import NAMESPACE
-from hooks.component.sources.web import ANY_URL, AllowedUrls, is_url
-from hooks.settings import CommonSettings
-from hooks.settings.common import parsed_by
-from hooks.settings.parsing import count, flag, one_of, url
+from hooks.component.sources.untrusted_http import ANY_URL, AllowedUrls, is_url
 
 
 def _parse_name(raw: str) -> str:

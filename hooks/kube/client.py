@@ -13,9 +13,16 @@ from typing import Any, TypeVar
 
 from cachetools import TTLCache
 
-from hooks.clock import Clock
-from hooks.http import AsyncClient, Response
-from hooks.kube.answers import (
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient, Response
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.secrets import SecretValue, secret_value_of
+from hooks.kube.coalescing import ReadCoalescer
+from hooks.kube.events import EventSender
+from hooks.kube.lists import KindLister, ListResult
+from hooks.kube.responses import (
     is_not_found,
     is_precondition_failed,
     json_body,
@@ -24,15 +31,8 @@ from hooks.kube.answers import (
     to_patched,
     to_stale,
 )
-from hooks.kube.events import EventSender
-from hooks.kube.lists import KindLister, ListResult
 from hooks.kube.secrets import SecretClient
-from hooks.kube.shared import ReadCoalescer
-from hooks.kube.wire import JSON_PATCH, MERGE_PATCH, KubeTransport, Observe, path_of
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.meta.secrets import SecretValue, secret_value_of
+from hooks.kube.transport import JSON_PATCH, MERGE_PATCH, KubeTransport, Observe, path_of
 
 NAMESPACE_TTL = 30.0
 """Seconds for which the client remembers a Namespace."""

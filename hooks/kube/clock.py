@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
 from functools import lru_cache
 
-from hooks.clock import Clock
+from hooks.common.clock import Clock
 
 TOLERANCE = timedelta(seconds=1)
 """Smaller differences come from network and scheduling, and do not change the correction."""

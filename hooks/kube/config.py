@@ -8,11 +8,11 @@ import tempfile
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
-from hooks.http import AsyncClient, Limits, Request, Timeout
+from hooks.common.http import AsyncClient, Limits, Request, Timeout
+from hooks.common.http.clients import ApiServerClient
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.text import read_token
 from hooks.kube.kubeconfig import KubeconfigError, RestConfig, read_kubeconfig
-from hooks.reading.fault import InvalidFileError
-from hooks.reading.text import read_token
-from hooks.transport.clients import ApiServerClient
 
 __all__ = ["SERVICE_ACCOUNT_DIR", "KubeconfigError", "client_for", "connect", "untrusted_client"]
 

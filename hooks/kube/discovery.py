@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from hooks.kube.answers import json_body, to_failure
-from hooks.kube.wire import KubeTransport
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import ApiResource, ApiResources
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube.responses import json_body, to_failure
+from hooks.kube.transport import KubeTransport
 
 ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 ROOTS = ("/api", "/apis")

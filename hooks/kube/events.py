@@ -12,13 +12,13 @@ from typing import Any, NamedTuple
 
 from cachetools import TTLCache
 
-from hooks.http import Response
-from hooks.kube.answers import event_text, json_body
-from hooks.kube.outbox import SendQueue
-from hooks.kube.wire import MERGE_PATCH, KubeTransport, path_of
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.times import format_time
+from hooks.common.deadline import Deadline
+from hooks.common.http import Response
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import format_time
+from hooks.kube.responses import event_text, json_body
+from hooks.kube.send_queue import SendQueue
+from hooks.kube.transport import MERGE_PATCH, KubeTransport, path_of
 
 CORE_API = "/api/v1"
 QUEUE_LENGTH = 1000

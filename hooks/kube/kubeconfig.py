@@ -13,11 +13,11 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from hooks.http import URL, InvalidURL
-from hooks.reading.documents import read_map
-from hooks.reading.fault import InvalidFileError
-from hooks.reading.files import read_file
-from hooks.reading.text import normalize_text, read_pem, strip_invisible
+from hooks.common.http import URL, InvalidURL
+from hooks.common.parsing.documents import read_map
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import read_file
+from hooks.common.parsing.text import normalize_text, read_pem, strip_invisible
 
 FILE_FIELDS = ("tokenFile", "certificate-authority", "client-certificate", "client-key")
 _MAX_NODES = 2000

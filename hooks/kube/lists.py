@@ -14,17 +14,17 @@ import msgspec
 from cachetools import TTLCache
 from msgspec.json import Decoder
 
-from hooks.clock import Clock
-from hooks.http import Response
-from hooks.kube.answers import SLIM_DECODER, json_body, to_failure
-from hooks.kube.shared import ReadCoalescer
-from hooks.kube.wire import KubeTransport
-from hooks.meta.deadline import Deadline
-from hooks.meta.labels import selector_matches
-from hooks.meta.nesting import parse_any_depth
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.transport.pool import MemoryAllowance
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http import Response
+from hooks.common.http.pool import MemoryAllowance
+from hooks.common.json_depth import parse_any_depth
+from hooks.common.kube_types.labels import selector_matches
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube.coalescing import ReadCoalescer
+from hooks.kube.responses import SLIM_DECODER, json_body, to_failure
+from hooks.kube.transport import KubeTransport
 
 PAGE = 100
 MAX_PAGE_BYTES = 3 * 2**20

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.kube.answers import is_not_found, is_precondition_failed, json_body, to_failure, to_object, to_stale
-from hooks.kube.wire import JSON, MERGE_PATCH, KubeTransport, path_of
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.kube.responses import is_not_found, is_precondition_failed, json_body, to_failure, to_object, to_stale
+from hooks.kube.transport import JSON, MERGE_PATCH, KubeTransport, path_of
 
 
 class SecretClient:

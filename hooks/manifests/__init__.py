@@ -7,7 +7,7 @@ from hooks.manifests.controllers import CUSTOMIZE_TIMEOUT, RESYNC_PERIOD, WEBHOO
 from hooks.manifests.crd import custom_resource_definition
 from hooks.manifests.names import OperatorNames
 from hooks.manifests.rbac import metacontroller_rbac, metacontroller_secrets, webhooks_rbac
-from hooks.manifests.served import ServedKind
+from hooks.manifests.served_kind import ServedKind
 
 __all__ = [
     "CUSTOMIZE_TIMEOUT",

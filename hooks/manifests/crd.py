@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from hooks.manifests.schema import VALIDATIONS, Schema
-from hooks.manifests.served import ServedKind
+from hooks.manifests.served_kind import ServedKind
 
 
 def custom_resource_definition(group: str, version: str, kind: ServedKind) -> dict[str, Any]:

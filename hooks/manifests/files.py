@@ -6,12 +6,12 @@ from collections.abc import Mapping, Sequence
 from posixpath import relpath
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.objects import Raw
 from hooks.manifests.controllers import composite_controllers
 from hooks.manifests.crd import custom_resource_definition
 from hooks.manifests.names import OperatorNames
-from hooks.manifests.served import ServedKind
-from hooks.manifests.text import render_manifest
-from hooks.meta.objects import Raw
+from hooks.manifests.served_kind import ServedKind
+from hooks.manifests.yaml_writer import render_manifest
 
 
 class OutputFolders(NamedTuple):

@@ -6,10 +6,10 @@ and only that of a subchart can be switched off.
 
 from __future__ import annotations
 
-from hooks.manifests.chart import ChartValue
-from hooks.manifests.text import banner, render_manifest
-from hooks.manifests.values import BOOLEAN, NAME, STRING
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
+from hooks.manifests.chart_values import BOOLEAN, NAME, STRING
+from hooks.manifests.chart_values_files import ChartValue
+from hooks.manifests.yaml_writer import banner, render_manifest
 
 VERSION = "4.17.2"
 _GROUP = "metacontroller.k8s.io"

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from hooks.manifests.schema import INT_OR_STRING, Schema
-from hooks.manifests.served import ServedKind
-from hooks.manifests.text import to_yaml
+from hooks.manifests.served_kind import ServedKind
+from hooks.manifests.yaml_writer import to_yaml
 
 _LIMITS = {
     "pattern": "matches `{}`",

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from hooks.common.kube_types.objects import Raw
 from hooks.manifests.names import OperatorNames
-from hooks.meta.objects import Raw
 
 _RBAC = "rbac.authorization.k8s.io"
 _READ = ["get", "list", "watch"]

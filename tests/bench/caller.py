@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import NamedTuple
 
-from hooks.http import AsyncBaseTransport, ReadError, Request, Response
+from hooks.common.http import AsyncBaseTransport, ReadError, Request, Response
 from tests.support.manifests import vpc
 
 HOST = "127.0.0.1"

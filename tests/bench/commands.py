@@ -20,11 +20,11 @@ from starlette.types import Receive, Scope, Send
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.clock import SystemClock, seeded_random
+from hooks.cli.local.stack import serve_app
+from hooks.common.clock import SystemClock, seeded_random
+from hooks.common.http import AsyncClient
 from hooks.component.manifests.kinds import crds as component_crds
-from hooks.http import AsyncClient
-from hooks.local.kubernetes import KubernetesApi, kubeconfig
-from hooks.stack.local import serve_app
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.bench.figures import Figure, Object
 from tests.bench.process import cpu_seconds, peak_memory
 from tests.bench.rig import Rig, running_rig

@@ -16,13 +16,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-from hooks.clock import SystemClock, seeded_random
+from hooks.cli.local.stack import serve_app
+from hooks.common.clock import SystemClock, seeded_random
+from hooks.common.http import AsyncClient
 from hooks.component.manifests import crds, names
-from hooks.http import AsyncClient
-from hooks.local.kubernetes import KubernetesApi, kubeconfig
-from hooks.local.metacontroller import Metacontroller
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
+from hooks.fakes.metacontroller import Metacontroller
 from hooks.manifests import composite_controllers
-from hooks.stack.local import serve_app
 from tests.bench.figures import Figure
 from tests.process.serve.process import Serve
 from tests.support.component.user import User

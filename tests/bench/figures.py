@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any, NamedTuple
 
-from hooks.simulator import token_path
+from hooks.fakes.aruba_cloud import token_path
 
 Object = dict[str, Any]
 ACTIONS = "attachDetachDataVolumes"

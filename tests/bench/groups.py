@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 
-from hooks.clock import seeded_random
-from hooks.http import Request, Response
-from hooks.simulator import REALISTIC
+from hooks.common.clock import seeded_random
+from hooks.common.http import Request, Response
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.bench.figures import Figure
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled

@@ -17,13 +17,13 @@ from urllib.parse import urlsplit
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.clock import SystemClock, seeded_random
-from hooks.http import AsyncClient
-from hooks.local.kubernetes import KubernetesApi, kubeconfig
-from hooks.local.metacontroller import Metacontroller
+from hooks.cli.local.stack import serve_app
+from hooks.common.clock import SystemClock, seeded_random
+from hooks.common.http import AsyncClient
+from hooks.fakes.aruba_cloud import FAST, Simulator
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
+from hooks.fakes.metacontroller import Metacontroller
 from hooks.manifests import composite_controllers
-from hooks.simulator import FAST, Simulator
-from hooks.stack.local import serve_app
 from tests.bench.figures import Figure
 from tests.process.serve.process import Serve
 from tests.support import kinds

@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Iterator
 
 from hooks.aruba.settings import Settings
-from hooks.clock import seeded_random
-from hooks.simulator import REALISTIC
+from hooks.common.clock import seeded_random
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.bench.figures import Figure, collection, limited, purposes
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all

@@ -10,7 +10,7 @@ from typing import TypeVar
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.phases import API_VERSION
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.bench.figures import Object
 from tests.support.checks import settled
 from tests.support.manifests import name_of

@@ -12,14 +12,14 @@ from typing import Self
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
-from hooks.clock import SystemClock, seeded_random
-from hooks.http import AsyncClient
-from hooks.local.kubernetes import KubernetesApi, kubeconfig
-from hooks.local.lean_client import LeanClient
-from hooks.local.metacontroller import Metacontroller
+from hooks.cli.local.stack import serve_app
+from hooks.common.clock import SystemClock, seeded_random
+from hooks.common.http import AsyncClient
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
+from hooks.fakes.lean_client import LeanClient
+from hooks.fakes.metacontroller import Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
-from hooks.stack.local import serve_app
 from tests.bench.caller import HOST, TOKEN, Caller
 from tests.bench.figures import Figure
 from tests.bench.process import Process, cpu_seconds, running

@@ -6,7 +6,7 @@ import asyncio
 
 from hooks.aruba.settings import Settings
 from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.bench.figures import Figure, limited
 from tests.support import shortest_time
 from tests.support.checks import twins

@@ -12,7 +12,7 @@ from uuid import UUID
 
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.settings import Settings
-from hooks.local.metacontroller.rate import TokenBucket
+from hooks.fakes.metacontroller.token_bucket import TokenBucket
 from tests.bench.caller import Caller
 from tests.bench.families import PROJECTS, copied, founded, members, missing
 from tests.bench.figures import Figure, Object, limited

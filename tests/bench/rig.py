@@ -13,10 +13,10 @@ from typing import NamedTuple
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
-from hooks.clock import SystemClock
-from hooks.local.metacontroller.rate import TokenBucket
-from hooks.simulator import FAST, Simulator
-from hooks.stack.local import serve_app
+from hooks.cli.local.stack import serve_app
+from hooks.common.clock import SystemClock
+from hooks.fakes.aruba_cloud import FAST, Simulator
+from hooks.fakes.metacontroller.token_bucket import TokenBucket
 from tests.bench.caller import TOKEN, probing_customize
 from tests.bench.figures import Figure
 from tests.bench.objects import Objects

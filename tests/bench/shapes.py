@@ -11,7 +11,7 @@ from typing import NamedTuple
 from uuid import NAMESPACE_URL, uuid5
 
 from hooks.aruba.model.annotations import owner_tag, user_label
-from hooks.simulator.resource import Resource, link
+from hooks.fakes.aruba_cloud.resource import Resource, link
 from tests.bench.families import copied
 from tests.bench.figures import Object
 from tests.bench.objects import for_each

@@ -9,12 +9,12 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from hooks.clock import seeded_random
-from hooks.http import Request, Response
-from hooks.local.kubernetes import KubernetesApi, kubeconfig
-from hooks.local.kubernetes.http.access import action_of
-from hooks.local.kubernetes.http.address import parse_path
-from hooks.local.lean_client import LeanClient
+from hooks.common.clock import seeded_random
+from hooks.common.http import Request, Response
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
+from hooks.fakes.kubernetes.http.access import action_of
+from hooks.fakes.kubernetes.http.paths import parse_path
+from hooks.fakes.lean_client import LeanClient
 from tests.support.component import scenarios_access as scenarios
 from tests.support.component.running import BEHIND, running_components
 from tests.support.component.scenarios_access import Audited, Scene

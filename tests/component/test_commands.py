@@ -9,8 +9,8 @@ import pytest
 import yaml
 
 from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.page import run_in_background
-from hooks.cli.shared.objects import CommandError
+from hooks.cli.dashboard.server import run_in_background
+from hooks.cli.shared.object_client import CommandError
 from tests.component.test_environment import both
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.component.test_rollback import rolled_back, text_of, version, with_versions

@@ -8,14 +8,14 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.component.controllers.health import TOO_COSTLY, HealthChecker
-from hooks.component.engine.decide.ignored import with_live_values
+from hooks.common.deadline import Deadline
+from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
+from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import DRIFT, NAME
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.render.process import RenderResult
-from hooks.meta.deadline import Deadline
 from tests.support.component.app import GROUP, manifest, widget
 from tests.support.component.plans import plan
 from tests.support.component.running import running_components, running_user

@@ -8,7 +8,7 @@ from secrets import token_hex
 
 import pytest
 
-from hooks.component.controllers import hook_store
+from hooks.component.controllers.stores import helm_hooks
 from hooks.component.model.names import API_VERSION
 from tests.support.artifacts import Artifacts, pack
 from tests.support.component.app import AppUser, manifest
@@ -88,7 +88,7 @@ async def test_only_the_stored_manifests_run(damage: str) -> None:
         await user.deploy_files(FILES)
         await user.until_ready()
         ((name, (key,)),) = ((secret["metadata"]["name"], secret["data"]) for secret in await secrets(user))
-        forged = b64encode(hook_store.pack_hooks([])).decode()
+        forged = b64encode(helm_hooks.pack_hooks([])).decode()
         await (
             user.delete("Secret", name) if damage == "deleted" else user.patch("Secret", name, {"data": {key: forged}})
         )
@@ -133,7 +133,7 @@ async def test_they_do_not_hold_up_the_deletion_of_their_namespace() -> None:
 
 
 async def test_hooks_that_are_too_large_to_store_are_refused_first(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(hook_store, "MOST", 2048)
+    monkeypatch.setattr(helm_hooks, "MOST", 2048)
     large = helm(config_map("large", text=token_hex(4096)), hook="pre-delete")
     async with counted() as (user, _):
         await user.deploy_files(chart(a=config_map("a"), large=large))

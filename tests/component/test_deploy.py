@@ -8,10 +8,10 @@ from datetime import timedelta
 import pytest
 from starlette.responses import JSONResponse
 
+from hooks.cli.deploy.apply import DeployError, apply_bundle
 from hooks.cli.deploy.bundle import PackedFiles, build_bundle
-from hooks.cli.deploy.sending import DeployError, apply_bundle
 from hooks.cli.deploy.verdict import default_timeout, has_failed
-from hooks.cli.deploy.waves import wait_for_component
+from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.shared.cluster import ApiClient
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.cluster import KUBE

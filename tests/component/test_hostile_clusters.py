@@ -12,15 +12,15 @@ import trustme
 from cryptography.hazmat.primitives import serialization as keys
 from starlette.responses import JSONResponse
 
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
+from hooks.common.deadline import Deadline
+from hooks.common.http.pool import MAX_HEADERS
 from hooks.component.clusters.remotes import MAX_KUBECONFIGS, RemoteCluster, RemoteClusterCache
 from hooks.component.model.resources import NAMESPACES
+from hooks.fakes.lean_client import LeanClient
 from hooks.kube.config import untrusted_client
 from hooks.kube.events import EventContent, build_event
 from hooks.kube.kubeconfig import KubeconfigError, RestConfig, parse_untrusted
-from hooks.local.lean_client import LeanClient
-from hooks.meta.deadline import Deadline
-from hooks.transport.pool import MAX_HEADERS
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.user import blueprint, component, config_map, secret

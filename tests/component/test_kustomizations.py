@@ -10,7 +10,7 @@ import pytest
 
 from hooks.component.render.helm.functions import template_functions
 from hooks.component.render.job import RenderContext
-from hooks.local.kubernetes import kubeconfig
+from hooks.fakes.kubernetes import kubeconfig
 from tests.support.component.app import deployment
 from tests.support.component.running import running_components, running_user
 from tests.support.component.scenarios_rendering import lookups, until_text

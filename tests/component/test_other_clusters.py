@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from hooks.clock import seeded_random
+from hooks.common.clock import seeded_random
 from hooks.component.clusters.remotes import IDLE_SECONDS, MAX_KUBECONFIGS, RemoteClusterCache
 from hooks.component.model.names import CLUSTER
-from hooks.local.kubernetes import KubernetesApi
-from hooks.local.lean_client import LeanClient
+from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.lean_client import LeanClient
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.user import User, blueprint, component, config_map, secret
 from tests.support.loopback import Loopback

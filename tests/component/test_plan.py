@@ -9,8 +9,8 @@ from base64 import b64encode
 import pytest
 import yaml
 
+from hooks.common.http import Response
 from hooks.component.planning.ports import NoPlanError, PlannedKube
-from hooks.http import Response
 from tests.component.test_changeover import observed
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.support.component.app import deployment, job

@@ -9,8 +9,8 @@ import pytest
 from starlette.responses import Response
 
 from hooks.component.controllers.dependencies import DELETION_LISTING_TTL
+from hooks.component.engine.decide.pruning import SETTLE_TIME
 from hooks.component.engine.decide.records import mark_unneeded
-from hooks.component.engine.decide.removal import SETTLE_TIME
 from hooks.component.engine.observe.live import MAX_LISTS_BY_NAME, read_live_objects
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.model.names import OWNER_ID

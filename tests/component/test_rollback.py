@@ -14,9 +14,9 @@ from starlette.responses import JSONResponse
 
 from hooks.cli import history, rollback
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.objects import CommandError
-from hooks.component.controllers import history_store
-from hooks.component.controllers.history_store import SECRET_TYPE
+from hooks.cli.shared.object_client import CommandError
+from hooks.component.controllers.stores import revisions
+from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK
 from tests.component.test_delete_hooks import secrets
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
@@ -297,7 +297,7 @@ async def test_what_a_lookup_changes_within_a_revision_is_stored() -> None:
 
 
 async def test_no_rollback_goes_past_a_revision_that_is_too_large(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(history_store, "MOST", 2000)
+    monkeypatch.setattr(revisions, "MOST", 2000)
     async with running_user() as user:
         await with_versions(user, 1)
         await user.provide(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.component.controllers import component as passes
-from hooks.component.model.hiding import Redactor
+from hooks.component.controllers import reconcile as passes
+from hooks.component.model.redaction import Redactor
 from hooks.component.render.pool import WorkerPool
 from tests.component.test_other_clusters import REMOTE, kubeconfig
 from tests.support.component import scenarios_secrets as scenarios

@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from hooks.simulator import FAST, Timings
-from hooks.simulator.transitions import AfterSeconds
+from hooks.fakes.aruba_cloud import FAST, Timings
+from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.behaviour.delete.test_still_needed import first_has_it
 from tests.docs.situation import Play, Situation, Subject
 from tests.docs.situations_creating import ACCOUNT, BAD, BUSY, NEVER, SOON, UNREADY

@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from hooks.aruba.model.published import PUBLISHED
-from hooks.simulator.compute.flavors import FLAVORS
-from hooks.simulator.storage.volume import IMAGES
-from hooks.simulator.validation import ZONES
+from hooks.fakes.aruba_cloud.compute.flavors import FLAVORS
+from hooks.fakes.aruba_cloud.storage.volume import IMAGES
+from hooks.fakes.aruba_cloud.validation import ZONES
 from tests.fakes.contract.oracle import load
 
 PAGE = Path(__file__).parents[2] / "docs" / "reference" / "catalog.md"

@@ -12,7 +12,7 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.e2e.waiting import PATIENCE, until
 
 FLAGS = (

@@ -13,11 +13,11 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
 
-from hooks.clock import SystemClock
-from hooks.edge import Server
-from hooks.http import AsyncClient
-from hooks.local.metacontroller import Metacontroller
+from hooks.common.clock import SystemClock
+from hooks.common.http import AsyncClient
+from hooks.fakes.metacontroller import Metacontroller
 from hooks.manifests import OperatorNames
+from hooks.server import Server
 from tests.e2e.controlplane.cluster import Cluster, apply, documents
 from tests.e2e.waiting import until
 

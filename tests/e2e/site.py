@@ -16,10 +16,10 @@ from typing import Any
 
 import yaml
 
-from hooks.clock import SystemClock
-from hooks.edge import Server
-from hooks.http import AsyncClient
-from hooks.simulator import ADMIN_PATH, FAST, Simulator
+from hooks.common.clock import SystemClock
+from hooks.common.http import AsyncClient
+from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator
+from hooks.server import Server
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.machine.node import Node, running
 from tests.e2e.programs import binary

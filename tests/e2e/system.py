@@ -8,19 +8,19 @@ from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 
-from hooks import stack
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
-from hooks.clock import SystemClock, system_random
-from hooks.http import AsyncClient
+from hooks.common.clock import SystemClock, system_random
+from hooks.common.http import AsyncClient
+from hooks.common.telemetry import Telemetry
+from hooks.common.telemetry.log import create_logger
+from hooks.common.telemetry.metrics import Metrics
+from hooks.fakes.aruba_cloud import FAST, Simulator
 from hooks.manifests import composite_controllers, metacontroller_rbac, webhooks_rbac
-from hooks.simulator import FAST, Simulator
-from hooks.telemetry import Telemetry
-from hooks.telemetry.log import create_logger
-from hooks.telemetry.metrics import Metrics
+from hooks.server import _stack
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import install_operator, metacontroller, serving
 from tests.e2e.passes import Passes
@@ -76,7 +76,7 @@ async def _hooks(opened: AsyncExitStack, system: RealSystem) -> str:
     operator = assemble(
         settings,
         kube=await opened.enter_async_context(system.cluster.client(account)),
-        http=await opened.enter_async_context(stack.outbound_client()),
+        http=await opened.enter_async_context(_stack.outbound_client()),
         clock=system.clock,
         chance=system_random(),
         catalog=discover(),

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.http import AsyncClient, Response
+from hooks.common.http import AsyncClient, Response
 from tests.e2e.controlplane.cluster import Cluster, apply
 from tests.e2e.installed import PATHS as KNOWN
 from tests.e2e.system import install

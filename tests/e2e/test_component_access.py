@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 from tests.e2e.components import real_components, real_scene
 from tests.e2e.controlplane.cluster import Cluster
 from tests.process.local.conftest import Newcomer

@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 from hooks.component.manifests import crds
 from hooks.component.model.names import NAME
 from tests.e2e.pages import walk

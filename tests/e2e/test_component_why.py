@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.kube.wire import MERGE_PATCH
+from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster
 from tests.support.component import pod_states as states

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.system import install
 from tests.support.conditional_patch import check_conditional_patch

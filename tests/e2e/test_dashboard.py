@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.e2e.browser import chromium
 from tests.process.local.conftest import Newcomer, checkout, newcomer
 from tests.support.pages import steps

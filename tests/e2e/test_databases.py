@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from hooks.aruba.model.marks import CONNECTION
-from hooks.simulator import ADMIN_PATH
+from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.e2e.pages import nothing, walk
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import BUNDLED, FIRST_PART

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.kubelet import EXIT_CODE, READY_AFTER, kubelet
 from tests.e2e.waiting import until

@@ -13,8 +13,8 @@ from hooks.aruba.manifests.samples import stack_samples
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.marks import USER_DATA
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient, Response
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient, Response
 from tests.behaviour.operations.test_jobs import ACCEPTED, REFUSED
 from tests.e2e.controlplane.cluster import Cluster, apply
 from tests.e2e.system import ACCOUNT, NAMESPACE, install, real_system

@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 
 from hooks.cli.demo import platform
+from hooks.cli.demo.harness import Kubectl, fetch_statistics, run_local_stack, stop_process
 from hooks.cli.demo.view import WAIT_TIMEOUT
-from hooks.cli.demo.world import Kubectl, fetch_statistics, run_local_stack, stop_process
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.kubelet import kubelet
 from tests.e2e.installed import BINARY, DEFINITIONS, FLAGS

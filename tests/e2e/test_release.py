@@ -20,8 +20,8 @@ from starlette.routing import Route
 
 from hooks import __version__
 from hooks.__main__ import COMMANDS
-from hooks.edge import Server
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
+from hooks.server import Server
 from tests.e2e.debian import BASE, engine
 from tests.e2e.programs import binary
 from tests.e2e.waiting import PATIENCE

@@ -16,6 +16,8 @@ from typing import Any
 
 import pytest
 
+from hooks.common.parsing import parser as of_commands
+from hooks.common.parsing.documents import read_values
 from hooks.component.archive import unpack
 from hooks.component.render import parser as of_worker
 from hooks.component.render.documents import read_objects
@@ -23,8 +25,6 @@ from hooks.component.render.helm.charts import chart_files, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import RenderContext
 from hooks.component.render.sandbox import kubectl_path
-from hooks.reading import parser as of_commands
-from hooks.reading.documents import read_values
 from tests.e2e.programs import binary
 from tests.e2e.rendering.charts import CHARTS, hook
 from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, Operator, compare, started

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
+from hooks.cli.demo.harness import Kubectl, fetch_statistics, run_local_stack
 from hooks.cli.demo.view import WAIT_TIMEOUT
-from hooks.cli.demo.world import Kubectl, fetch_statistics, run_local_stack
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import BINARY, DEFINITIONS
 from tests.e2e.test_platform import home, real_metacontroller  # noqa: F401 - `home` is a fixture

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.http import AsyncClient, HTTPError
+from hooks.common.http import AsyncClient, HTTPError
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import newcomer
 from tests.support.manifests import make

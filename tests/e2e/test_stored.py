@@ -14,8 +14,8 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient
 from tests.e2e.controlplane.cluster import Cluster, apply
 from tests.e2e.installed import PATHS
 from tests.e2e.rest import at_rest, key

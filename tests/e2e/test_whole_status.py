@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from hooks.http import AsyncClient, Response
+from hooks.common.http import AsyncClient, Response
 from tests.e2e.controlplane.cluster import Cluster, apply
 from tests.e2e.installed import PATHS
 from tests.e2e.waiting import until

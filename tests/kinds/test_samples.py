@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.simulator import FAST, REALISTIC
+from hooks.fakes.aruba_cloud import FAST, REALISTIC
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, ended, order
 from tests.support.checks import no_refusals

@@ -10,7 +10,7 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.samples import stack_samples
 from hooks.cli import generate
-from hooks.manifests.text import is_generated
+from hooks.manifests.yaml_writer import is_generated
 from tests.manifests.commands import checkout, run
 from tests.support import kinds
 

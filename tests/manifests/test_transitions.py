@@ -9,7 +9,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import samples
-from hooks.aruba.manifests.rules import Mutability, mutability_of
+from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
 from tests.kinds.data import data
 from tests.manifests import objects
 from tests.manifests.objects import part, schema_of

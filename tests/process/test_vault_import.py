@@ -6,7 +6,7 @@ import sys
 PROGRAM = """
 import sys
 from hooks.aruba.operator import Settings, sources
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 
 for enabled in (False, True):
     sources(lambda: Settings(vault_enabled=enabled), SystemClock())

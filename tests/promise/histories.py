@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support.history import History, recording
 from tests.support.manifests import make, project, ref, vpc
 from tests.support.stacks import stack_of

@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-from hooks.simulator import load_timings
+from hooks.fakes.aruba_cloud import load_timings
 from tests.promise.histories import has_phase
 from tests.promise.test_conditions import calls_of
 from tests.promise.test_ownership import OWNERS

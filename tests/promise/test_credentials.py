@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from hooks.aruba.settings import Settings
-from hooks.simulator import token_path
+from hooks.fakes.aruba_cloud import token_path
 from tests.promise.histories import has_phase
 from tests.support.history import History, first
 from tests.support.manifests import name_of, project, ref, vpc

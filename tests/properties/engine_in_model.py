@@ -35,10 +35,10 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
-from hooks.contract.requests import Parent, SyncCall
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import ObjectMeta
-from hooks.meta.times import format_time
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.times import format_time
+from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.properties import create_protocol as model
 from tests.properties.create_protocol import (
     INTENT,

@@ -21,11 +21,11 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
-from hooks.aruba.planning.objects import ShadowObjects
-from hooks.contract.replies import FinalizeReply, RetryLater
-from hooks.contract.requests import Parent, SyncCall
-from hooks.meta.deadline import Deadline
-from hooks.meta.times import format_time
+from hooks.aruba.planning.shadow_cluster import ShadowObjects
+from hooks.common.deadline import Deadline
+from hooks.common.times import format_time
+from hooks.common.webhook_api.replies import FinalizeReply, RetryLater
+from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.support.manifests import make, ref
 
 START = datetime(2026, 1, 1, tzinfo=UTC)

@@ -8,7 +8,8 @@ from datetime import timedelta
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from hooks.component.engine.decide.removal import SETTLE_TIME
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.pruning import SETTLE_TIME
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import has_owner, is_owned_by, owner_id
@@ -16,7 +17,6 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import NAME
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Item, Key, Phase
-from hooks.meta.objects import Raw
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import config_map, crd, manifest, read, stored, widget, written
 

@@ -10,7 +10,7 @@ import pytest
 from hooks.aruba.engine.decide.step import Replacement, Situation, Step, decide
 from hooks.aruba.engine.observe import resource
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.resource_owner import Ownership
+from hooks.aruba.engine.observe.ownership import Ownership
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.model.annotations import CreateMark

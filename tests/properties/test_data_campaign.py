@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.aruba.engine.decide.destruction import GUARDS
+from hooks.aruba.engine.decide.deletion_guards import GUARDS
 from tests.properties.campaign.run import run
 from tests.properties.data_campaign.plan import EPISODES, IN_CI, plan_of
 from tests.properties.data_campaign.planted import WITNESSES, without

@@ -6,7 +6,7 @@ from collections import Counter
 
 import pytest
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.support import kinds
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map

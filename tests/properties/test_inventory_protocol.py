@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide import removal
+from hooks.component.engine.decide import pruning
 from hooks.component.engine.decide import waves as engine
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.model.status import Item
@@ -53,6 +53,6 @@ def test_objects_must_be_recorded_before_they_are_created(monkeypatch: pytest.Mo
 def test_records_must_outlive_the_last_write_of_an_abandoned_pass(
     seconds: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert (LATEST + 1) * SECOND == removal.SETTLE_TIME
-    monkeypatch.setattr(removal, "SETTLED", seconds * SECOND)
+    assert (LATEST + 1) * SECOND == pruning.SETTLE_TIME
+    monkeypatch.setattr(pruning, "SETTLED", seconds * SECOND)
     assert search(Rules()).fault is not None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks.aruba.engine.act import adopt, create, delete
-from hooks.aruba.engine.observe import names, resource_owner
+from hooks.aruba.engine.observe import name_checks, ownership
 from hooks.aruba.model.by_name import ByName
 from tests.properties.name_protocol import Scene, search
 
@@ -43,11 +43,11 @@ def always_own(ctx, live):
 RULES = {
     "the path is part of the ID": (TWO_SERVICES, [(ByName, "live", without("path"))]),
     "the date is part of the ID": (DATABASE, [(ByName, "live", without("date"))]),
-    "the older object goes first": (RIVALS, [(names, "_goes_first", lambda *_: False)]),
+    "the older object goes first": (RIVALS, [(name_checks, "_goes_first", lambda *_: False)]),
     "the name is free just before the fence": (USER, [(create, "name_taken", nothing)]),
     "the resource is the same just before the DELETE": (DATABASE, [(delete, "still_the_same", nothing)]),
     "data that is found stays": (DATABASE, [(adopt, "own_tag", always_own)]),
-    "only the time of the request counts": (USER, [(resource_owner, "_made_during_attempt", lambda *_: True)]),
+    "only the time of the request counts": (USER, [(ownership, "_made_during_attempt", lambda *_: True)]),
 }
 
 

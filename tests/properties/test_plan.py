@@ -20,15 +20,15 @@ from hooks.aruba.manifests.samples import stack_samples
 from hooks.aruba.model.published import unpublished
 from hooks.aruba.operator import engine_settings
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowCloud, simulate
-from hooks.aruba.planning.play import ShadowClock
+from hooks.aruba.planning.simulation import ShadowClock
 from hooks.aruba.settings import Settings
 from hooks.cli.plan import copy_objects
 from hooks.cli.plan.aruba import build_report
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import ApiClient
-from hooks.clock import Random, seeded_random
-from hooks.http import AsyncClient
-from hooks.meta.times import format_time
+from hooks.common.clock import Random, seeded_random
+from hooks.common.http import AsyncClient
+from hooks.common.times import format_time
 from tests.kinds.data.kaas import JOBS, MAIN
 from tests.support import kinds
 from tests.support.adoption import key, orphaned_resources, with_resource_id

@@ -13,8 +13,8 @@ from hypothesis import strategies as st
 
 from hooks.aruba.engine.read import tenancy
 from hooks.aruba.model import annotations
-from hooks.clock import Random, seeded_random
-from hooks.meta.times import MAX_DURATION, format_time, parse_duration, parse_time
+from hooks.common.clock import Random, seeded_random
+from hooks.common.times import MAX_DURATION, format_time, parse_duration, parse_time
 from tests.support import kinds
 from tests.support.running_system import running_system
 from tests.support.system import System

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tools.release import known, offline
+from tools.release import offline, vulnerabilities
 from tools.release.audit import SCANNED_LISTS, audit
 from tools.release.installed import InstalledPackage, find_installed, to_spdx
 from tools.release.pins import IMAGE_ENVIRONMENT
@@ -261,7 +261,9 @@ def test_the_real_pip_audit_uses_the_configured_service():
     threading.Thread(target=server.serve_forever, daemon=True).start()
     try:
         environ = {"AUDIT_OSV_URL": f"http://127.0.0.1:{server.server_address[1]}/v1/query"}
-        found = known.scan(["h11"], [ROOT / "requirements" / "runtime.txt"], environ, known.run_command)
+        found = vulnerabilities.scan(
+            ["h11"], [ROOT / "requirements" / "runtime.txt"], environ, vulnerabilities.run_command
+        )
     finally:
         server.shutdown()
         server.server_close()

@@ -11,7 +11,7 @@ import pytest
 from cyclonedx.schema import SchemaVersion
 from cyclonedx.validation.json import JsonStrictValidator
 
-from tools.release import bom
+from tools.release import sbom
 from tools.release.installed import BUNDLED, InstalledPackage, find_installed
 from tools.release.pins import IMAGE_ENVIRONMENT, read_pins
 
@@ -20,7 +20,7 @@ ROOT = Path(__file__).parents[2]
 
 @pytest.fixture(scope="module")
 def text():
-    return bom.build_sbom(ROOT)
+    return sbom.build_sbom(ROOT)
 
 
 @pytest.fixture(scope="module")
@@ -71,24 +71,24 @@ def test_every_package_is_a_dependency(document):
 
 
 def test_it_is_reproducible(text, document):
-    assert bom.build_sbom(ROOT) == text
+    assert sbom.build_sbom(ROOT) == text
     assert "timestamp" not in document["metadata"]
 
     def relicensed(name):
         found = find_installed(name)
         return InstalledPackage(found.version, "ISC", found.python, found.requirements)
 
-    assert json.loads(bom.build_sbom(ROOT, lookup=relicensed))["serialNumber"] != document["serialNumber"]
+    assert json.loads(sbom.build_sbom(ROOT, lookup=relicensed))["serialNumber"] != document["serialNumber"]
 
 
 def test_it_has_the_date_of_the_build():
-    dated = json.loads(bom.build_sbom(ROOT, bom.parse_build_date("1767225600")))
+    dated = json.loads(sbom.build_sbom(ROOT, sbom.parse_build_date("1767225600")))
     assert dated["metadata"]["timestamp"] == "2026-01-01T00:00:00+00:00"
 
 
 def test_the_command_writes_the_file(tmp_path, capsys):
     output = tmp_path / "deep" / "sbom.json"
-    assert bom.write_sboms(ROOT, output, {}) == 0
+    assert sbom.write_sboms(ROOT, output, {}) == 0
     assert json.loads(output.read_text("utf-8"))["bomFormat"] == "CycloneDX"
     assert "components in" in capsys.readouterr().out
     assert "GPL" not in output.read_text("utf-8")
@@ -96,7 +96,7 @@ def test_the_command_writes_the_file(tmp_path, capsys):
 
 
 def test_the_component_image_names_the_lgpl_part_of_pysequoia():
-    parts = {part["name"]: part for part in json.loads(bom.build_sbom(ROOT, extra="component"))["components"]}
+    parts = {part["name"]: part for part in json.loads(sbom.build_sbom(ROOT, extra="component"))["components"]}
     assert [entry["expression"] for entry in parts["pysequoia"]["licenses"]] == ["Apache-2.0 AND LGPL-2.0-or-later"]
     inside = {part["name"]: part["licenses"][0]["license"]["id"] for part in parts["pysequoia"]["components"]}
     assert inside["sequoia-openpgp"] == "LGPL-2.0-or-later"
@@ -118,7 +118,7 @@ def test_the_known_copyleft_parts_are_those_that_the_wheels_list():
 
 
 def test_an_invalid_date_is_rejected(tmp_path, capsys):
-    assert bom.write_sboms(ROOT, tmp_path / "sbom.json", {"SOURCE_DATE_EPOCH": "yesterday"}) == 2
+    assert sbom.write_sboms(ROOT, tmp_path / "sbom.json", {"SOURCE_DATE_EPOCH": "yesterday"}) == 2
     assert capsys.readouterr().err == (
         "sbom: SOURCE_DATE_EPOCH is 'yesterday': give whole seconds since 1970, or leave it unset\n"
     )
@@ -130,5 +130,5 @@ def test_an_invalid_date_is_rejected(tmp_path, capsys):
     [(None, "is not installed here"), (InstalledPackage("0", "MIT", "", ()), "but 0 is installed")],
 )
 def test_other_installed_versions_are_rejected(found, words):
-    with pytest.raises(bom.SbomError, match=words):
-        bom.build_sbom(ROOT, lookup=lambda name: found)
+    with pytest.raises(sbom.SbomError, match=words):
+        sbom.build_sbom(ROOT, lookup=lambda name: found)

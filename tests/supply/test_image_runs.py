@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 from packaging.utils import canonicalize_name
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.supply.containerfile import stages
 from tools.release.pins import read_pins
 

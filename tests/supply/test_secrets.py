@@ -45,7 +45,9 @@ def findings(names: list[str]) -> Iterator[Finding]:
 
 def test_case_87_no_file_contains_a_secret():
     names = tracked()
-    assert {"README.md", "hooks/http.py", "requirements/runtime.txt"} <= set(names), "it looks at the right files"
+    assert {"README.md", "hooks/common/http/__init__.py", "requirements/runtime.txt"} <= set(names), (
+        "it looks at the right files"
+    )
     found = list(findings(names))
     told = [str(finding) for finding in found if not any(entry.covers(finding) for entry in ALLOWED)]
     assert told == [], "take it out, or spell it so that it says it is made up (tests/supply/scanner.py)"

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.clock import Random, seeded_random
+from hooks.common.clock import Random, seeded_random
 from tests.support.checks import no_duplicates, no_leftovers, settled
 from tests.support.manifests import name_of
 from tests.support.system import System

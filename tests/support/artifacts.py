@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 
 from starlette.responses import Response
 
-from hooks.edge import Server
-from hooks.kube.wire import MERGE_PATCH
+from hooks.kube.transport import MERGE_PATCH
+from hooks.server import Server
 from tests.support.component.app import AppUser
 from tests.support.component.user import Object, definition
 from tests.support.loopback import App, Loopback

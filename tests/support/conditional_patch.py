@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
-from hooks.clock import Clock
-from hooks.contract.requests import Parent
-from hooks.http import AsyncClient
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.reconcile.fencing import patch_if_fresh
+from hooks.common.webhook_api.requests import Parent
 from hooks.kube import KubeClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Patched, Stale
-from hooks.runtime.live import patch_if_fresh
 from tests.support.manifests import vpc
 
 FORGED_METADATA = (

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from hooks.simulator import token_path
+from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG
 from tests.support.edits import ACTIONS

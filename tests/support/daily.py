@@ -9,9 +9,9 @@ from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.objects import ObjectClient
-from hooks.http import Response
-from hooks.meta.outcomes import KubeFailure
+from hooks.cli.shared.object_client import ObjectClient
+from hooks.common.http import Response
+from hooks.common.kube_types.results import KubeFailure
 from tests.support.system import System
 
 Before = Callable[[str, dict[str, Any]], Awaitable[Response | None]]

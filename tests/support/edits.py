@@ -5,7 +5,7 @@ from __future__ import annotations
 from copy import deepcopy
 from typing import Any, NamedTuple
 
-from hooks.http import Response
+from hooks.common.http import Response
 from tests.kinds.data import data
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, settled

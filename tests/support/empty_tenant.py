@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.simulator import token_path
+from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import FORM

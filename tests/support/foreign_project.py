@@ -9,8 +9,8 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from hooks.http import AsyncClient
-from hooks.simulator import ADMIN_PATH, token_path
+from hooks.common.http import AsyncClient
+from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
 
 Object = dict[str, Any]
 DISK = {"sizeGb": 30, "billingPeriod": "Hour", "dataCenter": "ITBG-2", "type": "Performance"}

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from random import Random  # noqa: TID251 - always with a seed
 from typing import Any, NamedTuple
 
-from hooks.http import Request
+from hooks.common.http import Request
 from tests.support.loopback import Loopback
 
 VALUES: tuple[Any, ...] = (

@@ -8,12 +8,12 @@ from typing import Any
 import yaml
 
 from hooks.aruba.importing import FoundResource, ImportResult, ImportTarget, build_import, read_project
-from hooks.aruba.importing.survey import ProjectContents
+from hooks.aruba.importing.discovery import ProjectContents
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.settings import Settings
-from hooks.cli.import_.text import format_stream
+from hooks.cli.import_.output import format_stream
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.support.adoption import allow_adoption
 from tests.support.apply_and_delete import all_settled
 from tests.support.system import System

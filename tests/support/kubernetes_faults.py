@@ -12,7 +12,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any, NamedTuple
 from urllib.parse import parse_qs
 
-from hooks.local.lean_client import LeanClient
+from hooks.fakes.lean_client import LeanClient
 from tests.support.loopback import App
 from tests.support.system import KUBE, System
 

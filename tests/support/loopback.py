@@ -1,5 +1,5 @@
 """The network of the simulated world. Local mode uses it too."""
 
-from hooks.local.loopback import App, Loopback
+from hooks.fakes.loopback import App, Loopback
 
 __all__ = ["App", "Loopback"]

@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any, NamedTuple
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.support import kinds
 from tests.support.running_system import running_system
 from tests.support.system import API, HOOKS, PLURALS, System

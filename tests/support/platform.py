@@ -7,9 +7,9 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any, NamedTuple
 
-from hooks.clock import seeded_random
-from hooks.local.kubernetes import KubernetesApi, kubeconfig
-from hooks.local.lean_client import LeanClient
+from hooks.common.clock import seeded_random
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
+from hooks.fakes.lean_client import LeanClient
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.user import User
 from tests.support.system import STACK, System, running_system

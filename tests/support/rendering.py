@@ -8,8 +8,9 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any
 
-from hooks.component.controllers.lookups import api_resources
-from hooks.component.controllers.rendering import build_job
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.component.controllers.desired.lookups import api_resources
+from hooks.component.controllers.desired.rendering import build_job
 from hooks.component.render import pipeline
 from hooks.component.render.files import select_files, select_path
 from hooks.component.render.helm.engine import HelmEngine
@@ -17,7 +18,6 @@ from hooks.component.render.helm.gateway import Gateway
 from hooks.component.render.job import Answer, Query, RenderJob
 from hooks.component.render.process import RenderResult, WorkerQuery, read_reply
 from hooks.component.sources.secrets import SECRET, ReferencedData
-from hooks.meta.resources import ApiResource
 from tests.support.time import EPOCH
 
 Files = Mapping[str, str | bytes]

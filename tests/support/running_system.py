@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-from hooks.http import ConnectError, Request, Response
+from hooks.common.http import ConnectError, Request, Response
 from tests.support import system as whole
 from tests.support.system import HOOKS, System
 

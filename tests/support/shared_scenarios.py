@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from hooks.clock import seeded_random
+from hooks.common.clock import seeded_random
 from tests.support.apply_and_delete import apply_all, delete_all, ended
 from tests.support.checks import no_refusals, settled
 from tests.support.go_samples import sample_sets, samples

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.simulator import Timings
-from hooks.simulator.transitions import AfterSeconds
+from hooks.fakes.aruba_cloud import Timings
+from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support.manifests import TARGETS, name_of, references
 
 Object = dict[str, Any]

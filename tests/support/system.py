@@ -15,7 +15,7 @@ from contextvars import ContextVar
 from functools import cache
 from typing import Any
 
-from hooks import stack
+from hooks.aruba.credential_selection import VaultPort
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.model.catalog import Catalog
@@ -23,18 +23,18 @@ from hooks.aruba.model.marks import PASSWORD
 from hooks.aruba.names import operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import VaultPort
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
-from hooks.local.kubernetes import KubernetesApi
-from hooks.local.lean_client import LeanClient
-from hooks.local.metacontroller import Delivery, Metacontroller
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient
+from hooks.common.telemetry import Telemetry
+from hooks.common.telemetry.log import create_logger
+from hooks.common.telemetry.metrics import Metrics
+from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator, Timings, token_path
+from hooks.fakes.aruba_cloud.quirks import Quirks
+from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.lean_client import LeanClient
+from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
-from hooks.simulator import ADMIN_PATH, FAST, Simulator, Timings, token_path
-from hooks.simulator.quirks import Quirks
-from hooks.telemetry import Telemetry
-from hooks.telemetry.log import create_logger
-from hooks.telemetry.metrics import Metrics
+from hooks.server import _stack
 from tests.support import tag_in_name
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
@@ -97,7 +97,7 @@ class System:
         """The kinds that run, with their plurals."""
         return {kind.names.kind: kind.names.plural for kind in self.catalog}
 
-    def start_hooks(self, host: str = HOOKS) -> stack.OperatorApp:
+    def start_hooks(self, host: str = HOOKS) -> _stack.OperatorApp:
         """Starts a new replica of the webhooks under a host name."""
         settings = Settings.load({}, {}, self.environ).settings
         assert settings is not None

@@ -16,7 +16,7 @@ def virtual_loop() -> asyncio.AbstractEventLoop:
 
 
 class LoopClock:
-    """Implements `hooks.clock.Clock` with the loop's time: 08:00 UTC on 1 July 2026 plus the loop's seconds."""
+    """Implements `hooks.common.clock.Clock` with the loop's time: 08:00 UTC on 1 July 2026 plus the loop's seconds."""
 
     def now(self) -> datetime:
         return EPOCH + timedelta(seconds=self.monotonic())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.aruba.credentials.access import (
+from hooks.aruba.credentials.vault_types import (
     LoginRefusedError,
     ReadDeniedError,
     SecretMissingError,

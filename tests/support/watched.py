@@ -8,8 +8,8 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
+from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION
-from hooks.http import AsyncClient
 
 Object = dict[str, Any]
 COMPONENTS = f"/apis/{API_VERSION}/namespaces/default/components"

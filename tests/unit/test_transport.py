@@ -15,14 +15,23 @@ import pytest
 import trustme
 import uvloop
 
-from hooks.aruba.cloud.wire import CloudRequest, CloudTransport
+from hooks.aruba.cloud.transport import CloudRequest, CloudTransport
 from hooks.aruba.model.failure import Failure
-from hooks.clock import SystemClock
-from hooks.http import URL, AsyncClient, ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, WriteError
-from hooks.meta.deadline import Deadline
-from hooks.stack import outbound_client
-from hooks.transport.clients import ApiServerClient
-from hooks.transport.pool import MAX_HEADERS, ConnectionPool, RawResponse, RequestLimits
+from hooks.common.clock import SystemClock
+from hooks.common.deadline import Deadline
+from hooks.common.http import (
+    URL,
+    AsyncClient,
+    ConnectError,
+    ConnectTimeout,
+    PoolTimeout,
+    ReadError,
+    ReadTimeout,
+    WriteError,
+)
+from hooks.common.http.clients import ApiServerClient
+from hooks.common.http.pool import MAX_HEADERS, ConnectionPool, RawResponse, RequestLimits
+from hooks.server._stack import outbound_client
 
 pytestmark = pytest.mark.real_time
 

@@ -12,7 +12,7 @@ ROOT = Path(__file__).parents[2]
 
 
 def _sbom(args: Namespace) -> int:
-    from tools.release.bom import write_sboms
+    from tools.release.sbom import write_sboms
 
     return write_sboms(ROOT, args.output, os.environ)
 

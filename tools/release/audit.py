@@ -11,7 +11,7 @@ from pathlib import Path
 
 from packaging.utils import canonicalize_name
 
-from tools.release import known, offline
+from tools.release import offline, vulnerabilities
 from tools.release.installed import BUNDLED, PackageLookup, find_installed
 from tools.release.pins import IMAGE_ENVIRONMENT, PinList
 
@@ -23,7 +23,7 @@ def audit(
     root: Path,
     environ: Mapping[str, str],
     lookup: PackageLookup = find_installed,
-    run: known.CommandRunner = known.run_command,
+    run: vulnerabilities.CommandRunner = vulnerabilities.run_command,
 ) -> int:
     pin_lists = offline.read_pin_lists(root)
     problems = offline.find_problems(root, pin_lists, lookup)
@@ -35,7 +35,7 @@ def audit(
     names = {
         pin.name for pinned in scanned for pin in pinned.pins if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)
     }
-    result = known.scan(names, [root / "requirements" / pinned.file for pinned in scanned], environ, run)
+    result = vulnerabilities.scan(names, [root / "requirements" / pinned.file for pinned in scanned], environ, run)
     unchecked = sorted(names - {canonicalize_name(name) for name in result.checked})
     _print_vulnerabilities(result, len(names), unchecked)
     print("not checked: whether a pinned release has been yanked; pip warns when it installs one")
@@ -58,7 +58,7 @@ def _print_pins(pin_lists: list[PinList], problems: list[str]) -> None:
         print(f"WRONG {problem}")
 
 
-def _print_vulnerabilities(result: known.ScanResult, total: int, unchecked: list[str]) -> None:
+def _print_vulnerabilities(result: vulnerabilities.ScanResult, total: int, unchecked: list[str]) -> None:
     for line in result.vulnerabilities:
         print(f"FOUND {line}")
     if not unchecked:
@@ -73,7 +73,7 @@ def _print_vulnerabilities(result: known.ScanResult, total: int, unchecked: list
     print("  or look the versions of dist/sbom*.cdx.json (`make sbom`) up with any scanner that reads CycloneDX")
 
 
-def _format_verdict(problems: list[str], result: known.ScanResult, total: int, unchecked: list[str]) -> str:
+def _format_verdict(problems: list[str], result: vulnerabilities.ScanResult, total: int, unchecked: list[str]) -> str:
     """Returns the last line, which has the result."""
     pins = "pins WRONG" if problems else "pins ok"
     if result.vulnerabilities:

@@ -15,8 +15,8 @@ from pathlib import Path
 import yaml
 
 from tools.release import chart_archive
-from tools.release.bom import SbomError, build_sbom, parse_build_date
 from tools.release.image import FindProgram, build_command, find_engine
+from tools.release.sbom import SbomError, build_sbom, parse_build_date
 
 OPERATORS = (("aruba", "aruba-cloud-operator", ""), ("component", "component-operator", "component"))
 """Each operator, the name of its chart and image, and its extra in pyproject.toml."""

@@ -10,27 +10,27 @@ from typing import NamedTuple, TypeVar
 from cachetools import LRUCache
 
 from hooks.aruba.cloud import paths
-from hooks.aruba.cloud.items import ItemCache, ItemRead
-from hooks.aruba.cloud.listings import ListingCache
+from hooks.aruba.cloud.item_cache import ItemCache, ItemRead
+from hooks.aruba.cloud.listing_cache import ListingCache
 from hooks.aruba.cloud.monotonic import monotonic_now, to_datetime, to_monotonic
 from hooks.aruba.cloud.paging import PAGE_SIZE, CollectionRead, Pager
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.project_visibility import VisibilityCheck
+from hooks.aruba.cloud.scheduler import PassScheduler, PassTicket
 from hooks.aruba.cloud.session import CloudSession, CloudUrls
 from hooks.aruba.cloud.shapes import DEFAULT_PARSER, BodyParser
-from hooks.aruba.cloud.turns import PassScheduler, PassTicket
-from hooks.aruba.cloud.wire import CloudTransport, RequestObserver, ignore_request
+from hooks.aruba.cloud.transport import CloudTransport, RequestObserver, ignore_request
 from hooks.aruba.credentials.credential import Credential, CredentialSource
 from hooks.aruba.model.asker import Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import InvalidPath
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
-from hooks.clock import Clock, Random
-from hooks.http import AsyncClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.transport.pool import RawResponse
+from hooks.common.clock import Clock, Random
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.http.pool import RawResponse
+from hooks.common.kube_types.objects import Raw
 
 MAX_SESSIONS = 1024
 USER_AGENT = "aruba-cloud-operator"

@@ -11,8 +11,8 @@ from email.utils import parsedate_to_datetime
 
 from hooks.aruba.cloud.problem import FieldError, Problem, parse_problem
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.http import ConnectError, ConnectTimeout, PoolTimeout
-from hooks.meta.text import MAX_LINE_LENGTH, one_line, redact
+from hooks.common.http import ConnectError, ConnectTimeout, PoolTimeout
+from hooks.common.text import MAX_LINE_LENGTH, one_line, redact
 
 MAX_RETRY_AFTER = 600.0
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from hooks.clock import Clock
+from hooks.common.clock import Clock
 
 
 def monotonic_now(clock: Clock) -> timedelta:

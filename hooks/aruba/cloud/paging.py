@@ -19,9 +19,9 @@ from hooks.aruba.cloud.session import CloudSession
 from hooks.aruba.cloud.shapes import DEFAULT_PARSER, BodyParser
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
-from hooks.clock import Clock
-from hooks.meta.deadline import Deadline
-from hooks.transport.pool import RawResponse
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http.pool import RawResponse
 
 PAGE_SIZE = 100
 MAX_PAGES = 500

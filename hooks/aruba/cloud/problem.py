@@ -8,7 +8,7 @@ from itertools import islice
 from typing import Any, NamedTuple
 
 from hooks.aruba.cloud.text import html_to_text
-from hooks.meta.text import one_line
+from hooks.common.text import one_line
 
 UNKNOWN_TITLE = "Unknown API error"
 

@@ -10,12 +10,12 @@ from __future__ import annotations
 from datetime import timedelta
 
 from hooks.aruba.cloud import paths
-from hooks.aruba.cloud.items import ItemCache
-from hooks.aruba.cloud.listings import ListingCache
+from hooks.aruba.cloud.item_cache import ItemCache
+from hooks.aruba.cloud.listing_cache import ListingCache
 from hooks.aruba.cloud.session import CloudSession
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import ProjectVisibility
-from hooks.meta.deadline import Deadline
+from hooks.common.deadline import Deadline
 
 TICK = timedelta(microseconds=1)
 

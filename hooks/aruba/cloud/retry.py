@@ -6,8 +6,8 @@ from datetime import datetime
 
 from hooks.aruba.cloud.errors import classify_response
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.meta.text import one_line
-from hooks.transport.pool import RawResponse
+from hooks.common.http.pool import RawResponse
+from hooks.common.text import one_line
 
 _RETRYABLE_STATUSES = (0, 502, 503, 504)
 """Statuses after which a GET is repeated; 0 means no response."""

@@ -11,21 +11,21 @@ from typing import NamedTuple
 
 from cachetools import LRUCache
 
-from hooks.aruba.cloud.endpoint import TokenEndpoint
 from hooks.aruba.cloud.errors import busy_failure, redact_failure
 from hooks.aruba.cloud.paths import collection_label, project_of, validate
-from hooks.aruba.cloud.pauses import Throttles
 from hooks.aruba.cloud.retry import is_connect_error, is_temporary, is_unauthorized, to_failure
-from hooks.aruba.cloud.token import TokenCache
-from hooks.aruba.cloud.turns import QUEUED, PassScheduler
-from hooks.aruba.cloud.wire import MAX_SLOT_WAIT, MIN_REQUEST_TIME, CloudRequest, CloudTransport
+from hooks.aruba.cloud.scheduler import QUEUED, PassScheduler
+from hooks.aruba.cloud.throttles import Throttles
+from hooks.aruba.cloud.token_cache import TokenCache
+from hooks.aruba.cloud.token_endpoint import TokenEndpoint
+from hooks.aruba.cloud.transport import MAX_SLOT_WAIT, MIN_REQUEST_TIME, CloudRequest, CloudTransport
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call
-from hooks.clock import Clock, Random
-from hooks.meta.deadline import Deadline
-from hooks.transport.pool import RawResponse
+from hooks.common.clock import Clock, Random
+from hooks.common.deadline import Deadline
+from hooks.common.http.pool import RawResponse
 
 DEFAULT_THROTTLE = 5.0
 """Pause in seconds after a 429 without `Retry-After`."""

@@ -9,7 +9,7 @@ import asyncio
 from collections.abc import Coroutine
 from typing import Any, TypeVar
 
-from hooks.clock import wait_for_task
+from hooks.common.clock import wait_for_task
 
 T = TypeVar("T")
 

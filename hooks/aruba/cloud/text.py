@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from html import unescape
 
-from hooks.meta.text import MAX_LINE_LENGTH
+from hooks.common.text import MAX_LINE_LENGTH
 
 _SCRIPT_OR_STYLE = re.compile(r"<(script|style)\b[^<>]*>.*?</\1\s*>", re.IGNORECASE | re.DOTALL)
 _TAG = re.compile(r"<[^<>]*>")

@@ -14,7 +14,7 @@ import hvac
 import requests
 from hvac.exceptions import Forbidden, InvalidPath, InvalidRequest, Unauthorized, VaultError
 
-from hooks.aruba.credentials.access import (
+from hooks.aruba.credentials.vault_types import (
     LoginFileError,
     LoginRefusedError,
     ReadDeniedError,
@@ -23,10 +23,10 @@ from hooks.aruba.credentials.access import (
     VaultDownError,
     VaultLease,
 )
-from hooks.meta.text import one_line
-from hooks.reading import fault as reading
-from hooks.reading.files import read_file
-from hooks.reading.text import read_token, strip_invisible
+from hooks.common.parsing import errors as reading
+from hooks.common.parsing.files import read_file
+from hooks.common.parsing.text import read_token, strip_invisible
+from hooks.common.text import one_line
 
 REQUEST_TIMEOUT = 5.0
 """Time limit in seconds for the connection, and for each wait for data."""

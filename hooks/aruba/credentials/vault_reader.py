@@ -11,7 +11,8 @@ from collections.abc import Callable
 from enum import StrEnum
 from typing import NamedTuple, Protocol
 
-from hooks.aruba.credentials.access import (
+from hooks.aruba.credentials.credential import Credential
+from hooks.aruba.credentials.vault_types import (
     LoginFileError,
     LoginRefusedError,
     ReadDeniedError,
@@ -20,9 +21,8 @@ from hooks.aruba.credentials.access import (
     VaultDownError,
     VaultLease,
 )
-from hooks.aruba.credentials.credential import Credential
-from hooks.clock import Clock
-from hooks.meta.text import redact
+from hooks.common.clock import Clock
+from hooks.common.text import redact
 
 RENEWAL_FRACTION = 1 / 3
 """A token is renewed when this part of its lifetime is left."""

@@ -6,18 +6,18 @@ from collections.abc import Awaitable, Callable
 from functools import partial
 
 from hooks.aruba.engine.customize import related_rules
-from hooks.aruba.engine.pause import ReplyDelayer
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.users import has_attached, watched_users
 from hooks.aruba.engine.reconcile import ReplicaCache, reconcile
+from hooks.aruba.engine.reply_delay import ReplyDelayer
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.ports import Ports
-from hooks.contract.controller import Controller
-from hooks.contract.replies import CustomizeReply, Reply
-from hooks.contract.requests import CustomizeCall, Parent, SyncCall
-from hooks.meta.deadline import Deadline
+from hooks.common.deadline import Deadline
+from hooks.common.webhook_api.controller import Controller
+from hooks.common.webhook_api.replies import CustomizeReply, Reply
+from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 
 
 def build_controllers(

@@ -11,8 +11,8 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION
-from hooks.contract.replies import RelatedRule
-from hooks.contract.requests import Parent
+from hooks.common.webhook_api.replies import RelatedRule
+from hooks.common.webhook_api.requests import Parent
 
 
 def related_rules(kind: Kind, catalog: Catalog, parent: Parent, requires_grants: bool = False) -> list[RelatedRule]:

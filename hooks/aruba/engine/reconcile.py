@@ -5,27 +5,27 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import NamedTuple
 
-from hooks.aruba.engine.act.connection import SecretResult, sync_secret
+from hooks.aruba.engine.act.connection_secret import SecretResult, sync_secret
 from hooks.aruba.engine.act.dispatch import act
 from hooks.aruba.engine.act.outcome import Done
-from hooks.aruba.engine.act.stale import have_same_policies, is_at_rest
+from hooks.aruba.engine.act.stale_calls import have_same_policies, is_at_rest
 from hooks.aruba.engine.decide.assessment import assess
-from hooks.aruba.engine.decide.standing import rate_limit_identity
+from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.engine.decide.step import Step, apply_mode
 from hooks.aruba.engine.observe.attachments import observe_attachments
-from hooks.aruba.engine.observe.claims import CandidateCache
+from hooks.aruba.engine.observe.change_priority import prioritize_changes
+from hooks.aruba.engine.observe.claimants import CandidateCache
 from hooks.aruba.engine.observe.deletion_facts import DeletionObservation, observe_deletion
 from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, was_just_deleted
 from hooks.aruba.engine.observe.detach_guard import block_protected_detach
 from hooks.aruba.engine.observe.diff import compute_diff
+from hooks.aruba.engine.observe.job_durations import JobDurationEstimator
+from hooks.aruba.engine.observe.ownership import find_owners
 from hooks.aruba.engine.observe.replacement import with_replacement
 from hooks.aruba.engine.observe.resource import observe
-from hooks.aruba.engine.observe.resource_owner import find_owners
 from hooks.aruba.engine.observe.rotation import with_rotation
-from hooks.aruba.engine.observe.turns import prioritize_changes
-from hooks.aruba.engine.observe.usual_times import JobDurationEstimator
-from hooks.aruba.engine.read.cluster import read_deletion_state, read_live_state
 from hooks.aruba.engine.read.context import Context, build_context
+from hooks.aruba.engine.read.live_state import read_deletion_state, read_live_state
 from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.report.events import record_events
 from hooks.aruba.engine.report.progress import retry_cloud
@@ -36,14 +36,14 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
-from hooks.contract.replies import Reply, RetryLater, SyncReply
-from hooks.contract.requests import SyncCall
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.runtime.live import SchemaChanged, check_fresh
-from hooks.runtime.ports import PassClock
-from hooks.runtime.replies import RETRY_WHEN_STORED, CallFreshness, ReplyCache
-from hooks.runtime.requeue import MAX_WAIT, retry_kubernetes
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
+from hooks.common.reconcile.ports import PassClock
+from hooks.common.reconcile.reply_cache import RETRY_WHEN_STORED, CallFreshness, ReplyCache
+from hooks.common.reconcile.requeue import MAX_WAIT, retry_kubernetes
+from hooks.common.webhook_api.replies import Reply, RetryLater, SyncReply
+from hooks.common.webhook_api.requests import SyncCall
 
 LOOKUP_TIMEOUT = 10.0
 """Seconds for the lookup in the cloud. The pass needs the rest of its time to report the result."""

@@ -4,10 +4,10 @@
 adopt without a change. This package sends no requests and writes no files.
 """
 
+from hooks.aruba.importing.discovery import ProjectContents, read_project
 from hooks.aruba.importing.drafts import ImportTarget
-from hooks.aruba.importing.found import FoundResource
+from hooks.aruba.importing.resource import FoundResource
 from hooks.aruba.importing.selection import ImportedResource, ImportResult, SkippedResource, build_import
-from hooks.aruba.importing.survey import ProjectContents, read_project
 
 __all__ = [
     "FoundResource",

@@ -7,7 +7,7 @@ from typing import Any
 
 from hooks.aruba.engine.observe.attachments import ids_linked_to
 from hooks.aruba.engine.observe.values import as_set
-from hooks.aruba.importing.found import FoundResource
+from hooks.aruba.importing.resource import FoundResource
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Ids
 from hooks.aruba.model.marks import To

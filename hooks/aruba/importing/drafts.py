@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from hooks.aruba.importing.found import FoundResource, ResourceKey
 from hooks.aruba.importing.names import assign_names
-from hooks.aruba.importing.reading import allowed_values, read_references, read_spec_values
+from hooks.aruba.importing.resource import FoundResource, ResourceKey
 from hooks.aruba.importing.scope import objects_by_resource
+from hooks.aruba.importing.spec_values import allowed_values, read_references, read_spec_values
 from hooks.aruba.importing.suppliers import find_suppliers
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.fields import set_at
 from hooks.aruba.model.live import last_segment
 from hooks.aruba.model.phases import API_VERSION
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 SHARED_FIELDS = ("region", "zone")
 """Fields that must be the same in an object and in those it refers to. The API often omits them for children."""

@@ -7,7 +7,7 @@ import unicodedata
 from collections import Counter
 from collections.abc import Collection, Sequence
 
-from hooks.aruba.importing.found import FoundResource, ResourceKey
+from hooks.aruba.importing.resource import FoundResource, ResourceKey
 
 MAX_NAME_LENGTH = 63
 MIN_SUFFIX_LENGTH = 6

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from hooks.aruba.importing.found import FoundResource, ResourceKey
+from hooks.aruba.importing.resource import FoundResource, ResourceKey
 from hooks.aruba.model.states import StateClass, classify_state
-from hooks.meta.text import one_line
+from hooks.common.text import one_line
 
 
 def build_remarks(resource: FoundResource, by_key: Mapping[ResourceKey, FoundResource]) -> tuple[str, ...]:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
 
-from hooks.aruba.importing.found import FoundResource, ResourceKey
-from hooks.aruba.importing.reading import read_references
+from hooks.aruba.importing.resource import FoundResource, ResourceKey
+from hooks.aruba.importing.spec_values import read_references
 from hooks.aruba.importing.suppliers import find_suppliers
 from hooks.aruba.model.annotations import RESOURCE_ID
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 
 def objects_by_resource(objects: Sequence[Raw]) -> dict[ResourceKey, Raw]:

@@ -18,16 +18,16 @@ from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.importing.attachments import infer_attachments
 from hooks.aruba.importing.drafts import ImportTarget, ObjectDraft, build_drafts, build_manifest
-from hooks.aruba.importing.found import FoundResource, ResourceKey
 from hooks.aruba.importing.remarks import build_remarks
+from hooks.aruba.importing.resource import FoundResource, ResourceKey
 from hooks.aruba.importing.scope import objects_by_resource, with_targets
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, Phase
 from hooks.aruba.model.states import StateClass, classify_state
-from hooks.contract.requests import Parent, Related, SyncCall
-from hooks.meta.objects import Raw
-from hooks.meta.text import one_line
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import one_line
+from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 
 _ANY_TIME = datetime.min.replace(tzinfo=UTC)
 """The time does not matter, because none of the objects is being deleted."""

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from hooks.aruba.importing.found import FoundResource, ResourceKey
-from hooks.aruba.importing.reading import read_references
+from hooks.aruba.importing.resource import FoundResource, ResourceKey
+from hooks.aruba.importing.spec_values import read_references
 from hooks.aruba.model.marks import At
 
 

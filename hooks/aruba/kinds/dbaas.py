@@ -14,7 +14,7 @@ from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, P
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, AtLeast, CaseInsensitive, Column, Exclusive, Grows, Of, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 _NETWORK = ("vpc", "subnet", "securityGroup", "elasticIp")
 _SCALING = {"enabled": True, "active": True, "disabled": False, "inactive": False}

@@ -11,7 +11,7 @@ from hooks.aruba.model.kind import Collection, Kind, Names, Refusal, Translation
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Follows, Inherited, Seen, Source, To
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 
 class DBaaSBackupSpec(LocatedSpec):

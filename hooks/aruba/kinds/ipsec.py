@@ -13,7 +13,7 @@ from hooks.aruba.model.impossible import has, matches
 from hooks.aruba.model.kind import Impossible
 from hooks.aruba.model.marks import At
 from hooks.aruba.model.schema import Schema
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 CLIENT = "vpnClientSettings"
 _SECONDS = Field(ge=0)

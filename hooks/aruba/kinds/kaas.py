@@ -16,7 +16,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, AtLeast, Column, Grows, Ignored, Keyed, OnDelete, Seen, To, Version
 from hooks.aruba.model.output import ConnectedStatus, ConnectionSecret, Download, Output, kubeconfig
 from hooks.aruba.model.schema import InVpcSpec, Ref, Schema
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 _CIDR = Field(pattern=f"^{ADDRESS}/{PREFIX}$", max_length=18)
 _VERSION = Field(pattern=r"^[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}$", max_length=11)

@@ -11,7 +11,7 @@ from hooks.aruba.model.kind import Check, Impossible, Refusal
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, CaseInsensitive, Unless
 from hooks.aruba.model.schema import Schema
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 
 class NodeCountRange(Schema):

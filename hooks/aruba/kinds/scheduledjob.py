@@ -14,8 +14,8 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import At, Column, Inherited, Seen, To
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
 from hooks.aruba.model.states import States
-from hooks.meta.objects import Raw
-from hooks.meta.times import format_time, parse_time
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import format_time, parse_time
 
 ACTIONS = {"poweron": "PowerOn", "poweroff": "PowerOff"}
 

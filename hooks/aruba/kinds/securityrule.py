@@ -14,7 +14,7 @@ from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, P
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import At, Column, Inherited, Supplies, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 PORTLESS = frozenset({"ANY", "ICMP"})
 PORTS = re.compile(r"(\d{1,5})(?:-(\d{1,5}))?")

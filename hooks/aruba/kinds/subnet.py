@@ -24,7 +24,7 @@ from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, P
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import Added, At, Column, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 Address = Annotated[str, Field(pattern=OCTETS + "$", max_length=15)]
 

@@ -12,7 +12,7 @@ from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.impossible import impossible
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 
 def warning_rules(catalog: Iterable[Kind]) -> list[Raw]:

@@ -9,7 +9,7 @@ from pydantic import BaseModel
 
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import Column, To
-from hooks.manifests.served import printer_column
+from hooks.manifests.served_kind import printer_column
 
 
 def printer_columns(kind: Kind) -> list[dict[str, Any]]:

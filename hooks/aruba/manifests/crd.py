@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from hooks.aruba.manifests.cel_rules import own_rules, transition_rules
 from hooks.aruba.manifests.columns import printer_columns
-from hooks.aruba.manifests.rules import own_rules, transition_rules
 from hooks.aruba.manifests.samples import samples
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind

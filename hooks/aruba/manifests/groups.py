@@ -7,9 +7,9 @@ from hooks.aruba.manifests.secrets import secrets_policy, secrets_role
 from hooks.aruba.manifests.text import manifest
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.names import operator_names
+from hooks.common.kube_types.objects import Raw
 from hooks.manifests import composite_controllers, metacontroller_rbac, webhooks_rbac
 from hooks.manifests.files import OutputFolders, kustomization
-from hooks.meta.objects import Raw
 
 SECRETS = "secrets"
 """The folder that every group needs. Kustomize refuses an object that two folders contain."""

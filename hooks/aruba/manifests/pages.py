@@ -7,8 +7,8 @@ import re
 from collections import Counter
 from collections.abc import Iterable
 
+from hooks.aruba.manifests.cel_rules import mutability_of
 from hooks.aruba.manifests.crd import describe_kind, spec_schema
-from hooks.aruba.manifests.rules import mutability_of
 from hooks.aruba.manifests.samples import samples, shorten_references
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.catalog import Catalog

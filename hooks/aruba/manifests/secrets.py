@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from hooks.aruba.model.marks import CONNECTION, SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
+from hooks.common.kube_types.objects import Raw
 from hooks.manifests.rbac import cluster_role, rule
-from hooks.meta.objects import Raw
 
 POLICY = f"connection-secrets.{GROUP}"
 _ADMISSION = "admissionregistration.k8s.io/v1"

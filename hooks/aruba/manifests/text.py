@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from hooks.manifests import text
+from hooks.manifests import yaml_writer
 
-BANNER = text.banner("hooks/aruba/kinds")
-manifest = partial(text.render_manifest, BANNER)
+BANNER = yaml_writer.banner("hooks/aruba/kinds")
+manifest = partial(yaml_writer.render_manifest, BANNER)

@@ -17,8 +17,8 @@ from typing import NamedTuple
 from hooks.aruba.model.kind import Collection
 from hooks.aruba.model.live import ANY_OWNER_TAG
 from hooks.aruba.model.paths import is_id
-from hooks.meta.objects import ObjectMeta
-from hooks.meta.times import format_precise, parse_duration, parse_time
+from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.times import format_precise, parse_duration, parse_time
 
 
 class CreateMark(Enum):

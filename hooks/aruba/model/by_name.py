@@ -12,7 +12,7 @@ from hashlib import sha256
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.live import Live, dig
-from hooks.meta.times import format_time, parse_time
+from hooks.common.times import format_time, parse_time
 
 _SECONDS = len("2000-01-01T00:00:00")
 _STAMP = re.compile(r"~[0-9a-f]{12}(?=/|$)")

@@ -36,7 +36,7 @@ from hooks.aruba.model.marks import (
     Version,
     Within,
 )
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 
 class FieldSpec(NamedTuple):

@@ -19,7 +19,7 @@ from hooks.aruba.model.paths import is_id, segment
 from hooks.aruba.model.schema import BaseSpec, CommonStatus
 from hooks.aruba.model.states import States
 from hooks.aruba.model.tag_in_name import TagInName
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 
 class Names(NamedTuple):

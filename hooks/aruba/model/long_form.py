@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from hooks.aruba.model.fields import FieldSpec, raw_at, set_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 MAX_LIST_LENGTH = 100
 """Entries of a list in a spec. The CRDs accept any number, as the Go operator's do, but passes share one event loop."""

@@ -10,10 +10,10 @@ from hooks.aruba.model.asker import Requester
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.runtime.ports import KubePort, PassClock
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.reconcile.ports import KubePort, PassClock
 
 
 class CloudPort(Protocol):

@@ -8,7 +8,7 @@ from difflib import get_close_matches
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 
 class Published(NamedTuple):

@@ -12,8 +12,8 @@ from typing import NamedTuple
 
 from hooks.aruba.model.annotations import REPLACED, recorded_value
 from hooks.aruba.model.paths import is_id
-from hooks.meta.objects import ObjectMeta, Raw
-from hooks.meta.times import format_time, parse_time
+from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.times import format_time, parse_time
 
 MAX_DELETED_IDS = 8
 """IDs of resources that are gone."""

@@ -15,7 +15,7 @@ from hooks.aruba.model.annotations import ATTACHMENTS, recorded_value
 from hooks.aruba.model.live import Ids, Live, dig
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.paths import is_id
-from hooks.meta.objects import ObjectMeta
+from hooks.common.kube_types.objects import ObjectMeta
 
 
 class AttachmentRecord(NamedTuple):

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from hooks.aruba.engine.observe.values import actual_values, as_set, value_pairs
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 HIDDEN_FIELD = "userData"  # noqa: S105 - the name of a field
 """It often contains passwords, and plans are posted in pull requests."""

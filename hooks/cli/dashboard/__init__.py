@@ -10,12 +10,12 @@ from collections.abc import Awaitable, Callable
 from functools import partial
 
 from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.page import run_in_background, serve_dashboard
+from hooks.cli.dashboard.server import run_in_background, serve_dashboard
 from hooks.cli.shared.cluster import add_kubeconfig, open_client
-from hooks.clock import Clock, SystemClock
-from hooks.edge import CannotListen, stop_signal
-from hooks.http import AsyncClient, InvalidURL
+from hooks.common.clock import Clock, SystemClock
+from hooks.common.http import AsyncClient, InvalidURL
 from hooks.kube import KubeconfigError
+from hooks.server import CannotListen, stop_signal
 
 EXAMPLES = """
 aruba-hooks dashboard

@@ -14,17 +14,17 @@ from typing import Any, NamedTuple
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
-from hooks.cli.dashboard.mirror import REFUSED_RETRY_DELAY, Informer
+from hooks.cli.dashboard.informer import REFUSED_RETRY_DELAY, Informer
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, meta
-from hooks.cli.shared.forest import ObjectTree, TreeNode
-from hooks.cli.shared.hierarchy import ObjectView, parse_cloud_object, parse_component
 from hooks.cli.shared.inventory import InventoryEntry, inventory_of
-from hooks.clock import Clock
+from hooks.cli.shared.object_tree import ObjectTree, TreeNode
+from hooks.cli.shared.views import ObjectView, parse_cloud_object, parse_component
+from hooks.common.clock import Clock
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
-from hooks.http import AsyncClient
-from hooks.kube.wire import path_of
-from hooks.meta.objects import Raw
+from hooks.kube.transport import path_of
 
 MAX_EVENTS = 100
 """Number of Events, and of cloud calls, on the page."""

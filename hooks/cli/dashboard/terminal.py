@@ -10,7 +10,7 @@ from rich.text import Text
 
 from hooks.cli.dashboard.board import BoardRow
 from hooks.cli.demo.view import COLOURS, GONE, NAME_WIDTH, REFRESH_INTERVAL
-from hooks.clock import Clock
+from hooks.common.clock import Clock
 
 
 async def show_phases(rows: Callable[[], list[BoardRow]], clock: Clock, console: Console | None = None) -> None:

@@ -14,9 +14,9 @@ from importlib import import_module
 from pathlib import Path
 
 from hooks.cli.demo import tenants
-from hooks.cli.demo.world import DemoFailed
+from hooks.cli.demo.harness import DemoFailed
 from hooks.cli.shared.operators import BOTH, add_operator, check_installed
-from hooks.clock import SystemClock, system_random
+from hooks.common.clock import SystemClock, system_random
 
 EXAMPLES = """
 %(prog)s

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import yaml
 
+from hooks.cli.demo.harness import DemoFailed, Kubectl, RunStatistics, StackEndpoints, fetch_statistics, run_local_stack
 from hooks.cli.demo.view import DemoRow, DemoView, Predicate
-from hooks.cli.demo.world import DemoFailed, Kubectl, RunStatistics, StackEndpoints, fetch_statistics, run_local_stack
-from hooks.clock import Clock, seeded_random
-from hooks.http import AsyncClient
-from hooks.meta.objects import Raw
+from hooks.common.clock import Clock, seeded_random
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
 
 MANIFESTS = Path(__file__).parent / "shop.yaml"
 

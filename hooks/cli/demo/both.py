@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 from hooks.cli.demo import aruba, component
+from hooks.cli.demo.harness import DemoFailed, Kubectl, fetch_statistics, run_local_stack
 from hooks.cli.demo.view import DemoRow, DemoView
-from hooks.cli.demo.world import DemoFailed, Kubectl, fetch_statistics, run_local_stack
 from hooks.cli.shared.operators import BOTH
-from hooks.clock import Clock
-from hooks.meta.objects import Raw
+from hooks.common.clock import Clock
+from hooks.common.kube_types.objects import Raw
 
 MANIFESTS = Path(__file__).parent / "environment.yaml"
 RESOURCE_COUNT = 9

@@ -6,10 +6,10 @@ import json
 from collections.abc import Iterable
 from pathlib import Path
 
+from hooks.cli.demo.harness import DemoFailed, Kubectl, run_local_stack, sum_metrics
 from hooks.cli.demo.view import DemoRow, DemoView, Predicate
-from hooks.cli.demo.world import DemoFailed, Kubectl, run_local_stack, sum_metrics
-from hooks.clock import Clock
-from hooks.meta.objects import Raw
+from hooks.common.clock import Clock
+from hooks.common.kube_types.objects import Raw
 
 MANIFESTS = Path(__file__).parent / "component.yaml"
 CHART = Path(__file__).parent / "chart"

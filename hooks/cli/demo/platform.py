@@ -8,12 +8,12 @@ from base64 import b64decode
 from pathlib import Path
 
 from hooks.cli.demo import aruba, component
+from hooks.cli.demo.harness import DemoFailed, Kubectl, StackEndpoints, fetch_statistics, run_local_stack
 from hooks.cli.demo.view import WAIT_TIMEOUT, DemoRow, DemoView
-from hooks.cli.demo.world import DemoFailed, Kubectl, StackEndpoints, fetch_statistics, run_local_stack
 from hooks.cli.shared.operators import BOTH
-from hooks.clock import Clock
-from hooks.http import AsyncClient
-from hooks.meta.objects import Raw
+from hooks.common.clock import Clock
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
 
 MANIFESTS = Path(__file__).parent / "platform.yaml"
 OBJECT_COUNT = 10

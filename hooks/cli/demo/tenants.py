@@ -9,12 +9,12 @@ from typing import Any, NamedTuple
 import yaml
 
 from hooks.cli.demo.aruba import MANIFESTS, all_active, all_deleted, resource_ids, to_rows
-from hooks.cli.demo.bao import run_openbao
+from hooks.cli.demo.harness import DemoFailed, Kubectl, StackEndpoints, run_local_stack
+from hooks.cli.demo.openbao import run_openbao
 from hooks.cli.demo.view import DemoView
-from hooks.cli.demo.world import DemoFailed, Kubectl, StackEndpoints, run_local_stack
-from hooks.clock import Clock, Random, seeded_random
-from hooks.http import AsyncClient
-from hooks.meta.objects import Raw
+from hooks.common.clock import Clock, Random, seeded_random
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
 
 TENANTS = {"team-blue": "t-100", "team-green": "t-200"}
 """Namespaces, and the tenant that each may use."""

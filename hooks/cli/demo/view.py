@@ -11,9 +11,9 @@ from rich.live import Live
 from rich.table import Table
 from rich.text import Text
 
-from hooks.cli.demo.world import DemoFailed, Kubectl
-from hooks.clock import Clock
-from hooks.meta.objects import Raw
+from hooks.cli.demo.harness import DemoFailed, Kubectl
+from hooks.common.clock import Clock
+from hooks.common.kube_types.objects import Raw
 
 COLOURS = {
     "Active": "green",

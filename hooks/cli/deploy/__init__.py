@@ -12,22 +12,22 @@ from functools import partial
 from pathlib import Path
 from shlex import quote
 
+from hooks.cli.deploy.apply import DeployError, apply_bundle, has_secret_files
 from hooks.cli.deploy.bundle import Bundle, build_bundle
 from hooks.cli.deploy.secret_scan import find_secrets, has_private_key
-from hooks.cli.deploy.sending import DeployError, apply_bundle, has_secret_files
 from hooks.cli.deploy.values import merge_values, note_large_numbers
 from hooks.cli.deploy.verdict import default_timeout
-from hooks.cli.deploy.waves import wait_for_component
+from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.render import as_yaml
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, with_cluster
 from hooks.cli.shared.operators import check_installed
+from hooks.common.kube_types.objects import Raw
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.text import one_line
+from hooks.common.times import format_duration, parse_duration
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.render.fault import BadInput
 from hooks.component.sources.secret_files import secret_name
-from hooks.meta.objects import Raw
-from hooks.meta.text import one_line
-from hooks.meta.times import format_duration, parse_duration
-from hooks.reading.fault import InvalidFileError
 
 EXAMPLES = """
 %(prog)s web ./chart --values production.yaml --set image.tag=1.4

@@ -9,14 +9,14 @@ from collections.abc import Collection, Mapping, Sequence
 from math import ceil
 from typing import NamedTuple
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION, PREFIX
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_text
 from hooks.component.sources import secret_files
+from hooks.component.sources.blueprint_versions import BlueprintVersionId
 from hooks.component.sources.blueprints import decode_files
-from hooks.component.sources.versions import BlueprintVersionId
-from hooks.meta.objects import Raw
 
 MIB = 1 << 20
 MAX_BLUEPRINT_BYTES = int(1.4 * MIB)

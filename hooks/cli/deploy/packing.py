@@ -8,7 +8,9 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 
 from hooks.cli.deploy.bundle import PackedFiles
-from hooks.cli.deploy.disk import FolderReader
+from hooks.cli.deploy.folder import FolderReader
+from hooks.common.parsing.files import read_file
+from hooks.common.text import list_first
 from hooks.component.archive import unpack
 from hooks.component.render import kustomize
 from hooks.component.render.documents import find_objects, read_map
@@ -17,10 +19,8 @@ from hooks.component.render.files import apply_ignore_file, as_bytes, as_text, f
 from hooks.component.render.helm import ignore
 from hooks.component.render.helm.charts import CHART_FILE
 from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, OutsideSourceError, kustomization_in
-from hooks.component.render.selection import MANIFEST_SUFFIXES, find_manifests, suggest_folder
+from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, find_manifests, suggest_folder
 from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
-from hooks.meta.text import list_first
-from hooks.reading.files import read_file
 
 
 def pack_files(location: Path, templates: bool | None, values_files: Collection[Path] = ()) -> PackedFiles:

@@ -9,9 +9,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from hooks.cli.deploy.yaml_leaves import PLACEHOLDER, Leaf, leaves_below, mask_actions, parse_leaves
+from hooks.common.parsing.text import normalize_text
 from hooks.component.archive import unpack
 from hooks.component.render.files import resolve_path
-from hooks.reading.text import normalize_text
 
 SECRET_MANIFEST = "has a Secret with unencrypted data"  # noqa: S105 - a message
 SECRET_PATCH = "patches a Secret with unencrypted data"  # noqa: S105 - a message

@@ -8,11 +8,11 @@ from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from hooks.meta.objects import Raw
-from hooks.reading.documents import read_values
-from hooks.reading.fault import InvalidFileError
-from hooks.reading.files import read_file, read_files
-from hooks.reading.text import decode_text, find_bad_encoding
+from hooks.common.kube_types.objects import Raw
+from hooks.common.parsing.documents import read_values
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import read_file, read_files
+from hooks.common.parsing.text import decode_text, find_bad_encoding
 
 MAX_INDEX = 65536
 MAX_DEPTH = 30

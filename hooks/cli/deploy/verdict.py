@@ -5,11 +5,11 @@ from __future__ import annotations
 from datetime import timedelta
 
 from hooks.cli.shared.cluster import dig
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.history import FAILURE_GRACE, is_untouched, is_upgrading
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.status import Readiness, Reason, State
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import Raw
 
 DEFAULT_WAIT = timedelta(minutes=5)
 _NO_MANIFESTS, _NO_ROLLBACK = "cannot render the manifests", ". no rollback: "

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import yaml
 
-from hooks.reading.splitting import split_documents
+from hooks.common.parsing.splitting import split_documents
 
 PLACEHOLDER = "\ue000"
 """Stands for the output of a template action."""

@@ -18,26 +18,26 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.names import operator_names
 from hooks.cli.doctor import component
-from hooks.cli.doctor.config import check_aruba_settings
+from hooks.cli.doctor.aruba_objects import check_go_operator, check_objects
+from hooks.cli.doctor.aruba_settings import check_aruba_settings
+from hooks.cli.doctor.downgrade import check_downgrade, has_crd
 from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, Level, skip, warn
-from hooks.cli.doctor.groups import check_kind_groups, find_enabled_kinds
 from hooks.cli.doctor.installation import check_installation
-from hooks.cli.doctor.objects import check_go_operator, check_objects
-from hooks.cli.doctor.rights import permissions_in
-from hooks.cli.doctor.way_back import check_downgrade, has_crd
+from hooks.cli.doctor.kind_groups import check_kind_groups, find_enabled_kinds
+from hooks.cli.doctor.permissions import permissions_in
 from hooks.cli.shared.cluster import ARUBA_API, METACONTROLLER_API, ApiClient, add_kubeconfig, dig, with_cluster
 from hooks.cli.shared.inputs import read_named_files
 from hooks.cli.shared.operators import OPERATORS
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
+from hooks.common.parsing.documents import read_objects
+from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.manifests.kinds import crds as component_crds
 from hooks.component.model.names import API_VERSION, GROUP
-from hooks.http import AsyncClient
-from hooks.kube.wire import path_of
+from hooks.kube.transport import path_of
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
-from hooks.meta.objects import Raw
-from hooks.reading.documents import read_objects
-from hooks.reading.fault import InvalidFileError
-from hooks.stack import outbound_client
+from hooks.server._stack import outbound_client
 
 EXAMPLES = """
 %(prog)s

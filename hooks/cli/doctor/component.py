@@ -10,18 +10,18 @@ from hooks.cli.doctor.component_settings import check_settings
 from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.installation import InstalledOperator, check_installation
-from hooks.cli.doctor.rights import Permission, check_permissions, permissions_in, review_access
+from hooks.cli.doctor.permissions import Permission, check_permissions, permissions_in, review_access
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
-from hooks.component.engine.observe.requests import run_concurrently
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.manifests import crds
-from hooks.component.manifests.rights import narrow_rules, watch_rbac
+from hooks.component.manifests.rbac import narrow_rules, watch_rbac
 from hooks.component.model.names import API_VERSION, OBJECT_NAME
 from hooks.component.names import KEY_SECRET, operator_names
 from hooks.component.settings import Settings
-from hooks.http import AsyncClient
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import list_first
 
 
 async def check_component_operator(

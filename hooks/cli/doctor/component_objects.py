@@ -8,13 +8,13 @@ from datetime import datetime, timedelta
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.shared.cluster import dig, meta, path_name
 from hooks.cli.shared.workloads import Workload
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import MAX_LISTED, list_first, one_line
+from hooks.common.times import parse_time
 from hooks.component.engine.read.sap_status import is_from_sap
 from hooks.component.model.status import Reason, State
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import MAX_LISTED, list_first, one_line
-from hooks.meta.times import parse_time
 
 MAX_OBSERVE_DELAY = timedelta(minutes=1)
 """Time after which the operator must have noticed an edit."""

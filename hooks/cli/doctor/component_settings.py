@@ -6,9 +6,9 @@ from hooks.cli.doctor.finding import Finding, fail, ok, warn
 from hooks.cli.doctor.settings_sources import read_sources
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.workloads import Workload, list_workloads
+from hooks.common.text import list_first
 from hooks.component.names import NAMESPACE
 from hooks.component.settings import Settings
-from hooks.meta.text import list_first
 
 
 async def check_settings(cluster: ApiClient, workload: Workload | None) -> tuple[Settings | None, list[Finding]]:

@@ -10,9 +10,9 @@ from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, skip, warn
 from hooks.cli.doctor.metacontroller import INSTALL_HINT
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import parse_duration
 from hooks.manifests import WEBHOOK_TIMEOUT, composite_controllers
-from hooks.meta.objects import Raw
-from hooks.meta.times import parse_duration
 
 WEBHOOKS = ("sync", "finalize", "customize")
 

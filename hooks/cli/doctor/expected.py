@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from hooks.common.kube_types.objects import Raw
 from hooks.manifests import OperatorNames
-from hooks.meta.objects import Raw
 
 
 class ExpectedManifests(NamedTuple):

@@ -5,8 +5,8 @@ from __future__ import annotations
 from enum import StrEnum
 from typing import NamedTuple
 
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import one_line
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import one_line
 
 
 class Level(StrEnum):

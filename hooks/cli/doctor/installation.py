@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from hooks.cli.doctor.ambiguous_names import check_ambiguous_names
 from hooks.cli.doctor.controllers import ControllerReport, check_controllers
-from hooks.cli.doctor.definitions import check_crds
+from hooks.cli.doctor.crds import check_crds
 from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, fail, ok, skip
 from hooks.cli.doctor.metacontroller import check_metacontroller
-from hooks.cli.doctor.pace import KindLoad, check_limits
-from hooks.cli.doctor.rights import Permission, check_permissions
-from hooks.cli.doctor.serving import ServerReport, check_server
-from hooks.cli.doctor.short_names import check_ambiguous_names
+from hooks.cli.doctor.permissions import Permission, check_permissions
+from hooks.cli.doctor.rate_limits import KindLoad, check_limits
+from hooks.cli.doctor.webhook_server import ServerReport, check_server
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.workloads import Workload, list_workloads
-from hooks.http import AsyncClient
-from hooks.meta.outcomes import KubeFailure
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.results import KubeFailure
 
 
 class InstalledOperator(NamedTuple):

@@ -6,7 +6,7 @@ import re
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.shared.workloads import Workload
-from hooks.meta.outcomes import KubeFailure
+from hooks.common.kube_types.results import KubeFailure
 
 INSTALL_HINT = "install Metacontroller 4.17.2 or later"
 MIN_VERSION = (4, 17, 2)

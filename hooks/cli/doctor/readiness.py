@@ -6,9 +6,9 @@ from types import MappingProxyType
 from typing import Any
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, skip, warn
-from hooks.http import AsyncClient, HTTPError, InvalidURL, Response
-from hooks.kube.answers import json_body, to_failure
-from hooks.meta.outcomes import KubeFailure
+from hooks.common.http import AsyncClient, HTTPError, InvalidURL, Response
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube.responses import json_body, to_failure
 
 
 async def fetch_url(direct: AsyncClient, url: str) -> Response | KubeFailure:

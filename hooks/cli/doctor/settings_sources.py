@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 from hooks.cli.doctor.finding import Finding, fail, not_checked, warn
 from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.workloads import Workload
-from hooks.meta.outcomes import KubeFailure
-from hooks.reading.text import normalize_bytes
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.parsing.text import normalize_bytes
 
 GO_OPERATOR_NAMES = ("operator-config", "aruba-controller-manager")
 """Names of the Go operator's ConfigMap and Secret (go §3.1)."""

@@ -9,14 +9,14 @@ from collections.abc import Iterator
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.graph.drawing import MISSING, UNREAD, GraphEdge, ObjectGraph, format_graph, remove_transitive_edges
 from hooks.cli.shared.arguments import add_scope, run_with_objects
+from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster import dig
-from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
 from hooks.cli.shared.inventory import dependencies_of, inventory_of, source_of
-from hooks.cli.shared.objects import ObjectClient
-from hooks.cli.shared.reader import CachedReader
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
+from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 
 EXAMPLES = """
 %(prog)s -n shop

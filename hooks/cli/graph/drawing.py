@@ -9,8 +9,8 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import Phase
-from hooks.cli.shared.hierarchy import ObjectKey
-from hooks.meta.text import one_line
+from hooks.cli.shared.views import ObjectKey
+from hooks.common.text import one_line
 
 MISSING, UNREAD = "missing", "not readable"
 MAX_SEARCHED_EDGES = 500

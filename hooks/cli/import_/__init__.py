@@ -12,7 +12,6 @@ from pathlib import Path
 
 import uvloop
 
-from hooks import stack
 from hooks.aruba.importing import FoundResource, ImportResult, ImportTarget, ProjectContents, build_import, read_project
 from hooks.aruba.importing.names import NAMESPACE
 from hooks.aruba.importing.scope import find_matching, objects_by_resource
@@ -23,17 +22,18 @@ from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.settings import Settings
 from hooks.cli.import_.existing import read_existing, read_namespaces
-from hooks.cli.import_.steps import format_commands, needed_grants, secret_notes
-from hooks.cli.import_.text import OutputError, format_stream, write_files
+from hooks.cli.import_.next_steps import format_commands, needed_grants, secret_notes
+from hooks.cli.import_.output import OutputError, format_stream, write_files
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import add_kubeconfig, dig, path_name
 from hooks.cli.shared.progress import ProgressLine
-from hooks.clock import SystemClock
-from hooks.http import InvalidURL
+from hooks.common.clock import SystemClock
+from hooks.common.http import InvalidURL
+from hooks.common.kube_types.objects import Raw
+from hooks.common.settings import SettingsWatcher
+from hooks.common.text import list_first, one_line
 from hooks.kube import KubeconfigError
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first, one_line
-from hooks.settings import SettingsWatcher
+from hooks.server import _stack
 
 STDOUT = "-"
 SUGGESTED_FILE = "imported.yaml"
@@ -102,7 +102,7 @@ async def _read_cloud_and_import(
     namespace = args.namespace or dig(project, "metadata", "namespace") or namespace
     place = ImportTarget(namespace, args.tenant or dig(project, "spec", "tenant") or "", args.take_over)
     async with (
-        stack.outbound_client() as http,
+        _stack.outbound_client() as http,
         RetryingCloud(settings, http, SystemClock(), place.tenant, _log) as cloud,
     ):
         if args.list:

@@ -10,11 +10,11 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.shared.cluster import ApiClient, open_client
 from hooks.cli.shared.kubeconfigs import find_kubeconfigs
-from hooks.clock import SystemClock
-from hooks.http import InvalidURL
+from hooks.common.clock import SystemClock
+from hooks.common.http import InvalidURL
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.kube import KubeconfigError
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
 
 
 def _has_cluster(args: Namespace) -> bool:

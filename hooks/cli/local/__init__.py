@@ -7,10 +7,10 @@ import sys
 from argparse import ArgumentParser, Namespace
 from pathlib import Path
 
+from hooks.cli.shared.cluster_guard import ForeignClusterError
 from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
 from hooks.cli.shared.operators import BOTH, OPERATORS, check_installed
 from hooks.kube import KubeconfigError
-from hooks.local.guard import ForeignClusterError
 
 EXAMPLES = """
 aruba-hooks local

@@ -15,12 +15,12 @@ from typing import Any
 
 import uvloop
 
+from hooks.cli.local.stack import LocalOptions, publish_endpoints
 from hooks.cli.shared.local_cluster import Variables, default_state_dir
 from hooks.cli.shared.operators import BOTH, BOTH_INFO, OPERATORS, import_operator_module
-from hooks.clock import SystemClock
-from hooks.edge import stop_signal
+from hooks.common.clock import SystemClock
 from hooks.kube import connect
-from hooks.stack.local import LocalOptions, publish_endpoints
+from hooks.server import stop_signal
 
 WELCOME = """\
 The operator is up, with a small Kubernetes API on this machine. Try this in another terminal:
@@ -65,14 +65,14 @@ async def _serve(operator: str, options: LocalOptions, live: bool, announce: Cal
 @asynccontextmanager
 async def _run_dashboard(endpoints: Mapping[str, Any]) -> AsyncIterator[str]:
     """Shows the phases on stdout, and yields the URL of the live page."""
-    from hooks.cli.dashboard import board, page, terminal  # noqa: PLC0415 - they import both operators
+    from hooks.cli.dashboard import board, server, terminal  # noqa: PLC0415 - they import both operators
 
     clock = SystemClock()
     async with connect(Path(endpoints["kubeconfig"]), "aruba-hooks-dashboard") as kube:
         data = board.Board(kube, clock)
         async with (
-            page.serve_dashboard(data, endpoints.get("admin", "")) as url,
-            page.run_in_background(terminal.show_phases(data.rows, clock)),
+            server.serve_dashboard(data, endpoints.get("admin", "")) as url,
+            server.run_in_background(terminal.show_phases(data.rows, clock)),
         ):
             yield url
 

@@ -16,7 +16,6 @@ from pathlib import Path
 
 import uvloop
 
-from hooks import stack
 from hooks.aruba import operator
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
@@ -24,7 +23,7 @@ from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.model.published import unpublished
 from hooks.aruba.planning import ShadowCloud, ShadowObjects, simulate
-from hooks.aruba.planning.play import PlannedAction, PlanVerb, ShadowClock
+from hooks.aruba.planning.simulation import PlannedAction, PlanVerb, ShadowClock
 from hooks.aruba.settings import Settings
 from hooks.cli.plan import components
 from hooks.cli.plan.admission import check_admission
@@ -33,23 +32,24 @@ from hooks.cli.plan.manifests import CannotPlan, validate_manifests
 from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code, wrap_line
 from hooks.cli.plan.renames import warn_of_renames
 from hooks.cli.plan.secrets import is_password, load_secrets, secrets_in_manifests
+from hooks.cli.shared.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, dig, open_client, path_name
 from hooks.cli.shared.inputs import read_named_files, run_kustomize
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.progress import ProgressLine
-from hooks.cli.shared.reader import MAX_NAMESPACED_REQUESTS
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
+from hooks.common.http import InvalidURL
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.parsing.documents import Content, read_objects
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.settings import SettingsWatcher
+from hooks.common.text import list_first
+from hooks.common.times import format_time
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
-from hooks.http import InvalidURL
 from hooks.kube import KubeconfigError
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import list_first
-from hooks.meta.times import format_time
-from hooks.reading.documents import Content, read_objects
-from hooks.reading.fault import InvalidFileError
-from hooks.settings import SettingsWatcher
+from hooks.server import _stack
 
 USAGE_ERROR = 1
 """A pipeline must not mistake a wrong option for a plan with changes."""
@@ -147,7 +147,11 @@ async def _run_aruba(documents: list[tuple[str, Raw]], notes: list[str], args: N
         raise CannotPlan(*settings.faults)
     clock = SystemClock()
     client, namespace = open_client(args, lean=True)
-    async with client, stack.outbound_client() as http, RetryingCloud(settings.current, http, clock, "", _log) as cloud:
+    async with (
+        client,
+        _stack.outbound_client() as http,
+        RetryingCloud(settings.current, http, clock, "", _log) as cloud,
+    ):
         cluster = ApiClient(client, clock, args.namespace or namespace)
         with cluster.progress.display():
             return await plan_aruba(

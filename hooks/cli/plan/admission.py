@@ -6,15 +6,15 @@ import asyncio
 import re
 from collections.abc import AsyncIterator, Collection, Sequence
 
-from hooks.aruba.planning.objects import ShadowObjects, last_applied
+from hooks.aruba.planning.shadow_cluster import ShadowObjects, last_applied
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, path_name
-from hooks.http import Response
-from hooks.kube.answers import json_body
-from hooks.kube.wire import JSON, MERGE_PATCH, path_of
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import list_first
+from hooks.common.http import Response
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.kube.responses import json_body
+from hooks.kube.transport import JSON, MERGE_PATCH, path_of
 
 MAX_CONCURRENCY = 8
 """Dry runs at the same time."""

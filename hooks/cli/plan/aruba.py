@@ -9,9 +9,9 @@ from types import MappingProxyType
 from typing import Any
 
 from hooks.aruba.planning import FinalStatus, PlannedAction
-from hooks.aruba.planning.play import PlanVerb
+from hooks.aruba.planning.simulation import PlanVerb
 from hooks.cli.plan.output import PlanReport
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 SIGNS = MappingProxyType({PlanVerb.ADD: "+", PlanVerb.CHANGE: "~", PlanVerb.DESTROY: "-"})
 """The other verbs leave the cloud as it is."""

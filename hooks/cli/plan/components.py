@@ -10,7 +10,6 @@ from contextlib import aclosing
 from functools import partial
 from itertools import groupby
 
-from hooks import stack
 from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.component_settings import read_installed_settings
@@ -20,23 +19,24 @@ from hooks.cli.plan.renames import rename_warning
 from hooks.cli.render import SourceFolder
 from hooks.cli.shared.cluster import ApiClient, dig, open_client
 from hooks.cli.shared.progress import ProgressLine
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
+from hooks.common.kube_types.objects import Raw
+from hooks.common.settings import SettingsWatcher
+from hooks.common.text import list_first
 from hooks.component.engine.report.diff import diff_lines
-from hooks.component.model.hiding import Redactor
 from hooks.component.model.kinds import DATA_KINDS
 from hooks.component.model.names import NAME
+from hooks.component.model.redaction import Redactor
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.offline import read_manifests
-from hooks.component.planning.play import ComponentPlan, ComponentPlanner
+from hooks.component.planning.planner import ComponentPlan, ComponentPlanner
 from hooks.component.planning.ports import NoPlanError
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.settings import Settings
 from hooks.kube.config import untrusted_client
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first
-from hooks.settings import SettingsWatcher
+from hooks.server import _stack
 
 _DIFF_INDENT = " " * 8
 
@@ -49,7 +49,7 @@ async def plan_components(
     kube, namespace = open_client(args, NAME, lean=True)
     async with (
         kube,
-        stack.outbound_client() as http,
+        _stack.outbound_client() as http,
         aclosing(WorkerPool([WorkerProcess()])) as workers,
     ):
         installed, notes = await read_installed_settings(ApiClient(kube, clock))

@@ -12,8 +12,8 @@ from hooks.aruba.manifests import crds
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.cli.shared.cluster import ARUBA_API, dig
-from hooks.kube.wire import path_of
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
+from hooks.kube.transport import path_of
 
 
 class CannotPlan(Exception):

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 WIDTH = 120
 _COLOURS = MappingProxyType({"+ ": 32, "~ ": 33, "- ": 31, "! ": 35})

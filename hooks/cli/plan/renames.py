@@ -9,10 +9,10 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import long_form
 from hooks.aruba.planning import PlannedAction
-from hooks.aruba.planning.play import PlanVerb
+from hooks.aruba.planning.simulation import PlanVerb
 from hooks.cli.shared.cluster import path_name
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
 
 
 def warn_of_renames(

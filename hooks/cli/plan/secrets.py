@@ -6,13 +6,13 @@ from base64 import b64decode, b64encode
 from collections.abc import Iterable
 
 from hooks.aruba.model.marks import PASSWORD
-from hooks.aruba.planning.objects import ObjectKey, SecretName, ShadowObjects, applied_secret
+from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName, ShadowObjects, applied_secret
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.shared.cluster import ApiClient, dig
-from hooks.kube.wire import path_of
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import list_first
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.kube.transport import path_of
 
 
 def is_password(item: Raw) -> bool:

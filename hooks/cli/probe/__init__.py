@@ -16,24 +16,24 @@ from pathlib import Path
 
 import uvloop
 
-from hooks import stack
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
 from hooks.cli.probe import clusters, databases, trials
 from hooks.cli.probe.account import AccountReader, ProbeError, or_raise
 from hooks.cli.probe.cleanup import clean_up
-from hooks.cli.probe.extras import TRIALS, Trial
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.cli.probe.journal import ProbeJournal
-from hooks.cli.probe.reading import probe_project
-from hooks.cli.probe.workshop import ProbeSession
+from hooks.cli.probe.optional_trials import TRIALS, Trial
+from hooks.cli.probe.read_only import probe_project
+from hooks.cli.probe.session import ProbeSession
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.clock import Clock, SystemClock
-from hooks.http import AsyncClient
-from hooks.meta.text import one_line
-from hooks.meta.times import parse_duration
-from hooks.reading.fault import InvalidFileError
-from hooks.settings import SettingsWatcher
+from hooks.common.clock import Clock, SystemClock
+from hooks.common.http import AsyncClient
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.settings import SettingsWatcher
+from hooks.common.text import one_line
+from hooks.common.times import parse_duration
+from hooks.server import _stack
 
 MAX_PROJECTS = 5
 """Projects that are read if none is named."""
@@ -79,7 +79,7 @@ def run(args: Namespace) -> int:
         return 2
 
     async def connect_and_probe(settings: Settings) -> int:
-        async with stack.outbound_client() as http:
+        async with _stack.outbound_client() as http:
             return await run_probe(args, settings, http, SystemClock())
 
     try:

@@ -9,7 +9,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.clock import Clock
+from hooks.common.clock import Clock
 
 POLL_INTERVAL = 3.0
 """Seconds between two reads of a wait, far below any rate limit."""

@@ -12,14 +12,14 @@ from functools import partial
 
 from hooks.aruba.model.failure import Failure
 from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
-from hooks.cli.probe.reading import probe_project
+from hooks.cli.probe.read_only import probe_project
+from hooks.cli.probe.session import CreatedResource, ProbeSession
 from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork, rejection_of, retag
-from hooks.cli.probe.workshop import CreatedResource, ProbeSession
-from hooks.http import AsyncClient, HTTPError
+from hooks.common.http import AsyncClient, HTTPError
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import format_time
 from hooks.kube.config import client_for
 from hooks.kube.kubeconfig import KubeconfigError, RestConfig, parse_untrusted
-from hooks.meta.objects import Raw
-from hooks.meta.times import format_time
 
 Connect = Callable[[RestConfig], AsyncClient]
 connect: Connect = partial(client_for, user_agent="aruba-hooks-probe")

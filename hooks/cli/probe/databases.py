@@ -12,10 +12,10 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
 from hooks.cli.probe.account import ProbeError
+from hooks.cli.probe.session import CreatedResource, ProbeSession
 from hooks.cli.probe.trials import TrialNetwork, rejection_of, retag
-from hooks.cli.probe.workshop import CreatedResource, ProbeSession
-from hooks.meta.objects import Raw
-from hooks.meta.times import parse_time
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import parse_time
 
 PROBE_NAME = "probe"
 DBAAS_SPEC = {"engine": "mysql-8.0", "flavorName": "DBO1A2", "autoscaling": {"freeGB": 2, "stepGB": 5}}

@@ -9,7 +9,7 @@ from typing import Any
 
 from hooks import __version__
 from hooks.aruba.importing import FoundResource
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 ASSUMPTIONS = MappingProxyType(
     {

@@ -10,9 +10,9 @@ from typing import Self
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
 
-from hooks.reading.documents import read_map
-from hooks.reading.fault import InvalidFileError
-from hooks.reading.files import read_file
+from hooks.common.parsing.documents import read_map
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import read_file
 
 
 class ProbeJournal(BaseModel):

@@ -9,7 +9,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
 from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
-from hooks.cli.probe.workshop import CreatedResource, ProbeSession
+from hooks.cli.probe.session import CreatedResource, ProbeSession
 
 NETWORK_RESOURCES = "a project with a VPC, two subnets, a security group, four rules and two key pairs"
 BILLABLE_RESOURCES = (

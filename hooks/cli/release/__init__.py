@@ -14,11 +14,11 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.release.one_object import ReleaseTarget, release_object
-from hooks.cli.release.operators import ActiveOperator, find_active_operators
+from hooks.cli.release.active_operators import ActiveOperator, find_active_operators
+from hooks.cli.release.metadata import ReleaseTarget, release_object
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, add_kubeconfig, meta, with_cluster
-from hooks.kube.wire import path_of
-from hooks.meta.outcomes import KubeFailure
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube.transport import path_of
 
 PREAMBLE = """\
 This command never calls the cloud: the resources of these objects stay as they are.

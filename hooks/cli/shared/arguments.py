@@ -13,13 +13,13 @@ from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, add_kubeconfig, with_cluster
 from hooks.cli.shared.components import is_component_kind
-from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
-from hooks.cli.shared.objects import CommandError, ObjectClient
+from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.common.text import list_first, one_line
+from hooks.common.times import parse_duration
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.config import KubeconfigError
-from hooks.kube.wire import path_of
-from hooks.meta.text import list_first, one_line
-from hooks.meta.times import parse_duration
+from hooks.kube.transport import path_of
 
 NAME_FORMS = "NAME, KIND/NAME or KIND NAME"
 

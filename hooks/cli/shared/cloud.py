@@ -9,17 +9,17 @@ from typing import Self, TypeVar
 
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
 from hooks.aruba.cloud.shapes import BodyParser
+from hooks.aruba.credential_selection import credential_source
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, Reading
 from hooks.aruba.operator import cloud_urls
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import credential_source
-from hooks.clock import Clock, system_random
-from hooks.http import AsyncClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
+from hooks.common.clock import Clock, system_random
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
 
 REQUEST_TIMEOUT = 60.0
 """Seconds for one collection."""

@@ -21,16 +21,16 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
 from hooks.cli.shared.kubeconfigs import find_kubeconfigs, read_context
 from hooks.cli.shared.progress import ProgressLine
-from hooks.clock import Clock, SystemClock
-from hooks.http import AsyncClient, InvalidURL, Response
-from hooks.kube.answers import is_precondition_failed, json_body, to_failure, to_stale
+from hooks.common.clock import Clock, SystemClock
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient, InvalidURL, Response
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.kube.config import SERVICE_ACCOUNT_DIR, KubeconfigError, client_for, connect
 from hooks.kube.discovery import Discovery
-from hooks.kube.wire import JSON, MERGE_PATCH, KubeTransport, path_of
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.meta.resources import ApiResources
+from hooks.kube.responses import is_precondition_failed, json_body, to_failure, to_stale
+from hooks.kube.transport import JSON, MERGE_PATCH, KubeTransport, path_of
 
 ARUBA_API = f"/apis/{API_VERSION}"
 METACONTROLLER_API = "/apis/metacontroller.k8s.io/v1alpha1"

@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from difflib import get_close_matches
 
 from hooks.cli.shared.cluster import ApiClient, meta
-from hooks.cli.shared.objects import CommandError
+from hooks.cli.shared.object_client import CommandError
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
-from hooks.kube.wire import path_of
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import list_first
+from hooks.kube.transport import path_of
 
 COMPONENT_API = f"/apis/{COMPONENT.api_version}"
 COMPONENT_NAME_FORMS = "NAME, component/NAME or component NAME"

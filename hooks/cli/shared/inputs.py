@@ -8,10 +8,10 @@ import sysconfig
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
-from hooks.meta.text import list_first, one_line
-from hooks.reading.documents import Content
-from hooks.reading.fault import InvalidFileError
-from hooks.reading.files import STDIN, read_files
+from hooks.common.parsing.documents import Content
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import STDIN, read_files
+from hooks.common.text import list_first, one_line
 
 SUFFIXES = (".yaml", ".yml", ".json")
 KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")

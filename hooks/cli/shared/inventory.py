@@ -6,13 +6,13 @@ import re
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import dig
-from hooks.cli.shared.hierarchy import ObjectKey, ObjectView, component_key
+from hooks.cli.shared.views import ObjectKey, ObjectView, component_key
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.dependencies import dependency_names
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.status import HookResult, Phase, Readiness
 from hooks.component.sources import flux
-from hooks.meta.objects import Raw
 
 _NOT_READY = re.compile(
     r"(\w+ \S+) is not ready: (.*?)(?=; \w+ \S+ is (?:not ready:|being deleted)|; and \d+ more|\. Held back |$)"

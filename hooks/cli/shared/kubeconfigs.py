@@ -14,6 +14,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import one_line
 from hooks.kube.kubeconfig import (
     FILE_FIELDS,
     KubeconfigError,
@@ -23,8 +25,6 @@ from hooks.kube.kubeconfig import (
     select_context,
     to_rest_config,
 )
-from hooks.meta.objects import Raw
-from hooks.meta.text import one_line
 
 
 class KubeContext(NamedTuple):

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from hooks.cli.shared.objects import CommandError
+from hooks.cli.shared.object_client import CommandError
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.history import find_revision
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.status import Revision
-from hooks.meta.objects import Raw
 
 
 def require_history(raw: Raw) -> Component:

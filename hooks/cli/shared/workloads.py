@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient, dig, path_name
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 
 GO_LABEL, GO_IMAGE = ("control-plane", "controller-manager"), "arubacloud-resource-operator"
 """Pod label and image of the Go operator's Deployment (go §3.5)."""

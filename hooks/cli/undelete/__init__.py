@@ -9,10 +9,11 @@ from pathlib import Path
 from hooks.aruba.model.annotations import MODE, SUSPEND
 from hooks.aruba.model.phases import Phase
 from hooks.cli.shared.arguments import NAME_FORMS, add_scope, add_timeout, run_with_objects, select_cloud_objects
-from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
-from hooks.cli.shared.objects import CommandError, ObjectClient, is_reconciled
-from hooks.cli.shared.text import format_state, wrap_message
-from hooks.cli.undelete.holding import (
+from hooks.cli.shared.formatting import format_state, wrap_message
+from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
+from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.cli.undelete.journal import UndeleteJournal
+from hooks.cli.undelete.pause_deletion import (
     annotations_before_hold,
     check_possible,
     hold_deletions,
@@ -20,9 +21,8 @@ from hooks.cli.undelete.holding import (
     too_late_message,
     try_hold,
 )
-from hooks.cli.undelete.journal import UndeleteJournal
-from hooks.cli.undelete.replacing import check_replaceable, recreate_object, relabel_user
-from hooks.meta.text import capitalize
+from hooks.cli.undelete.recreate import check_replaceable, recreate_object, relabel_user
+from hooks.common.text import capitalize
 
 EXAMPLES = """
 %(prog)s blockstorage/web1-data

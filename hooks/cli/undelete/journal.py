@@ -10,11 +10,11 @@ from tempfile import NamedTemporaryFile
 from urllib.parse import quote
 
 from hooks.aruba.model.catalog import Catalog
-from hooks.cli.shared.hierarchy import ObjectView, parse_cloud_object
-from hooks.cli.shared.objects import CommandError
-from hooks.reading.documents import read_json
-from hooks.reading.fault import InvalidFileError
-from hooks.reading.files import read_file
+from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.views import ObjectView, parse_cloud_object
+from hooks.common.parsing.documents import read_json
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import read_file
 
 
 class UndeleteJournal:

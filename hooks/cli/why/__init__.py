@@ -6,12 +6,12 @@ import json
 from argparse import ArgumentParser, Namespace
 
 from hooks.cli.shared.arguments import NAME_FORMS, add_output, add_scope, run_with_objects
-from hooks.cli.shared.choosing import find_named_objects
-from hooks.cli.shared.hierarchy import ObjectKey, parse_object
-from hooks.cli.shared.objects import ObjectClient
-from hooks.cli.shared.reader import CachedReader
+from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.lookup import find_named_objects
+from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.shared.views import ObjectKey, parse_object
 from hooks.cli.why import cloud, component, output, workload
-from hooks.cli.why.finding import Candidate, Cause, Diagnosis, SearchContext
+from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext
 
 EXAMPLES = """
 %(prog)s shop

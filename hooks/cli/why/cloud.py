@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.report.wording import objects_in_message
+from hooks.aruba.engine.report.messages import objects_in_message
 from hooks.aruba.model.annotations import SUSPEND, UNDELETE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import Phase
 from hooks.cli.shared.cluster import dig
-from hooks.cli.shared.hierarchy import ObjectKey, ObjectView
-from hooks.cli.why.finding import Candidate, Cause, Diagnosis, SearchContext, diagnosis_of, unreadable_diagnosis
-from hooks.meta.outcomes import KubeFailure
+from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext, diagnosis_of, unreadable_diagnosis
+from hooks.common.kube_types.results import KubeFailure
 
 WAITING_REASONS = frozenset({"WaitingForReferences", "DependencyFailed", "ChildrenExist", "InUse", "Timeout"})
 """Reasons whose message names the objects that one waits for."""

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 
 from hooks.cli.shared.cluster import dig
-from hooks.cli.shared.hierarchy import ObjectKey, ObjectView, component_key, parse_object
 from hooks.cli.shared.inventory import InventoryEntry, dependencies_of, inventory_of, source_of
+from hooks.cli.shared.views import ObjectKey, ObjectView, component_key, parse_object
 from hooks.cli.why import workload
-from hooks.cli.why.finding import (
+from hooks.cli.why.diagnosis import (
     NOT_FOUND,
     Candidate,
     Cause,
@@ -17,10 +17,10 @@ from hooks.cli.why.finding import (
     diagnosis_of,
     unreadable_diagnosis,
 )
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.dependencies import is_ready
 from hooks.component.model.status import Phase, Reason, State
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
 
 _NAMESPACED_NAME = re.compile(r"([a-z0-9-]+)/([a-z0-9.-]*[a-z0-9])")
 

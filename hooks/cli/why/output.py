@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.shared.hierarchy import ObjectKey
+from hooks.cli.shared.formatting import wrap_message
 from hooks.cli.shared.inventory import strip_object_states
-from hooks.cli.shared.text import wrap_message
-from hooks.cli.why.finding import NOT_FOUND, NOT_READY, UNREADABLE, Diagnosis
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first, one_line
+from hooks.cli.shared.views import ObjectKey
+from hooks.cli.why.diagnosis import NOT_FOUND, NOT_READY, UNREADABLE, Diagnosis
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first, one_line
 
 MAX_INDENT = 12
 """Levels of indentation. A long chain of dependencies goes on at the last one."""

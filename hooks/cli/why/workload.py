@@ -6,17 +6,17 @@ import re
 from shlex import quote
 
 from hooks.cli.shared.cluster import dig, meta
-from hooks.cli.shared.hierarchy import ObjectKey
+from hooks.cli.shared.views import ObjectKey
 from hooks.cli.why import pod
-from hooks.cli.why.finding import NOT_FOUND, NOT_READY, Candidate, Cause, Diagnosis, SearchContext
+from hooks.cli.why.diagnosis import NOT_FOUND, NOT_READY, Candidate, Cause, Diagnosis, SearchContext
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import capitalize, list_first
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.model.status import Readiness
 from hooks.component.sources import flux
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import capitalize, list_first
 
 POD, PVC, JOB = ("", "Pod"), ("", "PersistentVolumeClaim"), ("batch", "Job")
 DEPLOYMENT, REPLICA_SET = ("apps", "Deployment"), ("apps", "ReplicaSet")

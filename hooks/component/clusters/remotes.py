@@ -10,15 +10,15 @@ from hashlib import sha256
 from math import inf
 from typing import NamedTuple, TypeVar
 
-from hooks.clock import Clock
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.http.pool import MemoryAllowance
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.names import NAME
 from hooks.component.model.resources import NAMESPACES
-from hooks.http import AsyncClient
+from hooks.kube.dynamic import DynamicClient
 from hooks.kube.kubeconfig import RestConfig, parse_untrusted
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
-from hooks.transport.pool import MemoryAllowance
 
 MAX_KUBECONFIGS = 200
 """Kubeconfigs whose connections are kept."""

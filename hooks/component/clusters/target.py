@@ -8,6 +8,8 @@ from typing import NamedTuple, TypeVar
 
 from pydantic import ValidationError
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.remotes import RemoteCluster, RemoteClusterCache, catch_malformed
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL, ClusterLocation, is_cluster_secret
@@ -18,10 +20,8 @@ from hooks.component.model.options import Options
 from hooks.component.model.spec import ApiModel, KubeConfig
 from hooks.component.sources.secrets import SECRET, ObjectGetter, read_kubeconfig
 from hooks.kube import KubeClient
+from hooks.kube.dynamic import DynamicClient
 from hooks.kube.kubeconfig import KubeconfigError
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
 
 T = TypeVar("T")
 

@@ -7,17 +7,17 @@ from dataclasses import replace
 from functools import partial
 from types import MappingProxyType
 
+from hooks.common.deadline import Deadline
+from hooks.common.webhook_api.controller import Controller
+from hooks.common.webhook_api.replies import Reply
+from hooks.common.webhook_api.requests import SyncCall
+from hooks.component.controllers.backoff import BackoffTracker
 from hooks.component.controllers.blueprint import BlueprintController
-from hooks.component.controllers.changeover import SapTakeover
-from hooks.component.controllers.component import reconcile
 from hooks.component.controllers.customize import customize
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.setbacks import BackoffTracker
+from hooks.component.controllers.reconcile import reconcile
+from hooks.component.controllers.sap_takeover import SapTakeover
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
-from hooks.contract.controller import Controller
-from hooks.contract.replies import Reply
-from hooks.contract.requests import SyncCall
-from hooks.meta.deadline import Deadline
 
 
 def build_controllers(ports: Ports) -> Mapping[str, Controller]:

@@ -10,21 +10,21 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import timedelta
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.reconcile.requeue import retry_kubernetes
+from hooks.common.text import list_first
+from hooks.common.times import parse_time
+from hooks.common.webhook_api.controller import Controller
+from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, Reply, RetryLater, SyncReply
+from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
-from hooks.component.sources.versions import BlueprintVersionId, is_version_of
-from hooks.contract.controller import Controller
-from hooks.contract.replies import CustomizeReply, FinalizeReply, Reply, RetryLater, SyncReply
-from hooks.contract.requests import CustomizeCall, Parent, SyncCall
+from hooks.component.sources.blueprint_versions import BlueprintVersionId, is_version_of
 from hooks.kube import KubeClient
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.text import list_first
-from hooks.meta.times import parse_time
-from hooks.runtime.requeue import retry_kubernetes
+from hooks.kube.dynamic import DynamicClient
 
 CLEANUP_INTERVAL = 600.0
 """Seconds between two searches for unused versions."""

@@ -5,6 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.webhook_api.replies import CustomizeReply, RelatedRule
+from hooks.common.webhook_api.requests import CustomizeCall, Related
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide import drift
 from hooks.component.engine.decide.dependencies import ComponentName
@@ -16,11 +21,6 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT, WORKLOADS
 from hooks.component.sources.resolve import DISCOVERY_TIMEOUT, SOURCE_POLL, is_polled
 from hooks.component.sources.secrets import KINDS, referenced_objects
-from hooks.contract.replies import CustomizeReply, RelatedRule
-from hooks.contract.requests import CustomizeCall, Related
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import ApiResource
 
 DRIFT_POLL = 5.0
 """Seconds between two passes if `drift: correct` is set for a kind that is not watched."""

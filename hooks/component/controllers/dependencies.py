@@ -7,6 +7,10 @@ from math import inf
 
 from cachetools import TTLCache
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
 from hooks.component.engine.decide.dependencies import (
     ComponentName,
     DependencyGraph,
@@ -16,17 +20,13 @@ from hooks.component.engine.decide.dependencies import (
     is_ready,
     unmet_reason,
 )
-from hooks.component.engine.observe.requests import gather_or_fail
+from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome, deletion_pending, failed, join_messages, retrying
 from hooks.component.model.options import Options
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Artifact, State
 from hooks.kube import KubeClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import list_first
 
 MAX_DEPENDENCIES = 100
 """Dependencies of one Component."""

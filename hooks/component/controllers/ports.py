@@ -8,11 +8,11 @@ from typing import NamedTuple
 from cachetools import LRUCache
 
 from hooks.component.clusters.target import ClusterResolver
-from hooks.component.controllers.cascade import CascadeDetector
 from hooks.component.controllers.dependencies import DependencyChecker
-from hooks.component.controllers.health import HealthChecker
-from hooks.component.controllers.history_store import HistoryStore
-from hooks.component.controllers.hook_store import HookStore
+from hooks.component.controllers.health_checks import HealthChecker
+from hooks.component.controllers.stores.cascade import CascadeDetector
+from hooks.component.controllers.stores.helm_hooks import HookStore
+from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.model.options import Options
 from hooks.component.model.status import Key
@@ -20,7 +20,7 @@ from hooks.component.monitoring.recorder import Recorder
 from hooks.component.render.renderer import Renderer
 from hooks.component.sources.resolve import SourceResolver
 from hooks.kube import KubeClient
-from hooks.kube.objects import DynamicClient
+from hooks.kube.dynamic import DynamicClient
 
 
 class Ports(NamedTuple):

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from hooks.component.manifests.kinds import crds
-from hooks.component.manifests.rights import narrow_rules, operator_rbac, watch_rbac
+from hooks.component.manifests.rbac import narrow_rules, operator_rbac, watch_rbac
 from hooks.component.manifests.values import VALUES
 from hooks.component.names import NAME, operator_names
-from hooks.manifests.chart import render_readme, render_schema, render_values
-from hooks.manifests.chart_parts import SHARED_FOLDER, role_rules, shared_chart_files
-from hooks.manifests.text import banner
+from hooks.manifests.chart_templates import SHARED_FOLDER, role_rules, shared_chart_files
+from hooks.manifests.chart_values_files import render_readme, render_schema, render_values
+from hooks.manifests.yaml_writer import banner
 
 CHART = f"helm/{NAME}"
 FOLDERS = (f"{CHART}/generated", f"{CHART}/{SHARED_FOLDER}")

@@ -5,10 +5,10 @@ from __future__ import annotations
 from hooks.component.manifests import chart
 from hooks.component.manifests.kinds import served_kinds
 from hooks.component.manifests.pages import generate_pages
-from hooks.component.manifests.rights import operator_rbac, watch_rbac
+from hooks.component.manifests.rbac import operator_rbac, watch_rbac
 from hooks.component.names import operator_names
 from hooks.manifests.files import OperatorManifests, OutputFolders, operator_files
-from hooks.manifests.text import banner
+from hooks.manifests.yaml_writer import banner
 
 BANNER = banner("hooks/component/model")
 _FOLDERS = OutputFolders(

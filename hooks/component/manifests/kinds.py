@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.manifests import samples
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintStatus, BlueprintVersionSpec
 from hooks.component.model.names import GROUP, VERSION
@@ -11,8 +12,7 @@ from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import ComponentStatus
 from hooks.manifests import ServedKind, custom_resource_definition
 from hooks.manifests.schema import Schema, strip_keyword, structural_schema
-from hooks.manifests.served import printer_column
-from hooks.meta.objects import Raw
+from hooks.manifests.served_kind import printer_column
 
 _AGE = printer_column("Age", ".metadata.creationTimestamp", "date")
 

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import API_VERSION
-from hooks.meta.objects import Raw
 
 
 def _sample(kind: str, spec: dict[str, Any]) -> Raw:

@@ -6,10 +6,7 @@ from pydantic.alias_generators import to_camel
 
 from hooks.component import names
 from hooks.component.settings import Settings
-from hooks.manifests.chart import ChartValue
-from hooks.manifests.metacontroller import METACONTROLLER_VALUES
-from hooks.manifests.schema import Schema
-from hooks.manifests.values import (
+from hooks.manifests.chart_values import (
     ACCOUNT_VALUES,
     ALERTING_VALUES,
     AUTH_VALUES,
@@ -22,6 +19,9 @@ from hooks.manifests.values import (
     one_of,
     pod_values,
 )
+from hooks.manifests.chart_values_files import ChartValue
+from hooks.manifests.metacontroller import METACONTROLLER_VALUES
+from hooks.manifests.schema import Schema
 
 _RESOURCES = {"requests": {"cpu": "200m", "memory": "384Mi"}, "limits": {"memory": "2Gi"}}
 """The request covers the webhooks and two workers at rest. docs/how-to/component-install.md explains the limit."""

@@ -6,7 +6,7 @@ import json
 from enum import Enum, auto
 from typing import NamedTuple
 
-from hooks.meta.text import MAX_LISTED, capitalize, one_line
+from hooks.common.text import MAX_LISTED, capitalize, one_line
 
 _MAX_VALUE_LENGTH = 60
 

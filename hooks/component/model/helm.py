@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 EVENTS = frozenset(f"{moment}-{action}" for moment in ("pre", "post") for action in ("install", "upgrade", "delete"))
 ROLLBACK_EVENTS = frozenset({"pre-rollback", "post-rollback"})

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Literal
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import GROUP
 from hooks.component.model.spec import TypeSelector
 from hooks.component.model.status import Key, ManagedType
-from hooks.meta.objects import Raw
 
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")

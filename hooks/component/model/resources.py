@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from hooks.common.kube_types.api_resources import ApiResource
 from hooks.component.model.names import GROUP, VERSION
-from hooks.meta.resources import ApiResource
 
 COMPONENT = ApiResource(GROUP, VERSION, "Component", "components", namespaced=True)
 BLUEPRINT = ApiResource(GROUP, VERSION, "Blueprint", "blueprints", namespaced=True)

@@ -8,9 +8,9 @@ from typing import Annotated, NamedTuple
 
 from pydantic import Field
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ApiModel
-from hooks.meta.objects import Raw
 
 
 class State(StrEnum):

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from typing import Literal
 
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.telemetry.metrics import Metrics
 from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model.status import State
-from hooks.meta.outcomes import KubeFailure
-from hooks.telemetry.metrics import Metrics
 
 SAP_PREFIX = "operator_runtime"
 CONTROLLER = "component"

@@ -9,20 +9,20 @@ from typing import NamedTuple
 
 from cachetools import TTLCache
 
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import PassClock
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.read.component import Component
 from hooks.component.model.names import DISABLE_EVENTS, NAME
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.events import CACHE_SIZE, REPEAT_AFTER
-from hooks.component.monitoring.messages import MessageRedactor
-from hooks.kube.answers import event_text
+from hooks.component.monitoring.message_redactor import MessageRedactor
 from hooks.kube.events import CREATED, EXISTS, EventContent, build_event, create_event
-from hooks.kube.outbox import SendQueue
-from hooks.kube.wire import KubeTransport
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.ports import PassClock
+from hooks.kube.responses import event_text
+from hooks.kube.send_queue import SendQueue
+from hooks.kube.transport import KubeTransport
 
 MAX_EVENTS = {"Normal": 100, "Warning": 20}
 """Events on the dependents of one Component in one period."""

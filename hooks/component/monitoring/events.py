@@ -9,16 +9,16 @@ from collections.abc import Callable
 
 from cachetools import TTLCache
 
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import parse_time
 from hooks.component.model.names import GROUP, NAME
 from hooks.component.model.status import Reason, State
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.notifications import QUEUE_LENGTH, FluxNotifier
 from hooks.kube.events import CREATED, EXISTS, EventContent, build_event, create_event
-from hooks.kube.outbox import SendQueue
-from hooks.kube.wire import KubeTransport
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import Raw
-from hooks.meta.times import parse_time
+from hooks.kube.send_queue import SendQueue
+from hooks.kube.transport import KubeTransport
 
 REPEAT_AFTER = 300.0
 """Seconds until an error that lasts is recorded again. Kubernetes forgets Events, and notifications can get lost."""

@@ -6,13 +6,13 @@ import asyncio
 import socket
 from collections.abc import Callable
 
-from hooks.clock import Clock
+from hooks.common.clock import Clock
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
+from hooks.common.telemetry.log import Log
 from hooks.component.monitoring.counters import Counters
-from hooks.component.sources.web import REQUEST_ERRORS
-from hooks.http import AsyncClient
-from hooks.kube.outbox import SendQueue
-from hooks.meta.objects import Raw
-from hooks.telemetry.log import Log
+from hooks.component.sources.untrusted_http import REQUEST_ERRORS
+from hooks.kube.send_queue import SendQueue
 
 FLUX_PREFIX = "event.toolkit.fluxcd.io/"
 MAX_METADATA_LENGTH = 4096

@@ -10,7 +10,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.dependent_events import DependentEventRecorder, PassListener
 from hooks.component.monitoring.events import ComponentEventRecorder
-from hooks.component.monitoring.messages import MessageRedactor
+from hooks.component.monitoring.message_redactor import MessageRedactor
 
 DRAIN_TIME = 2.0
 """Seconds for which a replica that stops still sends Events and notifications."""

@@ -6,11 +6,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.report.diff import comparable_content
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key
 from hooks.component.planning.shadow import ShadowWrite
-from hooks.meta.objects import Raw
 
 
 class ChangeVerb(StrEnum):

@@ -10,13 +10,16 @@ from uuid import UUID
 
 from pydantic import ValidationError
 
-from hooks.component.controllers.rendering import build_job
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import format_time
+from hooks.component.controllers.desired.rendering import build_job
 from hooks.component.engine.decide.operation import next_operation
 from hooks.component.engine.decide.order import is_due
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.digest import component_digest
+from hooks.component.engine.read.helm_hooks import DELETE_EVENTS, HOOK_WAVE, read_hooks, read_objects, split_hooks
 from hooks.component.engine.read.manifest import Manifest, read_manifest
-from hooks.component.engine.read.release import DELETE_EVENTS, HOOK_WAVE, read_hooks, read_objects, split_hooks
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
@@ -31,13 +34,10 @@ from hooks.component.render.files import select_files, select_path
 from hooks.component.render.job import Answer, Query, health_check_job
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer
-from hooks.component.render.sops.leftovers import check_objects_decrypted
+from hooks.component.render.sops.ciphertext_check import check_objects_decrypted
 from hooks.component.sources.blueprints import BlueprintFiles, read_all_files
 from hooks.component.sources.secrets import ReferencedData, read_secrets
 from hooks.component.sources.source import source_status
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.times import format_time
 
 Files = Mapping[str, str | bytes]
 _OFFLINE_SOURCE = source_status(Artifact(url="offline", digest="offline", revision="offline"))

@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from hooks.component.controllers.lookups import api_resources
-from hooks.component.engine.read.definitions import KindDefinition, Scope, read_kind_definition
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.component.controllers.desired.lookups import api_resources
+from hooks.component.engine.read.known_kinds import KindDefinition, Scope, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.render.fault import BadInput
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.resources import ApiResource, ApiResources
 
 _BUILT_IN = {
     "v1": "ConfigMap Endpoints Event LimitRange *Namespace *Node *PersistentVolume PersistentVolumeClaim Pod "

@@ -9,22 +9,27 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from hashlib import sha256
 
-from hooks.clock import Clock
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import DependencyChecker
-from hooks.component.controllers.history_store import HistoryStore, StoredManifests, next_secret_name
-from hooks.component.controllers.hook_store import HookStore, pack_hooks
-from hooks.component.controllers.seed import KEY_BYTES
+from hooks.component.controllers.desired.random_seed import KEY_BYTES
+from hooks.component.controllers.stores.helm_hooks import HookStore, pack_hooks
+from hooks.component.controllers.stores.revisions import HistoryStore, StoredManifests, next_secret_name
 from hooks.component.engine.decide.dependencies import DependencyGraph
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.hints import HintFault
 from hooks.component.engine.read.location import LOCAL
+from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model.faults import Fault, FaultCause
-from hooks.component.model.hiding import Redactor, is_secret
 from hooks.component.model.names import GROUP, NAME, VERSION
 from hooks.component.model.options import Options
+from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, Key, Readiness, SourceStatus
@@ -40,13 +45,8 @@ from hooks.component.sources.cache import STILL_DOWNLOADING
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.secrets import ObjectGetter
 from hooks.component.sources.source import ResolveResult, source_from_files
-from hooks.http import AsyncClient
 from hooks.kube import KubeClient
-from hooks.kube.objects import DynamicClient, WriteResult
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import ApiResource
+from hooks.kube.dynamic import DynamicClient, WriteResult
 
 CONNECT_ATTEMPTS = 3
 """A pass waits only a moment for another cluster, and this machine may be far from it."""

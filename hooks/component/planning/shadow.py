@@ -10,18 +10,18 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 from uuid import UUID
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.act.dry_run import try_removing_reclaimed
-from hooks.component.engine.decide.alternatives import find_displaced
+from hooks.component.engine.decide.exclusive_fields import find_displaced
 from hooks.component.engine.decide.managed_fields import REMOVED_VERSION_ERROR
-from hooks.component.model.hiding import Redactor
 from hooks.component.model.kinds import CRD
+from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
 from hooks.component.planning.offline_cluster import VERBS, matches_selector
-from hooks.kube.objects import ABSENT_VERSION, HELD_BY_PREDECESSOR, DynamicClient, WriteResult
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.resources import ApiResource, ApiResources
+from hooks.kube.dynamic import ABSENT_VERSION, HELD_BY_PREDECESSOR, DynamicClient, WriteResult
 
 Send = Callable[[ApiResource, Raw, Deadline], Awaitable[WriteResult]]
 _NOT_FOUND_ERROR = re.compile(r'"([^"]+)" not found|with name (\S+) was found')

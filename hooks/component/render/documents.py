@@ -7,16 +7,16 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
+from hooks.common.parsing import documents
+from hooks.common.parsing.documents import Content
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.splitting import split_documents
+from hooks.common.parsing.text import normalize_text
 from hooks.component.render.fault import BadInput
 from hooks.component.render.parser import parse
-from hooks.reading import documents
-from hooks.reading.documents import Content
-from hooks.reading.fault import InvalidFileError
-from hooks.reading.splitting import split_documents
-from hooks.reading.text import normalize_text
 
 if TYPE_CHECKING:
-    from hooks.meta.objects import Raw  # pydantic would double the worker's start time
+    from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 _TEMPLATE_COMMENT = re.compile(r"\{\{-?\s*/\*.*?(?:\*/\s*-?\}\}|\Z)", re.DOTALL)
 

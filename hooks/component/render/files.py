@@ -6,8 +6,8 @@ import posixpath
 from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
+from hooks.common.parsing.text import normalize_text
 from hooks.component.render.fault import BadInput
-from hooks.reading.text import normalize_text
 
 T = TypeVar("T")
 MAX_FOLDER_BYTES = 64 * 2**20

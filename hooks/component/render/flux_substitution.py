@@ -12,15 +12,15 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
+from hooks.common.parsing.errors import ParseFault
 from hooks.component.render.envsubst import UndefinedVariable, expand_as_flux
 from hooks.component.render.fault import BadInput
 from hooks.component.render.helm.engine import as_yaml
 from hooks.component.render.parser import parse
 from hooks.component.render.substitution import FLUX_SUBSTITUTE, field_at, has_opted_out
-from hooks.reading.fault import ParseFault
 
 if TYPE_CHECKING:
-    from hooks.meta.objects import Raw  # pydantic would double the worker's start time
+    from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 _VARIABLE_NAME = re.compile(r"[_a-zA-Z][_a-zA-Z0-9]*")
 _ESCAPE_ADVICE = f"write $${{ for a literal ${{, or set the annotation {FLUX_SUBSTITUTE}: disabled"

@@ -17,8 +17,8 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.files import files_below
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
 from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, FileCollector, LoadFiles, kustomization_in
+from hooks.component.render.manifest_files import find_resources
 from hooks.component.render.sandbox import kubectl_path
-from hooks.component.render.selection import find_resources
 
 _OFFLINE_ENV = {
     "PATH": "",

@@ -13,10 +13,10 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import count
 from typing import Any, NamedTuple
 
+from hooks.common.parsing.text import as_utf8, normalize_bytes
 from hooks.component.render.documents import check_separated, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text, resolve_path
-from hooks.reading.text import as_utf8, normalize_bytes
 
 KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 

@@ -1,6 +1,6 @@
 """Reads one YAML document as Kubernetes does, with the Go parser in Helm's library. Only the worker imports it.
 
-The commands and the webhooks cannot count on that library. They use `hooks.reading.parser`, which gives the same.
+The commands and the webhooks cannot count on that library. They use `hooks.common.parsing.parser`, which gives the same.
 """
 
 from __future__ import annotations
@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any
 
 from helm_python import HelmError, values_from_yaml
 
-from hooks.meta.nesting import is_too_deep
-from hooks.reading import fault
-from hooks.reading.fault import ParseFault
+from hooks.common.json_depth import is_too_deep
+from hooks.common.parsing import errors
+from hooks.common.parsing.errors import ParseFault
 
 if TYPE_CHECKING:
-    from hooks.meta.objects import Raw  # pydantic would double the worker's start time
+    from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 _FLOW_MAPPING = re.compile(r"\A((?:[ \t]*(?:#.*)?\r?\n)*[ \t]*)\{")
 _LONG_INTEGER = re.compile(r"([:,\[]\s*|-[ \t]*)(-?[1-9]\d{15,18})(?=[ \t]*(?:[,\]}\r\n#]|\Z))")
@@ -23,13 +23,13 @@ _INTEGER_MARKER = "\ue000integer\ue000"
 
 _LINE = re.compile(r"(?:yaml: )?(?:line (\d+): )?")
 _ERROR_TEXTS = {
-    "cannot unmarshal array": fault.IS_LIST,
-    "cannot unmarshal": fault.IS_SCALAR,
+    "cannot unmarshal array": errors.IS_LIST,
+    "cannot unmarshal": errors.IS_SCALAR,
     # The parser would quote the start of a password, which is too short to be recognised.
-    "unknown anchor": fault.NO_ANCHOR,
-    "invalid map key": fault.MAP_AS_KEY,
-    "unsupported map key": fault.NULL_AS_KEY,
-    "unsupported value": fault.NOT_FINITE,
+    "unknown anchor": errors.NO_ANCHOR,
+    "invalid map key": errors.MAP_AS_KEY,
+    "unsupported map key": errors.NULL_AS_KEY,
+    "unsupported value": errors.NOT_FINITE,
 }
 
 
@@ -46,13 +46,13 @@ def parse(text: str) -> Raw | ParseFault:
     except HelmError as error:
         return _simplify_error(str(error))
     except RecursionError:
-        return ParseFault(fault.TOO_DEEP)
+        return ParseFault(errors.TOO_DEEP)
     if wrapped != text:
         value, *rest = value.values()
         if rest:
-            return ParseFault(fault.TEXT_FOLLOWS)
+            return ParseFault(errors.TEXT_FOLLOWS)
     if is_too_deep(value):
-        return ParseFault(fault.TOO_DEEP)
+        return ParseFault(errors.TOO_DEEP)
     result: Raw = _restore_integers(value) if marked != wrapped else value
     return result
 

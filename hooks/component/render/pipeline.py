@@ -10,20 +10,20 @@ from collections.abc import Callable, Mapping
 from hashlib import sha256
 from typing import Any
 
+from hooks.common.parsing.errors import REQUIRED
 from hooks.component.render import kustomize, sops
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, files_below
 from hooks.component.render.flux_substitution import substitute_as_flux
-from hooks.component.render.frames import MAX_REPLY_BYTES
+from hooks.component.render.framing import MAX_REPLY_BYTES
 from hooks.component.render.helm.charts import CHART_FILE, chart_files, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
-from hooks.component.render.selection import suggest_folder
-from hooks.component.render.sops.leftovers import check_objects_decrypted, check_values_decrypted
+from hooks.component.render.manifest_files import suggest_folder
+from hooks.component.render.sops.ciphertext_check import check_objects_decrypted, check_values_decrypted
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
 from hooks.component.render.values import combine_values
-from hooks.reading.fault import REQUIRED
 
 MAX_FAULT_LENGTH = 2000
 """Characters of a fault."""
@@ -59,7 +59,7 @@ def run_job(request: bytes, engine: HelmEngine, ask_server: AskServer | None = N
 
 
 def _evaluate_checks(checks: Checks) -> list[dict[str, Any]]:
-    from hooks.component.render.expressions import evaluate  # noqa: PLC0415 - few Components need this library
+    from hooks.component.render.health_checks import evaluate  # noqa: PLC0415 - few Components need this library
 
     return evaluate(checks)
 

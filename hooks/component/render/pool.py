@@ -10,9 +10,9 @@ from typing import NamedTuple, Protocol
 
 from cachetools import TTLCache
 
+from hooks.component.fair_share import FairShareLimiter, Slot
 from hooks.component.render.job import IN_KUSTOMIZE, Answer, Query, RenderJob
 from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerQuery, WorkerStopped
-from hooks.component.turns import FairShareLimiter, Slot
 
 RENDER_TIMEOUT = 10.0
 """Time in a worker for one render, without the time that it waits for answers."""

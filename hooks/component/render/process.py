@@ -17,10 +17,10 @@ from tempfile import mkdtemp
 from typing import Any, NamedTuple
 
 import hooks
-from hooks.component.render.frames import LENGTH_PREFIX, MAX_REPLY_BYTES, encode_frame
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import one_line
+from hooks.component.render.framing import LENGTH_PREFIX, MAX_REPLY_BYTES, encode_frame
 from hooks.component.render.job import TRACE_FILE, Query
-from hooks.meta.objects import Raw
-from hooks.meta.text import one_line
 
 MAX_IDLE_BYTES = 200 * 2**20
 """A worker that holds more memory after a job is replaced."""

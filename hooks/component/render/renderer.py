@@ -13,10 +13,10 @@ from typing import NamedTuple
 
 from cachetools import LRUCache
 
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.render.job import Answer, Query, RenderJob
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
 from hooks.component.render.process import RenderResult
-from hooks.meta.outcomes import KubeFailure
 
 CACHE_BYTES = 64 * 2**20
 """Memory for results that are kept."""

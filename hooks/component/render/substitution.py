@@ -9,14 +9,14 @@ import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from hooks.common.parsing.errors import ParseFault
 from hooks.component.model.names import DISABLE_SUBSTITUTION
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
 from hooks.component.render.parser import parse
-from hooks.reading.fault import ParseFault
 
 if TYPE_CHECKING:
-    from hooks.meta.objects import Raw  # pydantic would double the worker's start time
+    from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 ObjectPath = tuple[str | int, ...]
 

@@ -8,6 +8,8 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
+from hooks.common.parsing.documents import merge_values
+from hooks.common.parsing.text import as_utf8, decode_text
 from hooks.component.render.documents import find_objects, is_blank, read_map
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, as_bytes, as_text, files_below, is_inside, resolve_path
@@ -17,9 +19,7 @@ from hooks.component.render.helm.rewrite import DELIMITERS
 from hooks.component.render.job import RenderContext, RenderJob
 from hooks.component.render.kustomize import with_kustomization
 from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
-from hooks.component.render.selection import MANIFEST_SUFFIXES, is_hidden, may_be_manifest
-from hooks.reading.documents import merge_values
-from hooks.reading.text import as_utf8, decode_text
+from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, is_hidden, may_be_manifest
 
 CONFIG_FILE = ".component-config.yaml"
 IGNORE_FILE = ".component-ignore"

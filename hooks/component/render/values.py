@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from hooks.common.parsing.documents import merge_values
 from hooks.component.render.documents import read_values
 from hooks.component.render.fault import BadInput
 from hooks.component.render.job import RenderJob
-from hooks.reading.documents import merge_values
 
 
 def combine_values(job: RenderJob, files: Sequence[tuple[str, bytes]]) -> dict[str, Any]:

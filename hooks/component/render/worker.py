@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 from hooks.component.render import sandbox
-from hooks.component.render.frames import LENGTH_PREFIX, encode_frame
+from hooks.component.render.framing import LENGTH_PREFIX, encode_frame
 from hooks.component.render.helm.gateway import Gateway
 from hooks.component.render.job import TRACE_FILE, Answer, Query
 

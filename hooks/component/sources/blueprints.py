@@ -10,19 +10,19 @@ from base64 import b64decode
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, find_path_conflict
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact
+from hooks.component.sources.blueprint_versions import BlueprintVersionId
 from hooks.component.sources.secret_files import GUARD_PATH, read_secret_files, sensitive_contents
 from hooks.component.sources.secrets import ObjectGetter
 from hooks.component.sources.source import FetchedSource, ResolveResult, check_pin, source_from_files
-from hooks.component.sources.versions import BlueprintVersionId
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.kube.dynamic import DynamicClient
 
 TOO_LARGE_ERROR = re.compile(r"too large|larger than max")
 """In the API server's refusal of an object that etcd does not take. Its HTTP status can be 413 or 500."""

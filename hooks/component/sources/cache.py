@@ -7,12 +7,12 @@ from collections.abc import Awaitable, Callable
 
 from cachetools import TTLCache
 
-from hooks.clock import Clock
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
 from hooks.component.archive import MAX_UNPACKED_BYTES, Files
 from hooks.component.model.faults import Fault, FaultCause, missing
 from hooks.component.sources.download import ArchiveAddress, DownloadResult
-from hooks.component.sources.web import Throttled
-from hooks.meta.deadline import Deadline
+from hooks.component.sources.untrusted_http import Throttled
 
 IDLE_TTL = 15 * 60.0
 """Seconds after which unused files are dropped. Metacontroller calls for each Component more often."""

@@ -9,10 +9,12 @@ from contextlib import AsyncExitStack
 from itertools import islice
 from typing import NamedTuple
 
+from hooks.common.http import AsyncClient, Response
 from hooks.component import archive
 from hooks.component.archive import MIB, Files
+from hooks.component.fair_share import FairShareLimiter
 from hooks.component.model.faults import Fault, FaultCause, refused
-from hooks.component.sources.web import (
+from hooks.component.sources.untrusted_http import (
     ANY_URL,
     REQUEST_ERRORS,
     AllowedUrls,
@@ -22,8 +24,6 @@ from hooks.component.sources.web import (
     read_throttle,
     send_request,
 )
-from hooks.component.turns import FairShareLimiter
-from hooks.http import AsyncClient, Response
 
 DOWNLOAD_TIMEOUT = 120.0
 UNPACK_TIMEOUT = 20.0

@@ -5,16 +5,16 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.faults import Fault, missing
 from hooks.component.model.spec import SourceRef
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.source import FailingSource, source_status
-from hooks.kube.objects import DynamicClient
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import ApiResource
+from hooks.kube.dynamic import DynamicClient
 
 GROUP = "source.toolkit.fluxcd.io"
 NOT_OBSERVED = -1

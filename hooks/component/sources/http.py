@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import asyncio
 
+from hooks.common.http import AsyncClient
 from hooks.component.model.faults import Fault, FaultCause, refused
 from hooks.component.model.spec import HttpRepository
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.source import FailingSource, source_status
-from hooks.component.sources.web import (
+from hooks.component.sources.untrusted_http import (
     ANY_URL,
     REQUEST_ERRORS,
     AllowedUrls,
@@ -19,7 +20,6 @@ from hooks.component.sources.web import (
     read_throttle,
     send_request,
 )
-from hooks.http import AsyncClient
 
 FIELD = "spec.sourceRef.httpRepository"
 HEAD_TIMEOUT = 5.0

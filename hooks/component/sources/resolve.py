@@ -4,24 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from hooks.clock import Clock
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.text import list_first
+from hooks.common.webhook_api.replies import RelatedRule
 from hooks.component.model.faults import Fault, FaultCause, refused
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import ComponentSpec, HttpRepository, SourceRef
 from hooks.component.model.status import SourceStatus
 from hooks.component.sources import blueprints, flux, http
+from hooks.component.sources.blueprint_versions import BlueprintVersionId
 from hooks.component.sources.cache import ArchiveCache
 from hooks.component.sources.download import ArchiveAddress, Downloader
 from hooks.component.sources.source import FailingSource, FetchedSource, ResolveResult, Staleness, check_pin
-from hooks.component.sources.versions import BlueprintVersionId
-from hooks.component.sources.waits import SourceThrottles
-from hooks.component.sources.web import ANY_URL, AllowedUrls, Throttled, is_allowed
-from hooks.contract.replies import RelatedRule
-from hooks.http import AsyncClient
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.resources import ApiResource
-from hooks.meta.text import list_first
+from hooks.component.sources.throttles import SourceThrottles
+from hooks.component.sources.untrusted_http import ANY_URL, AllowedUrls, Throttled, is_allowed
+from hooks.kube.dynamic import DynamicClient
 
 SOURCE_POLL = 30.0
 """The most seconds between two passes of a Component whose source Metacontroller does not watch."""

@@ -14,12 +14,12 @@ from hashlib import sha256
 
 from pydantic import TypeAdapter
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.names import NAME
+from hooks.component.sources.blueprint_versions import name_stem
 from hooks.component.sources.secrets import SECRET, ObjectGetter
-from hooks.component.sources.versions import name_stem
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
 
 SECRET_TYPE = f"{NAME}/files"
 DATA_KEY = "files"

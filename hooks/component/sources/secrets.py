@@ -6,14 +6,14 @@ from base64 import b64decode, b64encode
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple, Protocol
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.parsing.text import decode_text
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.gojson import checksum, go_digest
 from hooks.component.model.spec import ComponentSpec, SecretKeyRef
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import ApiResource
-from hooks.reading.text import decode_text
 
 SECRET = ApiResource("", "v1", "Secret", "secrets", namespaced=True)
 CONFIG_MAP = ApiResource("", "v1", "ConfigMap", "configmaps", namespaced=True)

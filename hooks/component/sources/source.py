@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.faults import Fault, missing
 from hooks.component.model.gojson import go_digest
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, SourceStatus
-from hooks.meta.outcomes import KubeFailure
 
 
 class Staleness(NamedTuple):

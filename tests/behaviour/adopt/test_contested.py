@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from hooks.local.metacontroller.api import Resource
+from hooks.fakes.metacontroller.api import Resource
 from tests.behaviour.go_operator.test_takeover import ACTIVE, begin, left_by_go
 from tests.support import console, kinds
 from tests.support.adoption import (

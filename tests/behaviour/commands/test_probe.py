@@ -15,10 +15,10 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.settings import Settings
 from hooks.cli import probe
-from hooks.cli.probe.extras import TRIALS
 from hooks.cli.probe.findings import ASSUMPTIONS, anonymize
-from hooks.http import AsyncClient
-from hooks.simulator import ADMIN_PATH, FAST, Simulator
+from hooks.cli.probe.optional_trials import TRIALS
+from hooks.common.http import AsyncClient
+from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator
 from tests.support.foreign_project import make_foreign_project
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock

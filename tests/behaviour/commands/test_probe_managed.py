@@ -12,11 +12,11 @@ import pytest
 import trustme
 
 from hooks.cli.probe.clusters import EXIT_UNREACHABLE, login_expiry
-from hooks.clock import seeded_random
-from hooks.http import Response
+from hooks.common.clock import seeded_random
+from hooks.common.http import Response
+from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC, Simulator
+from hooks.fakes.kubernetes import KubernetesApi
 from hooks.kube.kubeconfig import RestConfig
-from hooks.local.kubernetes import KubernetesApi
-from hooks.simulator import ADMIN_PATH, REALISTIC, Simulator
 from tests.behaviour.commands.test_probe import MANAGED, MANAGED_QUIRKS, Cloud
 from tests.support.time import LoopClock
 

@@ -8,9 +8,9 @@ import re
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.cli.probe.extras import TRIALS
-from hooks.http import Response
-from hooks.simulator import REALISTIC, Simulator
+from hooks.cli.probe.optional_trials import TRIALS
+from hooks.common.http import Response
+from hooks.fakes.aruba_cloud import REALISTIC, Simulator
 from tests.behaviour.commands.test_probe import OF_TRIALS, TRIAL_QUIRKS, Cloud
 from tests.support.time import LoopClock
 

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.cli.shared.objects import CommandError
+from hooks.cli.shared.object_client import CommandError
 from tests.support import kinds
 from tests.support.daily import annotate, command
 from tests.support.manifests import project, ref, vpc

@@ -11,8 +11,8 @@ from itertools import count
 import pytest
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
-from hooks.cli.shared.objects import CommandError
-from hooks.http import Response
+from hooks.cli.shared.object_client import CommandError
+from hooks.common.http import Response
 from tests.support import kinds
 from tests.support.daily import annotate, command
 from tests.support.manifests import project, vpc

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from hooks.simulator import ADMIN_PATH
+from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.behaviour.commands.test_probe import Cloud
 from tests.fakes.contract.oracle import faults_of_request
 from tests.support import kinds

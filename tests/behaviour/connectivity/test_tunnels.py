@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.marks import USER_DATA
-from hooks.simulator.timings import FAST, Timings
-from hooks.simulator.transitions import AfterSeconds
+from hooks.fakes.aruba_cloud.timings import FAST, Timings
+from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.kinds.data.vpntunnel import ESP, IKE, put
 from tests.support import kinds
 from tests.support.adoption import adopted_subject, orphaned_resources

@@ -11,9 +11,9 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.local.metacontroller.api import Resource
+from hooks.common.times import parse_duration
+from hooks.fakes.metacontroller.api import Resource
 from hooks.manifests import composite_controllers
-from hooks.meta.times import parse_duration
 from tests.support import kinds
 from tests.support.checks import condition, twins
 from tests.support.kinds import absent, posted

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from hooks.local.kubernetes.registry.store import StoreEvent
+from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.support.apply_and_delete import all_settled, apply_all, ended, order
 from tests.support.checks import owner_tags, settled
 from tests.support.manifests import make, name_of, ref

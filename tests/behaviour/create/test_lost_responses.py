@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from hooks.http import ConnectError, Request, Response
-from hooks.simulator import FAST, Timings
-from hooks.simulator.transitions import AfterSeconds
+from hooks.common.http import ConnectError, Request, Response
+from hooks.fakes.aruba_cloud import FAST, Timings
+from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.behaviour.errors.test_recovery import told
 from tests.behaviour.status.test_while_waiting import History, Sample

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from hooks.simulator import FAST, Timings
-from hooks.simulator.transitions import AfterSeconds
+from hooks.fakes.aruba_cloud import FAST, Timings
+from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.history import History, recording
 from tests.support.manifests import TARGETS, name_of, references

@@ -9,7 +9,7 @@ from base64 import b64encode
 import pytest
 
 from hooks.aruba.model.marks import USER_DATA
-from hooks.http import Request, Response
+from hooks.common.http import Request, Response
 from tests.support import kinds
 from tests.support.running_system import running_system
 from tests.support.system import CLOUD, System

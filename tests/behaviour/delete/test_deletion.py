@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from hooks.aruba.cloud import paths
-from hooks.simulator import FAST, Timings
-from hooks.simulator.transitions import AfterReads
+from hooks.fakes.aruba_cloud import FAST, Timings
+from hooks.fakes.aruba_cloud.transitions import AfterReads
 from tests.kinds.data import data
 from tests.support import kinds
 from tests.support.checks import condition

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support.checks import condition
 from tests.support.kubernetes_faults import is_selection, refuse
 from tests.support.manifests import project, vpc

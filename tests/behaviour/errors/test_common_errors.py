@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.http import AsyncClient
-from hooks.simulator import token_path
+from hooks.common.http import AsyncClient
+from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, apply_all, delete_all, order
 from tests.support.checks import condition, no_duplicates

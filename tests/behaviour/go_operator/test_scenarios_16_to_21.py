@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.checks import owner_tags

@@ -7,7 +7,7 @@ from itertools import pairwise
 
 import pytest
 
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.checks import condition, phases
 from tests.support.console import last_call

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
-from hooks.simulator import ADMIN_PATH, REALISTIC
+from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC
 from tests.behaviour.commands.test_probe import Cloud
 from tests.behaviour.databases.test_connection import OUT, until_value, url, values
 from tests.support import kinds

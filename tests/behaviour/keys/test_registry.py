@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.apply_and_delete import ended
 from tests.support.daily import annotate

@@ -9,7 +9,7 @@ from collections import Counter
 
 import pytest
 
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all, order
 from tests.support.checks import no_refusals

@@ -6,7 +6,7 @@ import asyncio
 from itertools import pairwise
 
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME
-from hooks.simulator import FAST, REALISTIC
+from hooks.fakes.aruba_cloud import FAST, REALISTIC
 from tests.support.apply_and_delete import apply_all, delete_all, order
 from tests.support.kubernetes_faults import FaultyKubernetes, late, straight
 from tests.support.manifests import make, project, ref, vpc

@@ -9,19 +9,18 @@ from typing import Any
 
 import pytest
 
-from hooks import stack
-from hooks.aruba.credentials.access import VaultConfig
+from hooks.aruba.credential_selection import VaultPort
 from hooks.aruba.credentials.threads import MAX_THREADS, ThreadedRunner
+from hooks.aruba.credentials.vault_types import VaultConfig
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import VaultPort
-from hooks.clock import SystemClock, seeded_random
-from hooks.edge import Server
-from hooks.http import AsyncClient
-from hooks.simulator import token_path
-from hooks.telemetry import Telemetry
-from hooks.telemetry.log import create_logger
-from hooks.telemetry.metrics import Metrics
+from hooks.common.clock import SystemClock, seeded_random
+from hooks.common.http import AsyncClient
+from hooks.common.telemetry import Telemetry
+from hooks.common.telemetry.log import create_logger
+from hooks.common.telemetry.metrics import Metrics
+from hooks.fakes.aruba_cloud import token_path
+from hooks.server import Server, _stack
 from tests.support import kinds
 from tests.support import system as whole
 from tests.support.checks import condition, no_duplicates
@@ -251,7 +250,7 @@ async def test_case_93_a_slow_vault_does_not_block_other_calls() -> None:
         await system.kubernetes.aclose()
 
 
-def served(system: System, vault: FakeVault) -> stack.OperatorApp:
+def served(system: System, vault: FakeVault) -> _stack.OperatorApp:
     """Builds the webhooks as in production: Vault is read in worker threads, in real time."""
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from hooks.local.metacontroller.api import Resource
+from hooks.fakes.metacontroller.api import Resource
 from hooks.manifests.controllers import WEBHOOK_TIMEOUT
 from tests.behaviour.errors.test_every_refusal import ANSWERS
 from tests.support import system as whole

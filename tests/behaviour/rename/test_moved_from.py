@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.aruba.engine.observe import claims
+from hooks.aruba.engine.observe import claimants
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.console import last_call
@@ -325,11 +325,11 @@ async def test_an_object_in_another_namespace_cannot_capture_a_reference():
 
 
 async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_their_delay(monkeypatch):
-    monkeypatch.setattr(claims, "MANY", 1)
+    monkeypatch.setattr(claimants, "MANY", 1)
     async with running_system() as system:
         await start(system, network()[0], *(renamed(volume()[0], name) for name in ("first", "second", "shop")))
-        lists, listed = [], claims.ClaimCandidates.from_objects
-        monkeypatch.setattr(claims.ClaimCandidates, "among", lambda *args: lists.append(args) or listed(*args))
+        lists, listed = [], claimants.ClaimCandidates.from_objects
+        monkeypatch.setattr(claimants.ClaimCandidates, "among", lambda *args: lists.append(args) or listed(*args))
         await system.delete("BlockStorage", "first")
         await asyncio.sleep(2)
         await system.delete("BlockStorage", "shop")

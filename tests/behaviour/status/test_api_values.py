@@ -9,9 +9,9 @@ import pytest
 
 from hooks.aruba.kinds.cloudserver import data_volume_ids
 from hooks.aruba.model.live import Live, last_segment
-from hooks.simulator import FAST, Timings
-from hooks.simulator.resource import unlink
-from hooks.simulator.transitions import AfterSeconds
+from hooks.fakes.aruba_cloud import FAST, Timings
+from hooks.fakes.aruba_cloud.resource import unlink
+from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.manifests import make, ref

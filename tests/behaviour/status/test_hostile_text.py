@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from hooks.simulator import token_path
+from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.running_system import running_system

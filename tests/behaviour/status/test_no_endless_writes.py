@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support.manifests import project, vpc
 from tests.support.manual_calls import HAND, Caller, manual_calls
 from tests.support.stacks import stack_of

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.simulator import REALISTIC
+from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.history import recording, walk
 from tests.support.running_system import running_system

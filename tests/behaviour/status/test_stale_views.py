@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from hooks.local.metacontroller import Resource
+from hooks.fakes.metacontroller import Resource
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 

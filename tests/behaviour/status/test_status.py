@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from hooks.clock import seeded_random
-from hooks.runtime.replies import MAX_LAG
+from hooks.common.clock import seeded_random
+from hooks.common.reconcile.reply_cache import MAX_LAG
 from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.support import kinds
 from tests.support.checks import condition

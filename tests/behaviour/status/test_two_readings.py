@@ -10,7 +10,9 @@ from tests.support.manual_calls import manual_calls
 
 
 async def test_the_older_reading_does_not_end_the_phase_active(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("hooks.aruba.engine.pause.MAX_POLL_WAIT", 0)  # as if no worker were free for a second lookup
+    monkeypatch.setattr(
+        "hooks.aruba.engine.reply_delay.MAX_POLL_WAIT", 0
+    )  # as if no worker were free for a second lookup
     async with manual_calls("VPC") as hand:
         hand.system.start_hooks("other.test")
         await hand.until_mark("none")

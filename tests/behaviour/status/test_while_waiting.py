@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from hooks.local.metacontroller.api import Resource
+from hooks.fakes.metacontroller.api import Resource
 from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.support import kinds
 from tests.support.checks import condition

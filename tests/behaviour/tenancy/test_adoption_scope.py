@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 
 from hooks.aruba.model.annotations import go_finalizer, owner_tag
-from hooks.meta.times import format_time
+from hooks.common.times import format_time
 from tests.support import kinds
 from tests.support.adoption import foreign_resource, with_resource_id
 from tests.support.manifests import make, project

@@ -9,11 +9,11 @@ from typing import Any
 import pytest
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.tenant import is_valid_tenant
-from hooks.http import Request, Response
+from hooks.common.http import Request, Response
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.checks import condition, no_leftovers

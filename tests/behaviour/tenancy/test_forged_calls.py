@@ -17,12 +17,12 @@ import pytest
 
 from hooks.aruba.model.annotations import go_finalizer
 from hooks.aruba.model.catalog import refers
-from hooks.http import Request, Response
-from hooks.kube.wire import JSON_PATCH
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import ObjectMeta
-from hooks.meta.outcomes import Stale
-from hooks.runtime.live import patch_metadata
+from hooks.common.deadline import Deadline
+from hooks.common.http import Request, Response
+from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.results import Stale
+from hooks.common.reconcile.fencing import patch_metadata
+from hooks.kube.transport import JSON_PATCH
 from tests.support import kinds
 from tests.support.adoption import adopted_subject, foreign_resource
 from tests.support.checks import condition, owner_tags

@@ -11,9 +11,9 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.aruba.settings import Settings
+from hooks.common.settings import CommonSettings
+from hooks.common.times import format_duration
 from hooks.component.settings import Settings as ComponentSettings
-from hooks.meta.times import format_duration
-from hooks.settings import CommonSettings
 from tests.support import kinds
 from tests.support.checks import condition, no_leftovers
 from tests.support.kinds import absent

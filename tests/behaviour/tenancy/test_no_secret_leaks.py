@@ -10,12 +10,12 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.cloud.endpoint import Token
-from hooks.aruba.cloud.wire import CloudRequest
-from hooks.aruba.credentials.access import VaultConfig, VaultLease
+from hooks.aruba.cloud.token_endpoint import Token
+from hooks.aruba.cloud.transport import CloudRequest
 from hooks.aruba.credentials.credential import Credential
+from hooks.aruba.credentials.vault_types import VaultConfig, VaultLease
 from hooks.aruba.settings import Settings
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.support import kinds
 from tests.support.system import HOOKS, System, running_system
 from tests.support.vault import FakeVault, of_vault

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.annotations import user_label
-from hooks.meta.times import format_time
+from hooks.common.times import format_time
 from tests.support import kinds
 from tests.support.adoption import annotations_patch, orphaned_resources, with_resource_id
 from tests.support.manifests import ref

@@ -12,9 +12,9 @@ from urllib.parse import parse_qs
 import pytest
 
 from hooks.aruba.cloud.session import CloudSession
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient, Request, Response
-from hooks.simulator import token_path
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient, Request, Response
+from hooks.fakes.aruba_cloud import token_path
 from tests.support.manifests import make, project, ref
 from tests.support.system import CLOUD, HOOKS, PLURALS, System
 from tests.support.tenants import CLIENTS, OTHER, OWN, everything_since, last

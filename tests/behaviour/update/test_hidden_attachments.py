@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.annotations import ATTACHMENTS
-from hooks.simulator.quirks import Quirks
+from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.behaviour.commands.test_probe import MANAGED_QUIRKS
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.checks import condition, no_refusals, settled

@@ -8,15 +8,15 @@ from hooks.aruba.importing import FoundResource, ImportTarget, ProjectContents, 
 from hooks.aruba.kinds import discover
 from hooks.aruba.operator import start
 from hooks.aruba.settings import Settings
-from hooks.cli.import_.text import format_stream
+from hooks.cli.import_.output import format_stream
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import ApiClient
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
-from hooks.local.lean_client import LeanClient
-from hooks.telemetry import Telemetry
-from hooks.telemetry.log import create_logger
-from hooks.telemetry.metrics import Metrics
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient
+from hooks.common.telemetry import Telemetry
+from hooks.common.telemetry.log import create_logger
+from hooks.common.telemetry.metrics import Metrics
+from hooks.fakes.lean_client import LeanClient
 from tests.support import kinds
 from tests.support.kubernetes_faults import FaultyKubernetes, refuse
 from tests.support.running_system import running_system

@@ -10,7 +10,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from hooks.manifests import composite_controllers
 from tests.support import kinds
 from tests.support.system import HOOKS, System, running_system

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from hooks.local.metacontroller import Delivery
+from hooks.fakes.metacontroller import Delivery
 from tests.support import kinds
 from tests.support.checks import settled
 from tests.support.running_system import running_system

@@ -13,11 +13,11 @@ from tempfile import TemporaryDirectory
 
 import yaml
 
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.names import ACCOUNT
 from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
-from hooks.http import AsyncClient
-from hooks.meta.resources import ApiResource, ApiResources
 from tests.bench.process import cpu_seconds
 from tests.bench.rivals.loads import NAMESPACE, Load
 from tests.bench.rivals.watched import meanwhile, watching

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import asynccontextmanager, suppress
 from typing import Any
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.e2e.controlplane.watching import changes
 from tests.e2e.waiting import PATIENCE
 from tests.support.component.user import Object

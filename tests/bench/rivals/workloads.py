@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.http import AsyncClient
-from hooks.kube.wire import MERGE_PATCH
+from hooks.common.http import AsyncClient
+from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.controlplane.watching import changes
 from tests.support.component.user import Object
 

@@ -20,8 +20,8 @@ from typing import Any
 import trustme
 import yaml
 
+from hooks.common.http import AsyncClient
 from hooks.component.names import ACCOUNT, NAMESPACE
-from hooks.http import AsyncClient
 from hooks.kube import connect
 from tests.e2e.controlplane.children import die_with_us
 from tests.e2e.programs import binary

@@ -21,9 +21,9 @@ from datetime import UTC, datetime
 from itertools import count
 from typing import Any
 
-from hooks.http import AsyncClient
-from hooks.kube.wire import MERGE_PATCH
-from hooks.local.kubernetes.kinds.readiness import FAILED, READY_AFTER, parse_delay
+from hooks.common.http import AsyncClient
+from hooks.fakes.kubernetes.kinds.readiness import FAILED, READY_AFTER, parse_delay
+from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.controlplane import pod_status
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.watching import changes

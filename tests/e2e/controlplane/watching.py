@@ -6,7 +6,7 @@ import json
 from collections.abc import AsyncIterator
 from typing import Any
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 
 Object = dict[str, Any]
 

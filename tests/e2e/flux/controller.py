@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
 from pathlib import Path
 
-from hooks.meta.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import conditions_by_type
 from tests.e2e.controlplane.children import die_with_us
 from tests.e2e.controlplane.cluster import HOST, Cluster, free_ports
 from tests.e2e.flux.servers import Servers

@@ -6,7 +6,7 @@ import json
 from copy import deepcopy
 from typing import Any, NamedTuple
 
-from hooks.simulator import ADMIN_PATH
+from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.behaviour.go_operator.test_takeover import ACTIVE, MADE, Left, status_of, theirs
 from tests.e2e.site import Site
 from tests.support import kinds

@@ -7,8 +7,8 @@ from bisect import insort
 from collections import Counter, defaultdict
 from typing import Any, NamedTuple
 
+from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION
-from hooks.http import AsyncClient
 from tests.e2e.controlplane.watching import changes
 from tests.e2e.histories.chart import LABEL, TEXT
 

@@ -11,7 +11,7 @@ from difflib import unified_diff
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet

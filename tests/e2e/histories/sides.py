@@ -13,10 +13,10 @@ from typing import Any
 
 import yaml
 
+from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.status import Reason, State
-from hooks.http import AsyncClient
-from hooks.kube.wire import MERGE_PATCH
+from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.controlplane.cluster import Cluster, apply
 from tests.e2e.histories import differences
 from tests.e2e.histories.chart import files_of

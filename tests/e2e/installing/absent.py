@@ -17,8 +17,8 @@ from typing import Any
 
 import trustme
 
-from hooks.http import AsyncClient
-from hooks.kube.wire import MERGE_PATCH
+from hooks.common.http import AsyncClient
+from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.watching import changes
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from hooks.kube.discovery import ACCEPT, ROOTS
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.programs import binary

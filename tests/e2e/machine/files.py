@@ -10,7 +10,7 @@ import shutil
 from pathlib import Path
 from typing import Any
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 
 Object = dict[str, Any]
 PATHS = {"configMap": "configmaps", "secret": "secrets"}

@@ -17,11 +17,11 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from hooks.clock import SystemClock
-from hooks.edge import HealthChecks, Server, build_not_ready_app
-from hooks.http import AsyncClient
+from hooks.common.clock import SystemClock
+from hooks.common.http import AsyncClient
+from hooks.fakes.metacontroller import Metacontroller
 from hooks.kube import connect
-from hooks.local.metacontroller import Metacontroller
+from hooks.server import HealthChecks, Server, build_not_ready_app
 
 Object = dict[str, Any]
 CONTROLLERS = "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"

@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any, NamedTuple
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 
 Object = dict[str, Any]
 HOST = "127.0.0.1"

@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from hooks.http import AsyncClient, HTTPError
+from hooks.common.http import AsyncClient, HTTPError
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.machine.images import token_of
 from tests.e2e.machine.logs import serve_logs

@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol
 
-from hooks.http import AsyncClient, HTTPError
+from hooks.common.http import AsyncClient, HTTPError
 from tests.e2e.controlplane.children import die_with_us
 from tests.e2e.machine import files
 from tests.e2e.machine.images import Container, Process, process

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from hooks.cli.render import SourceFolder
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import PREFIX
 from hooks.component.planning.offline import Files
 from hooks.component.planning.offline_cluster import OfflineCluster
@@ -19,7 +20,6 @@ from hooks.component.render.documents import read_objects
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import RenderResult, WorkerProcess
 from hooks.component.render.renderer import Renderer
-from hooks.meta.objects import Raw
 from tests.support.offline import KUBE_VERSION, offline
 
 EQUAL, RANDOM, REFUSED, INVALID = "equal", "equal but for random text", "refused", "refused by Helm too"

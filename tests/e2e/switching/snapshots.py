@@ -6,8 +6,8 @@ import asyncio
 from collections.abc import Collection, Iterator
 from typing import Any, NamedTuple
 
+from hooks.common.http import AsyncClient
 from hooks.component.model.names import GROUP, NAME, OWNER_ID
-from hooks.http import AsyncClient
 from tests.e2e.switching.cases import Object
 
 _DISCOVERY = {"Accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}

@@ -9,9 +9,9 @@ from collections.abc import AsyncIterator, Callable, Collection
 from contextlib import AsyncExitStack, asynccontextmanager
 from typing import NamedTuple
 
+from hooks.common.http import AsyncClient
 from hooks.component.model.names import NAME
-from hooks.http import AsyncClient
-from hooks.kube.wire import MERGE_PATCH
+from hooks.kube.transport import MERGE_PATCH
 from tests.bench.process import running
 from tests.bench.rivals.flux import HelmReleases, Kustomizations
 from tests.bench.rivals.stage import Admin, definitions

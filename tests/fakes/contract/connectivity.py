@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from tests.fakes.simulator.caller import NOBODY, PLACE, Session
+from tests.fakes.aruba_cloud.caller import NOBODY, PLACE, Session
 
 
 async def connect(session: Session, made: dict[str, str]) -> None:

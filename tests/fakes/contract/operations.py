@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from tests.fakes.simulator.caller import NOBODY, PLACE, Session
+from tests.fakes.aruba_cloud.caller import NOBODY, PLACE, Session
 
 
 def _job(made: dict[str, str]) -> dict[str, object]:

@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
+from tests.fakes.aruba_cloud.caller import DISK, NOBODY, PLACE, POOL, STRONG, Session, cluster, encoded, service
 from tests.fakes.contract.connectivity import connect
 from tests.fakes.contract.operations import use_job_and_backup
-from tests.fakes.simulator.caller import DISK, NOBODY, PLACE, POOL, STRONG, Session, cluster, encoded, service
 
 
 async def play() -> Session:

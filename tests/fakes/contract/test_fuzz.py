@@ -17,12 +17,12 @@ from hypothesis import strategies as st
 from schemathesis.core import NOT_SET
 from schemathesis.core.result import Ok
 
-from hooks.http import Response
+from hooks.common.http import Response
+from tests.fakes.aruba_cloud.caller import Session
 from tests.fakes.contract.exceptions import excuse
 from tests.fakes.contract.operations import add_job_and_backup
 from tests.fakes.contract.oracle import FILES, judge, load
 from tests.fakes.contract.session import add_keys_and_registry, add_services, build
-from tests.fakes.simulator.caller import Session
 from tests.support.time import virtual_loop
 
 EXAMPLES = 15

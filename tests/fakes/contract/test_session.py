@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 
+from tests.fakes.aruba_cloud.caller import Session
 from tests.fakes.contract.exceptions import DEPARTURES, excuse
 from tests.fakes.contract.oracle import Violation, judge, operations
 from tests.fakes.contract.session import play
-from tests.fakes.simulator.caller import Session
 
 
 def violations(session: Session) -> list[Violation]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from hooks.http import AsyncClient, Response
+from hooks.common.http import AsyncClient, Response
 
 PODS = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "main", "image": "web:1"}]}}
 SELECTED = {"selector": {"matchLabels": {"app": "web"}}, "template": PODS}

@@ -15,8 +15,8 @@ from typing import Any, NamedTuple
 import uvicorn
 import yaml
 
-from hooks.clock import SystemClock, seeded_random
-from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from hooks.common.clock import SystemClock, seeded_random
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.fakes.kubernetes.widgets import crd
 
 KUBECTL = Path(sys.prefix) / "bin" / "kubectl"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.local.kubernetes.schema.schema import Schema
+from hooks.fakes.kubernetes.schema.schema import Schema
 
 
 def spec(rule, **field):

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from hooks.local.kubernetes.schema.cel import RULES, check_rules, compile_rules
+from hooks.fakes.kubernetes.schema.cel import RULES, check_rules, compile_rules
 
 
 @pytest.mark.parametrize(

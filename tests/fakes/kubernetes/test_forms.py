@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from hooks.local.kubernetes.kinds.ages import format_age, human_duration
-from hooks.local.kubernetes.kinds.jsonpath import compile_path
+from hooks.fakes.kubernetes.kinds.ages import format_age, human_duration
+from hooks.fakes.kubernetes.kinds.jsonpath import compile_path
 from tests.fakes.kubernetes.widgets import CRDS, GROUP, WIDGETS, make, merge, serving
 
 ONE = f"{WIDGETS}/one"

@@ -5,12 +5,12 @@ from __future__ import annotations
 import asyncio
 import json
 
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
-from hooks.local.kubernetes import KubernetesApi
-from hooks.local.kubernetes.kinds.builtin import builtin_kinds
-from hooks.local.kubernetes.registry.store import Store
-from hooks.local.kubernetes.registry.watch import Watch, parse_request
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient
+from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.kubernetes.kinds.builtin import builtin_kinds
+from hooks.fakes.kubernetes.registry.store import Store
+from hooks.fakes.kubernetes.registry.watch import Watch, parse_request
 from tests.fakes.kubernetes.widgets import WIDGETS, make, merge, serving, watching
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock

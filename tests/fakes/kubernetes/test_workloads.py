@@ -6,9 +6,9 @@ import asyncio
 
 import pytest
 
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
-from hooks.local.kubernetes import KubernetesApi
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient
+from hooks.fakes.kubernetes import KubernetesApi
 from tests.fakes.kubernetes.manifests import PODS, SELECTED, apply, manifest, path
 from tests.fakes.kubernetes.widgets import merge, serving, watching
 from tests.support.loopback import Loopback

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.local.metacontroller import UnsupportedError
+from hooks.fakes.metacontroller import UnsupportedError
 from tests.fakes.metacontroller.kubernetes import FakeKubernetes
 from tests.fakes.metacontroller.world import World, composite, vpc
 

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.local.metacontroller import UnsupportedError
-from hooks.local.metacontroller.declaration import Composite
+from hooks.fakes.metacontroller import UnsupportedError
+from hooks.fakes.metacontroller.composite import Composite
 from tests.fakes.metacontroller.world import composite
 
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
-from hooks.local.kubernetes import KubernetesApi
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient
+from hooks.fakes.kubernetes import KubernetesApi
 from tests.fakes.metacontroller.world import DONE, World, composite
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.local.metacontroller.queue import WorkQueue
-from hooks.local.metacontroller.rate import TokenBucket
+from hooks.fakes.metacontroller.queue import WorkQueue
+from hooks.fakes.metacontroller.token_bucket import TokenBucket
 from tests.fakes.metacontroller.world import now
 from tests.support.time import LoopClock
 

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 from starlette.responses import Response
 
-from hooks.local.metacontroller.reply import RelatedRule, parse_customize_reply
+from hooks.fakes.metacontroller.reply import RelatedRule, parse_customize_reply
 from tests.fakes.metacontroller.world import DONE, World, composite, dumps, vpc
 
 VPCS = {"apiVersion": "net.example.com/v1", "resource": "vpcs"}

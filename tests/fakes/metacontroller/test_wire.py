@@ -7,8 +7,8 @@ import asyncio
 import pytest
 from starlette.responses import Response
 
-from hooks.local.metacontroller.errors import UnsupportedError, WebhookError
-from hooks.local.metacontroller.reply import parse_composite_reply, parse_customize_reply
+from hooks.fakes.metacontroller.errors import UnsupportedError, WebhookError
+from hooks.fakes.metacontroller.reply import parse_composite_reply, parse_customize_reply
 from tests.fakes.metacontroller.world import DONE, World, composite, now, vpc
 
 

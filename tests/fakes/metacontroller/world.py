@@ -11,8 +11,8 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from hooks.local.lean_client import LeanClient
-from hooks.local.metacontroller import Metacontroller
+from hooks.fakes.lean_client import LeanClient
+from hooks.fakes.metacontroller import Metacontroller
 from tests.fakes.metacontroller.kubernetes import FakeKubernetes
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock

@@ -9,12 +9,12 @@ import pytest
 import yaml
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests.chart.parts import kube_state_metrics
+from hooks.aruba.manifests.chart.files import kube_state_metrics
 from hooks.aruba.model.groups import GROUPS, parse_groups
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.aruba.names import operator_names
 from hooks.cli import manifests
-from hooks.cli.doctor.rights import permissions_in
+from hooks.cli.doctor.permissions import permissions_in
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
 from tests.manifests.chart.charted import BASE, NAME, objects, of, only, refusal
 from tests.manifests.commands import run

@@ -88,7 +88,7 @@ def test_probes_and_metrics_need_no_token():
 
 
 def test_the_grace_period_is_long_enough():
-    from hooks.edge.server import SHUTDOWN_TIMEOUT
+    from hooks.server.lifecycle import SHUTDOWN_TIMEOUT
 
     said = pod(BASE)
     pause = said["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from hooks.aruba.manifests.chart.parts import kube_state_metrics
+from hooks.aruba.manifests.chart.files import kube_state_metrics
 from hooks.aruba.names import operator_names
 from hooks.manifests import composite_controllers, metacontroller_rbac, metacontroller_secrets, webhooks_rbac
-from hooks.manifests.chart_parts import KEEP_ANNOTATION
+from hooks.manifests.chart_templates import KEEP_ANNOTATION
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
 from tests.manifests.chart.charted import BASE, MODES, NAME, PEM, at, objects, of, only
 from tools.charts import NAMESPACE, REPO_ROOT, merge_values

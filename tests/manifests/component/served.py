@@ -6,10 +6,10 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-from hooks.clock import seeded_random
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient, Response
 from hooks.component.manifests import crds
-from hooks.http import AsyncClient, Response
-from hooks.local.kubernetes import KubernetesApi
+from hooks.fakes.kubernetes import KubernetesApi
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from pydantic.alias_generators import to_camel
 
-from hooks.component.manifests.rights import operator_rbac
+from hooks.component.manifests.rbac import operator_rbac
 from hooks.component.manifests.values import VALUES
 from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names
 from hooks.component.settings import Settings

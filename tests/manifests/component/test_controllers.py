@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.component.manifests.rights import operator_rbac, watch_rbac
+from hooks.component.manifests.rbac import operator_rbac, watch_rbac
 from hooks.component.names import operator_names
 from hooks.manifests import composite_controllers
 

@@ -12,8 +12,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from hooks.clock import SystemClock
-from hooks.http import AsyncClient, Response
+from hooks.common.clock import SystemClock
+from hooks.common.http import AsyncClient, Response
 
 KUBECTL = Path(sys.executable).parent / "kubectl"
 PATIENCE = 90.0

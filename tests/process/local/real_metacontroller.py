@@ -10,7 +10,7 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 from tests.process.local.command import PATIENCE, Local
 
 FLAGS = (

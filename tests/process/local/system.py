@@ -11,8 +11,8 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 from typing import Any
 
-from hooks.clock import SystemClock
-from hooks.http import AsyncClient
+from hooks.common.clock import SystemClock
+from hooks.common.http import AsyncClient
 from hooks.kube import connect
 from tests.process.local.command import Local
 from tests.support.system import PLURALS, System

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from tests.process.local.conftest import Newcomer
 from tests.support.foreign_project import ForeignProject, make_foreign_project
 from tests.support.pages import steps

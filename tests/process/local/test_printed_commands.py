@@ -7,8 +7,8 @@ import re
 
 import pytest
 
-from hooks.aruba.local import shell_exports
-from hooks.simulator import ADMIN_PATH
+from hooks.cli.local.aruba import shell_exports
+from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.process.local.conftest import Newcomer
 
 OFFICE = {"http_proxy": "http://127.0.0.1:1", "all_proxy": "socks5://127.0.0.1:1", "no_proxy": "", "NO_PROXY": ""}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 
 
 class AdjustableClock(SystemClock):

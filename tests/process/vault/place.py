@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from hooks.aruba.credentials.access import VaultConfig
+from hooks.aruba.credentials.vault_types import VaultConfig
 from tests.process.vault.bao import Bao
 
 

@@ -12,12 +12,12 @@ from typing import Any
 import pytest
 import trustme
 
+from hooks.aruba.credential_selection import vault_config
 from hooks.aruba.credentials import vault
-from hooks.aruba.credentials.access import VaultConfig
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultReader
+from hooks.aruba.credentials.vault_types import VaultConfig
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import vault_config
 from tests.process.vault.bao import Bao
 from tests.process.vault.clock import AdjustableClock
 from tests.process.vault.place import Place

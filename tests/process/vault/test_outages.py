@@ -12,7 +12,7 @@ import pytest
 
 from hooks.aruba.credentials import vault, vault_reader
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache
 from hooks.aruba.credentials.threads import ThreadedRunner
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultReader
 from hooks.aruba.model.failure import Failure

@@ -12,10 +12,10 @@ import pytest
 import trustme
 import yaml
 
+from hooks.aruba.credential_selection import credential_source
 from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import credential_source
 from tests.process.vault.bao import BAO, Bao
 from tests.process.vault.clock import AdjustableClock
 
@@ -110,7 +110,7 @@ def test_every_message_of_the_table_exists_in_the_code() -> None:
     rooms = (HOOKS / "aruba" / room for room in ("credentials", "cloud"))
     code = "".join(path.read_text() for room in rooms for path in room.glob("*.py"))
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")
-    code += (HOOKS / "reading/files.py").read_text()
+    code += (HOOKS / "common/parsing/files.py").read_text()
     vaults = ("Vault is sealed", "invalid role or secret ID")
     table = SETUP.split("| The message says |")[1].split("\n\n")[0]
     firsts = [line.split(" | ")[0] for line in table.splitlines() if line.startswith("| `")]

@@ -6,15 +6,15 @@ from pathlib import Path
 
 import pytest
 
+from hooks.aruba.credential_selection import credential_source
 from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache
 from hooks.aruba.credentials.threads import ThreadedRunner
 from hooks.aruba.credentials.vault_reader import REFUSED_BACKOFF, LookupOutcome, VaultReader
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.settings import Settings
-from hooks.aruba.sources import credential_source
-from hooks.settings import SettingsWatcher
+from hooks.common.settings import SettingsWatcher
 from tests.process.vault.clock import AdjustableClock
 from tests.process.vault.place import Place
 from tests.process.vault.proxy import Proxy

@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 
 from hooks.aruba.credentials import vault
-from hooks.aruba.local import run_local
-from hooks.clock import SystemClock
-from hooks.http import AsyncClient
-from hooks.stack.local import LocalOptions
+from hooks.cli.local.aruba import run_local
+from hooks.cli.local.stack import LocalOptions
+from hooks.common.clock import SystemClock
+from hooks.common.http import AsyncClient
 from tests.process.vault.place import Place
 from tests.process.vault.proxy import Proxy
 from tests.support.manifests import Object, make, project, ref

@@ -6,8 +6,8 @@ from contextlib import AbstractAsyncContextManager
 from typing import Any
 
 from hooks.aruba.credentials import vault
-from hooks.http import AsyncClient
-from hooks.simulator import token_path
+from hooks.common.http import AsyncClient
+from hooks.fakes.aruba_cloud import token_path
 from tests.process.vault.bao import Bao
 from tests.process.vault.place import Place
 from tests.process.vault.proxy import Proxy, Spoilt

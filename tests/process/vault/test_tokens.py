@@ -9,10 +9,10 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from hooks.aruba.credentials import vault
-from hooks.aruba.credentials.tenants import CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache
 from hooks.aruba.credentials.threads import ThreadedRunner
 from hooks.aruba.credentials.vault_reader import NEW_LOGIN_AFTER, LookupOutcome, VaultReader
-from hooks.clock import SystemClock
+from hooks.common.clock import SystemClock
 from tests.process.vault.clock import AdjustableClock
 from tests.process.vault.place import Place
 from tests.process.vault.proxy import Proxy

@@ -14,9 +14,9 @@ from typing import Any
 from starlette.responses import JSONResponse
 
 from hooks.aruba.model.annotations import CREATED_ID
-from hooks.clock import Random
-from hooks.local.metacontroller.api import Resource
-from hooks.simulator import token_path
+from hooks.common.clock import Random
+from hooks.fakes.aruba_cloud import token_path
+from hooks.fakes.metacontroller.api import Resource
 from tests.properties.campaign.plan import Plan
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.traffic import MOMENTS, Traffic, Write

@@ -14,8 +14,8 @@ from typing import Any
 
 from hooks.aruba.model.annotations import ALLOW_RESTORE, DELETE_POLICY, ON_EXTERNAL_DELETE
 from hooks.aruba.model.catalog import refers
-from hooks.clock import seeded_random
-from hooks.simulator import ADMIN_PATH, token_path
+from hooks.common.clock import seeded_random
+from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
 from tests.properties.campaign.chaos import Chaos, Lagging
 from tests.properties.campaign.managed import WEIGHTS, Person, Scene, shown
 from tests.properties.campaign.plan import Plan, shape_of

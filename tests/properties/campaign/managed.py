@@ -17,8 +17,8 @@ from itertools import count
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_ID
-from hooks.clock import Random, seeded_random
-from hooks.http import HTTPError
+from hooks.common.clock import Random, seeded_random
+from hooks.common.http import HTTPError
 from tests.kinds.data.kaas import JOBS, MAIN
 from tests.properties.campaign.chaos import Chaos, Lagging
 from tests.properties.campaign.plan import FAULTS, Plan, shape_of

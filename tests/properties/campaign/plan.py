@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from hooks.clock import seeded_random
+from hooks.common.clock import seeded_random
 
 SETS = {
     "groups": 90,  # a seed of the trial with this name

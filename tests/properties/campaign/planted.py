@@ -13,7 +13,7 @@ from unittest.mock import patch
 
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.resource_owner import Ownership
+from hooks.aruba.engine.observe.ownership import Ownership
 from hooks.aruba.model.annotations import CreateMark
 from tests.properties.campaign.plan import SETS, plan_of
 from tests.support.time import EPOCH

@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Awaitable, Callable, MutableMapping
 from typing import Any, Protocol
 
-from hooks.clock import Random
-from hooks.stack import OperatorApp
+from hooks.common.clock import Random
+from hooks.server._stack import OperatorApp
 from tests.support.loopback import Loopback
 from tests.support.system import HOOKS
 from tests.support.time import LoopClock

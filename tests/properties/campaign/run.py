@@ -27,7 +27,7 @@ IN_CI = range(1, 251)
 
 def prepare() -> None:
     """Hides Metacontroller's messages about lost watches, and lets the garbage collector run less often."""
-    logging.getLogger("hooks.local").setLevel(logging.ERROR)
+    logging.getLogger("hooks.fakes").setLevel(logging.ERROR)
     gc.set_threshold(50_000)
 
 

@@ -6,8 +6,8 @@ import asyncio
 from hashlib import sha256
 from typing import NamedTuple
 
-from hooks.http import Request, Response
-from hooks.simulator import token_path
+from hooks.common.http import Request, Response
+from hooks.fakes.aruba_cloud import token_path
 from tests.support.loopback import Loopback
 from tests.support.system import CLOUD
 

@@ -11,8 +11,8 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from hooks.aruba.model.annotations import owner_tag
-from hooks.clock import Random, seeded_random
-from hooks.simulator import FAST, token_path
+from hooks.common.clock import Random, seeded_random
+from hooks.fakes.aruba_cloud import FAST, token_path
 from tests.properties.campaign.chaos import Chaos, Lagging
 from tests.properties.campaign.plan import Plan, plan_of, shape_of
 from tests.properties.campaign.replicas import Replicas

@@ -10,8 +10,8 @@ from itertools import count
 from typing import Any
 
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, RECONCILE_AT, RESOURCE_ID
-from hooks.clock import Random
-from hooks.http import HTTPError
+from hooks.common.clock import Random
+from hooks.common.http import HTTPError
 from tests.properties.campaign.traffic import MOMENTS, Traffic
 from tests.support.checks import condition, settled
 from tests.support.manifests import name_of

@@ -18,12 +18,12 @@ from typing import Any
 
 from starlette.responses import JSONResponse
 
-from hooks.clock import Random
+from hooks.common.clock import Random
+from hooks.common.telemetry.log import CONTEXT_FIELDS
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET
-from hooks.local.loopback import App
-from hooks.telemetry.log import CONTEXT_FIELDS
+from hooks.fakes.loopback import App
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.component_campaign.observer import Observer
 from tests.properties.component_campaign.order import Order, OrderedReplicas

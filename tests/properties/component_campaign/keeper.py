@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-from hooks.clock import Random
+from hooks.common.clock import Random
 from hooks.component.model.names import API_VERSION, MOVED, OWNER_ID, UPDATE_POLICY
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.status import Key

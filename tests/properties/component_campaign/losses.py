@@ -10,11 +10,11 @@ from collections import defaultdict
 from contextvars import ContextVar
 from typing import NamedTuple
 
-from hooks.component.controllers.history_store import SECRET_TYPE
+from hooks.common.telemetry.log import CONTEXT_FIELDS
+from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.model.status import Key
-from hooks.local.kubernetes.registry.store import Store, StoreEvent
-from hooks.telemetry.log import CONTEXT_FIELDS
+from hooks.fakes.kubernetes.registry.store import Store, StoreEvent
 from tests.properties.component_campaign.manifests import PASSWORD, is_purged, key_of
 from tests.properties.component_campaign.observer import INTERNAL, Object, Observer, containers_of, is_kept, owner_of
 

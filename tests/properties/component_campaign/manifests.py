@@ -5,10 +5,10 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from hooks.clock import Random
+from hooks.common.clock import Random
 from hooks.component.model.names import PREFIX
 from hooks.component.model.status import Key
-from hooks.local.kubernetes.kinds.readiness import READY_AFTER
+from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 
 Object = dict[str, Any]
 SHARED = "shared"

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import Any
 
-from hooks.component.controllers.history_store import SECRET_TYPE
+from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID, RESOURCE_POLICY
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
-from hooks.local.kubernetes.registry.store import Store, StoreEvent
+from hooks.fakes.kubernetes.registry.store import Store, StoreEvent
 
 Object = dict[str, Any]
 MOST_REVISIONS = 4

@@ -5,9 +5,9 @@ from __future__ import annotations
 from contextvars import ContextVar
 from typing import Any
 
-from hooks.clock import Random
+from hooks.common.clock import Random
 from hooks.component.model.resources import COMPONENT
-from hooks.local.kubernetes.registry.store import StoreEvent
+from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.component_campaign.losses import Losses
 from tests.properties.component_campaign.observer import Object

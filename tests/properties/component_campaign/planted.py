@@ -6,7 +6,7 @@ import re
 import sys
 from typing import Any
 
-from hooks.component.controllers.cascade import Propagation
+from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.protection import DeleteVerdict
 from hooks.component.model.faults import Fault
 from tests.properties.campaign.planted import Planted, planted
@@ -49,7 +49,7 @@ PLANTED = {
         "damage",
     ),
     "two objects in one document count as one": Planted(
-        "hooks.reading.run_together:run_together", lambda *_: None, WANTED, "separator"
+        "hooks.common.parsing.missing_separator:run_together", lambda *_: None, WANTED, "separator"
     ),
     "an API group that is down counts as absent": Planted(
         "render.helm.functions:unavailable", lambda *_: [], "-optional, which is still wanted", "api"

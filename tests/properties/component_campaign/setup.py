@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.clock import Random, seeded_random
-from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from hooks.common.clock import Random, seeded_random
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.properties.component_campaign.losses import Losses
 from tests.properties.component_campaign.observer import Object, Observer
 from tests.support.component.running import RunningCluster

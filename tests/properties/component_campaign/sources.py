@@ -6,7 +6,7 @@ import json
 
 import yaml
 
-from hooks.clock import Random
+from hooks.common.clock import Random
 from hooks.component.model.names import PREFIX, RESOURCE_POLICY
 from tests.properties.component_campaign.manifests import PASSWORD, Object
 from tests.properties.component_campaign.observer import is_kept

@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 import json
 
-from hooks.clock import Random, seeded_random
-from hooks.component.controllers.history_store import SECRET_TYPE
+from hooks.common.clock import Random, seeded_random
+from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic

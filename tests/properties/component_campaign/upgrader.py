@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hooks.component.model.names import CONFIRM, ROLLBACK
-from hooks.local.kubernetes.kinds.readiness import READY_AFTER
+from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.properties.component_campaign.losses import generation_in_use
 from tests.properties.component_campaign.manifests import SHARED, Object, draw, key_of, text
 from tests.properties.component_campaign.user import User

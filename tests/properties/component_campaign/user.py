@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 
-from hooks.clock import Random
+from hooks.common.clock import Random
 from hooks.component.model.resources import COMPONENT
 from tests.properties.component_campaign.manifests import SHARED, draw, is_purged, key_of, text
 from tests.properties.component_campaign.observer import Object, owner_of

@@ -8,9 +8,9 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from typing import Any
 
-from hooks.clock import seeded_random
-from hooks.local.lean_client import LeanClient
-from hooks.simulator import Simulator
+from hooks.common.clock import seeded_random
+from hooks.fakes.aruba_cloud import Simulator
+from hooks.fakes.lean_client import LeanClient
 from tests.properties.campaign.chaos import Chaos, Lagging
 from tests.properties.campaign.plan import Plan
 from tests.properties.campaign.replicas import Replicas

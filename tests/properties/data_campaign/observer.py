@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.simulator.resource import Resource
-from hooks.simulator.world import World
+from hooks.fakes.aruba_cloud.resource import Resource
+from hooks.fakes.aruba_cloud.world import World
 from tests.properties.data_campaign.repository import Entry
 from tests.support import tag_in_name
 

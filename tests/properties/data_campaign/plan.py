@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.clock import seeded_random
+from hooks.common.clock import seeded_random
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.stacks import STACKS
 

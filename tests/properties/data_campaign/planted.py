@@ -11,7 +11,7 @@ from contextlib import AbstractContextManager
 from typing import NamedTuple
 from unittest.mock import patch
 
-from hooks.aruba.engine.decide import destruction
+from hooks.aruba.engine.decide import deletion_guards
 from tests.properties.campaign.run import prepare, run
 
 
@@ -48,9 +48,9 @@ WITNESSES = {
 
 
 def without(name: str) -> AbstractContextManager[object]:
-    remaining = tuple(rule for rule in destruction.GUARDS if rule.__name__ != name)
-    assert len(remaining) == len(destruction.GUARDS) - 1, f"there is no rule {name}"
-    return patch.object(destruction, "RULES", remaining)
+    remaining = tuple(rule for rule in deletion_guards.GUARDS if rule.__name__ != name)
+    assert len(remaining) == len(deletion_guards.GUARDS) - 1, f"there is no rule {name}"
+    return patch.object(deletion_guards, "RULES", remaining)
 
 
 def search(name: str) -> None:

@@ -7,9 +7,9 @@ from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack
 from itertools import count
 
-from hooks.clock import seeded_random
-from hooks.simulator import FAST, Simulator
-from hooks.simulator.quirks import Quirks
+from hooks.common.clock import seeded_random
+from hooks.fakes.aruba_cloud import FAST, Simulator
+from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.properties.campaign.plan import Plan
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.trial import PATIENCE

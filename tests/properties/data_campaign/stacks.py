@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from hooks.clock import Random
+from hooks.common.clock import Random
 from tests.properties.data_campaign.repository import Entry, Repository
 from tests.support import kinds
 from tests.support.manifests import TARGETS

@@ -9,8 +9,8 @@ import json
 from collections import Counter
 from typing import Any
 
-from hooks.http import ConnectError, Request, Response
-from hooks.simulator import FAST
+from hooks.common.http import ConnectError, Request, Response
+from hooks.fakes.aruba_cloud import FAST
 from tests.support.manifests import make, name_of, ref
 from tests.support.system import HOOKS, System
 

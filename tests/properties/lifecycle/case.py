@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from hooks.simulator.resource import Resource
+from hooks.fakes.aruba_cloud.resource import Resource
 from tests.properties.lifecycle.fulfilled import differences
 from tests.support.checks import condition
 from tests.support.manifests import TARGETS

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from hooks.simulator.resource import Resource
+from hooks.fakes.aruba_cloud.resource import Resource
 from tests.support.checks import OWNER_TAG
 
 Object = dict[str, Any]

@@ -8,9 +8,9 @@ from typing import Any
 from hypothesis import strategies as st
 from hypothesis.stateful import invariant, precondition, rule
 
-from hooks.simulator.compute.server import bind
-from hooks.simulator.lifecycle import refresh_state
-from hooks.simulator.resource import unlink
+from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.lifecycle import refresh_state
+from hooks.fakes.aruba_cloud.resource import unlink
 from tests.properties import lifecycle
 from tests.properties.lifecycle import ANSWERS, PLACES, QUIRKS, SPECS, SPOKEN
 from tests.properties.lifecycle import truth as lifecycle_truth

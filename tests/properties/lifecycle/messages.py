@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta
 from typing import Any
 
-from hooks.meta.times import parse_duration
-from hooks.simulator.resource import UNUSABLE_STATES
+from hooks.common.times import parse_duration
+from hooks.fakes.aruba_cloud.resource import UNUSABLE_STATES
 from tests.properties.lifecycle import strange
 from tests.properties.lifecycle.case import Case, leaving
 from tests.properties.lifecycle.fulfilled import bound

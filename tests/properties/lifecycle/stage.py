@@ -12,7 +12,7 @@ from typing import Any
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
-from hooks.simulator import ADMIN_PATH
+from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.properties import lifecycle
 from tests.properties.lifecycle import ANNOTATIONS, EDITS, FIRST, SPECS, Watched
 from tests.support.system import System, running_system

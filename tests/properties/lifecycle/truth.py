@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from hooks.simulator.resource import Resource
+from hooks.fakes.aruba_cloud.resource import Resource
 from tests.properties.lifecycle import strange
 from tests.properties.lifecycle.case import Case, leaving
 from tests.properties.lifecycle.messages import TRUTHS

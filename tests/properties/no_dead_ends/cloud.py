@@ -15,7 +15,7 @@ from hooks.aruba.model.asker import Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
-from hooks.meta.deadline import Deadline
+from hooks.common.deadline import Deadline
 from tests.properties.no_dead_ends.world import Object, World, live_of, row_of
 from tests.support.time import EPOCH
 

@@ -10,11 +10,11 @@ from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
 from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, USER_LABEL
 from hooks.aruba.model.ports import Ports
-from hooks.contract.replies import FinalizeReply, Reply, RetryLater
-from hooks.contract.requests import Parent, Related, SyncCall
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater
+from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 from tests.properties.no_dead_ends.cloud import Clock, CloudSide, Weather
 from tests.properties.no_dead_ends.world import CATALOG, Object, World, finalizer, stamp
 

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import hooks.aruba.engine
-from hooks.aruba.engine.decide.destruction import Objection
+from hooks.aruba.engine.decide.deletion_guards import Objection
 from hooks.aruba.engine.decide.failures import FailureRule
 from hooks.aruba.engine.report.progress import PassReport
 from hooks.aruba.model.phases import Phase

@@ -15,8 +15,8 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import owner_tag
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
-from hooks.contract.controller import finalizer_name
-from hooks.meta.times import format_time
+from hooks.common.times import format_time
+from hooks.common.webhook_api.controller import finalizer_name
 from tests.support.time import EPOCH
 
 Object = dict[str, Any]

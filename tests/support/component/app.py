@@ -7,8 +7,8 @@ from typing import Any
 
 import yaml
 
-from hooks.clock import Clock
-from hooks.http import AsyncClient
+from hooks.common.clock import Clock
+from hooks.common.http import AsyncClient
 from tests.support.component.user import Object, User, blueprint, component, marks
 
 GROUP = "things.example"

@@ -5,19 +5,19 @@ from __future__ import annotations
 from functools import cache
 from typing import Any
 
-from hooks.clock import seeded_random
+from hooks.common.clock import seeded_random
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.api_resources import ApiResource
 from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, NAME
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import FetchedSource
-from hooks.http import AsyncClient
-from hooks.kube.objects import DynamicClient
-from hooks.local.kubernetes import KubernetesApi
-from hooks.local.lean_client import LeanClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.resources import ApiResource
+from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.lean_client import LeanClient
+from hooks.kube.dynamic import DynamicClient
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 

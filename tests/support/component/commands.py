@@ -11,8 +11,8 @@ from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.objects import ObjectClient
-from hooks.http import Response
+from hooks.cli.shared.object_client import ObjectClient
+from hooks.common.http import Response
 from tests.support.component.user import User
 
 

@@ -10,15 +10,15 @@ import yaml
 
 from hooks.cli.plan.components import build_report
 from hooks.cli.plan.output import as_json, as_text, exit_code
+from hooks.common.http import AsyncClient
 from hooks.component.engine.read.manifest import read_manifest
 from hooks.component.engine.report.diff import comparable_content
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ObjectChange
-from hooks.component.planning.play import ComponentPlanner
+from hooks.component.planning.planner import ComponentPlanner
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
-from hooks.http import AsyncClient
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.user import Object, blueprint, component, config_map, definition, instance
 from tests.support.loopback import Loopback

@@ -9,20 +9,20 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from typing import Any
 
-from hooks import stack
-from hooks.clock import seeded_random
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient, Request
+from hooks.common.telemetry import Telemetry
+from hooks.common.telemetry.log import create_logger
+from hooks.common.telemetry.metrics import Metrics
 from hooks.component.model.resources import COMPONENT
 from hooks.component.names import operator_names
 from hooks.component.operator import assemble
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
-from hooks.http import AsyncClient, Request
-from hooks.local.lean_client import LeanClient
-from hooks.local.metacontroller import Delivery, Metacontroller
+from hooks.fakes.lean_client import LeanClient
+from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
-from hooks.telemetry import Telemetry
-from hooks.telemetry.log import create_logger
-from hooks.telemetry.metrics import Metrics
+from hooks.server import _stack
 from tests.support.component.app import AppUser
 from tests.support.component.cluster import KUBE, Cluster, Object
 from tests.support.rendering import InProcess
@@ -54,7 +54,7 @@ class RunningCluster(Cluster):
             delivery=self._delivery,
         )
 
-    def start_hooks(self, host: str = HOOKS, **settings: Any) -> stack.OperatorApp:
+    def start_hooks(self, host: str = HOOKS, **settings: Any) -> _stack.OperatorApp:
         """Starts a new replica of the webhooks under a host name."""
         operator = assemble(
             Settings(**settings),

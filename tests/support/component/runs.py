@@ -9,7 +9,7 @@ from typing import Any
 
 import yaml
 
-from hooks.local.kubernetes.registry.store import StoreEvent
+from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.support.component.app import AppUser, job
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.user import Object

@@ -7,7 +7,7 @@ from functools import partial
 
 from starlette.responses import Response
 
-from hooks.meta.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import conditions_by_type
 from tests.support.artifacts import KINDS, Flux, Repository, chart_version, entry, pack
 from tests.support.component.user import Object, component, config_map
 

@@ -8,13 +8,13 @@ from typing import Any
 
 import yaml
 
-from hooks.clock import Clock
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.results import Stale
 from hooks.component.model.names import API_VERSION, PREFIX
-from hooks.http import AsyncClient
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Stale
-from hooks.meta.resources import ApiResource, ApiResources
+from hooks.kube.dynamic import DynamicClient
 
 Object = dict[str, Any]
 

@@ -11,10 +11,10 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 
+from hooks.common.times import format_time
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import NAME, OWNER_ID
-from hooks.kube.wire import MERGE_PATCH
-from hooks.meta.times import format_time
+from hooks.kube.transport import MERGE_PATCH
 from tests.support.component.user import Object, User
 
 GIVEN, LEFT = (Path(__file__).parent / name for name in ("given.yaml", "left.jsonl"))

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.aruba.credentials.access import ReadDeniedError, VaultConfig, VaultLease
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultReader
+from hooks.aruba.credentials.vault_types import ReadDeniedError, VaultConfig, VaultLease
 from tests.process.vault.clock import AdjustableClock
 
 

@@ -7,7 +7,7 @@ from prometheus_client import ProcessCollector
 
 from hooks.aruba.monitoring import CloudMetrics
 from hooks.aruba.operator import METRICS_PREFIX
-from hooks.telemetry.metrics import Metrics
+from hooks.common.telemetry.metrics import Metrics
 
 
 def test_the_documented_metrics_and_labels_are_used():

@@ -13,7 +13,7 @@ from hooks.aruba.names import operator_names
 from hooks.cli.doctor import check_aruba
 from hooks.cli.doctor.finding import Finding
 from hooks.cli.shared.cluster import ApiClient
-from hooks.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
+from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
 from hooks.manifests import composite_controllers
 from tests.support.time import LoopClock
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pytest_httpx2 import HTTPXMock
 
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, path_name
-from hooks.http import AsyncClient
-from hooks.meta.outcomes import KubeFailure
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.results import KubeFailure
 from tests.support.manifests import vpc
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import Installed, status

@@ -13,15 +13,15 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.dashboard import TOKEN_CHECK_INTERVAL, renew_token
 from hooks.cli.dashboard.board import MAX_EVENTS, NO_CRDS_MESSAGE, Board, BoardRow
-from hooks.cli.dashboard.calls import CallLogReader
-from hooks.cli.dashboard.mirror import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
-from hooks.cli.dashboard.page import create_app, run_in_background
+from hooks.cli.dashboard.call_log import CallLogReader
+from hooks.cli.dashboard.informer import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
+from hooks.cli.dashboard.server import create_app, run_in_background
 from hooks.cli.dashboard.terminal import show_phases
 from hooks.cli.shared.cluster import ARUBA_API
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
-from hooks.local.kubernetes import KubernetesApi, kubeconfig
-from hooks.local.loopback import Loopback
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
+from hooks.fakes.loopback import Loopback
 from tests.fakes.kubernetes.widgets import CRDS
 from tests.support.manifests import project
 from tests.support.time import LoopClock
@@ -73,7 +73,7 @@ async def test_the_board_follows_an_installation_changes_and_an_outage():
 
 
 async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_what_it_shows(monkeypatch):
-    monkeypatch.setattr("hooks.cli.dashboard.mirror.PAGE_SIZE", "2")
+    monkeypatch.setattr("hooks.cli.dashboard.informer.PAGE_SIZE", "2")
     monkeypatch.setattr("hooks.cli.dashboard.board.MAX_ROWS", 3)
     asked = []
     async with followed(asked=asked) as (board, _, user):

@@ -11,7 +11,7 @@ import yaml
 
 from hooks.__main__ import main
 from hooks.cli.deploy.values import merge_values
-from hooks.reading.fault import InvalidFileError
+from hooks.common.parsing.errors import InvalidFileError
 from tests.support.artifacts import pack
 from tests.support.component.user import config_map
 from tests.support.helm_set import READ, REFUSED, VALUES

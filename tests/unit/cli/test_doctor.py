@@ -11,9 +11,9 @@ from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
 from hooks.cli.doctor.finding import Finding, Level
-from hooks.cli.doctor.rights import Permission, check_permissions, permissions_in
+from hooks.cli.doctor.permissions import Permission, check_permissions, permissions_in
 from hooks.cli.shared.cluster import ApiClient
-from hooks.http import AsyncClient
+from hooks.common.http import AsyncClient
 from hooks.manifests import webhooks_rbac
 from tests.support import kinds
 from tests.support.time import LoopClock

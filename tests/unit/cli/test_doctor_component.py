@@ -11,12 +11,12 @@ from hooks.cli.doctor.component import check_component_operator
 from hooks.cli.doctor.component_objects import check_components
 from hooks.cli.doctor.component_settings import read_installed_settings
 from hooks.cli.shared.cluster import ApiClient
+from hooks.common.http import AsyncClient
+from hooks.common.times import parse_time
 from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, NAME
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE, operator_names
-from hooks.http import AsyncClient
 from hooks.manifests import composite_controllers
-from hooks.meta.times import parse_time
 from tests.manifests.chart.charted import of
 from tests.manifests.component.test_chart import EVERYTHING
 from tests.manifests.component.test_chart import installed as charted

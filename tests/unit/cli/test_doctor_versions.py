@@ -11,10 +11,10 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.doctor import _read_older_crds, _run_checks
-from hooks.cli.doctor.way_back import check_downgrade
+from hooks.cli.doctor.downgrade import check_downgrade
 from hooks.cli.shared.cluster import ApiClient
+from hooks.common.http import AsyncClient
 from hooks.component.manifests import crds as component_crds
-from hooks.http import AsyncClient
 from tests.component.test_hooks_as_waves import lay_out, recorded
 from tests.support.component.runs import annotate, counted, hook_job
 from tests.support.component.user import config_map

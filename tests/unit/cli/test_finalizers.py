@@ -8,9 +8,9 @@ import pytest
 
 from hooks.cli.finalizers import process_finalizers
 from hooks.cli.shared.cluster import ApiClient
+from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import API_VERSION, NAME, OWNER_ID
-from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import COMPOSITES, DEFINITIONS, status
 

@@ -20,11 +20,11 @@ from hooks.cli.graph.drawing import (
     remove_transitive_edges,
     style_of,
 )
+from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.hierarchy import ObjectKey
-from hooks.cli.shared.objects import ObjectClient
-from hooks.cli.shared.reader import CachedReader
-from hooks.http import AsyncClient
+from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.shared.views import ObjectKey
+from hooks.common.http import AsyncClient
 from tests.support import kinds
 from tests.support.manifests import TARGETS, project, references, vpc
 from tests.support.time import LoopClock

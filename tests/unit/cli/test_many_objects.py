@@ -12,19 +12,19 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.wire import Listing
 from hooks.aruba.planning import ShadowCloud, ShadowObjects, simulate
-from hooks.aruba.planning.play import ShadowClock
+from hooks.aruba.planning.simulation import ShadowClock
 from hooks.aruba.settings import Settings
 from hooks.cli.plan import copy_objects
-from hooks.cli.shared import cluster, objects, reader
-from hooks.cli.shared.hierarchy import ObjectKey, component_key
+from hooks.cli.shared import cached_reader, cluster, object_client
+from hooks.cli.shared.views import ObjectKey, component_key
 from hooks.cli.why import find_root_causes, output
-from hooks.cli.why.finding import Candidate, SearchContext
-from hooks.contract.controller import finalizer_name
-from hooks.http import AsyncClient, Response
-from hooks.local.loopback import Loopback
-from hooks.meta.resources import ApiResource
-from hooks.meta.resources import ApiResources as Served
-from hooks.meta.times import format_time
+from hooks.cli.why.diagnosis import Candidate, SearchContext
+from hooks.common.http import AsyncClient, Response
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.api_resources import ApiResources as Served
+from hooks.common.times import format_time
+from hooks.common.webhook_api.controller import finalizer_name
+from hooks.fakes.loopback import Loopback
 from tests.support.component.user import component
 from tests.support.manifests import make, project, ref
 from tests.support.time import LoopClock
@@ -56,13 +56,13 @@ def scattered(count):
 
 
 def reading(api):
-    return reader.CachedReader(objects.ObjectClient(api, CATALOG, 0))
+    return cached_reader.CachedReader(object_client.ObjectClient(api, CATALOG, 0))
 
 
 @pytest.mark.parametrize(
     ("kind", "refused", "requests"),
     [
-        ("ConfigMap", "", reader.MAX_NAMESPACED_REQUESTS + 2),
+        ("ConfigMap", "", cached_reader.MAX_NAMESPACED_REQUESTS + 2),
         ("ConfigMap", "/api/v1/configmaps", 101),
         ("Secret", "", 100),
     ],

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks.cli.doctor.finding import Finding, Level
-from hooks.cli.doctor.pace import KindLoad, check_limits, parse_flags
+from hooks.cli.doctor.rate_limits import KindLoad, check_limits, parse_flags
 from hooks.cli.shared.workloads import Workload
 from tests.unit.cli import installed
 from tests.unit.cli.installed import Installed

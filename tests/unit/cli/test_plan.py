@@ -12,7 +12,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.planning import ShadowObjects
 from hooks.cli.plan.manifests import CannotPlan, validate_manifests
 from hooks.cli.shared.inputs import read_named_files
-from hooks.reading.documents import read_objects
+from hooks.common.parsing.documents import read_objects
 
 CATALOG = discover()
 PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: shop}\nspec: {tenant: t}\n"

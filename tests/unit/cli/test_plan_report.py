@@ -19,8 +19,8 @@ from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import ApiClient
-from hooks.http import AsyncClient
-from hooks.reading.documents import read_objects
+from hooks.common.http import AsyncClient
+from hooks.common.parsing.documents import read_objects
 from tests.support.system import running_system
 from tests.support.time import LoopClock
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from hooks.cli.shared.formatting import shorten_message
 from hooks.cli.shared.inventory import strip_object_states
-from hooks.cli.shared.text import shorten_message
 from hooks.cli.why.pod import blocks_workload, find_problem, required_config
 from tests.support.component import pod_states as states
 from tests.support.component.pod_states import container, crashing, ended, placed, waiting

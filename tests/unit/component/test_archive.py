@@ -8,7 +8,7 @@ import tracemalloc
 
 import pytest
 
-from hooks.clock import seeded_random
+from hooks.common.clock import seeded_random
 from hooks.component import archive
 from hooks.component.archive import MIB, unpack
 from tests.support.artifacts import entry, pack

@@ -6,16 +6,16 @@ import asyncio
 import io
 from contextlib import asynccontextmanager
 
+from hooks.common.http import AsyncClient
+from hooks.common.telemetry import Telemetry
+from hooks.common.telemetry.log import create_logger
+from hooks.common.telemetry.metrics import Metrics
 from hooks.component.controllers.blueprint import BlueprintController
 from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
-from hooks.edge import InFlightLimiter, ServerLimits, build_webhook_app
-from hooks.http import AsyncClient
+from hooks.fakes.metacontroller import Metacontroller
 from hooks.kube import KubeClient
-from hooks.local.metacontroller import Metacontroller
-from hooks.telemetry import Telemetry
-from hooks.telemetry.log import create_logger
-from hooks.telemetry.metrics import Metrics
+from hooks.server import InFlightLimiter, ServerLimits, build_webhook_app
 from tests.support.component.cluster import Cluster
 
 HOOKS = "hooks.test"

@@ -7,11 +7,11 @@ from base64 import b64encode
 
 import pytest
 
+from hooks.common.http import Response
+from hooks.common.text import capitalize, one_line
 from hooks.component.model.faults import format_value
-from hooks.component.model.hiding import Redactor
-from hooks.http import Response
-from hooks.kube.answers import to_failure
-from hooks.meta.text import capitalize, one_line
+from hooks.component.model.redaction import Redactor
+from hooks.kube.responses import to_failure
 
 ODD = 'a"b\\c  <ü>'
 LONG = "correct-horse-battery-staple"

@@ -7,12 +7,12 @@ from typing import Any
 
 import pytest
 
+from hooks.common.parsing.documents import read_objects
+from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.planning.offline import ClusterFacts, load_offline_component, read_manifests
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
-from hooks.reading.documents import read_objects
-from hooks.reading.fault import InvalidFileError
 from tests.support.offline import component
 from tests.support.rendering import Files, InProcess, chart, showing
 from tests.support.time import EPOCH

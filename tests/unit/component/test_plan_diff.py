@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks.component.engine.report.diff import LAST_APPLIED, diff_lines
-from hooks.component.model.hiding import Redactor
+from hooks.component.model.redaction import Redactor
 from tests.support.component.user import secret
 
 A, B = {"name": "a", "v": 1}, {"name": "b", "v": 2}

@@ -6,8 +6,8 @@ import asyncio
 
 import pytest
 
+from hooks.component.fair_share import FairShareLimiter, NamespaceBusyError
 from hooks.component.render.pool import BORROW_SECONDS, WorkerPool
-from hooks.component.turns import FairShareLimiter, NamespaceBusyError
 from tests.support.rendering import job_of
 from tests.unit.component.render.test_renderer import Scripted
 

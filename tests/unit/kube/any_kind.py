@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
-from hooks.kube.objects import DynamicClient
-from hooks.local.kubernetes import KubernetesApi
-from hooks.meta.deadline import Deadline
+from hooks.common.clock import seeded_random
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.fakes.kubernetes import KubernetesApi
+from hooks.kube.dynamic import DynamicClient
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 

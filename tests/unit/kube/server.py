@@ -10,9 +10,9 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from hooks.http import AsyncClient
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
 from hooks.kube import KubeClient
-from hooks.meta.deadline import Deadline
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 

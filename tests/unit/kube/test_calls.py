@@ -5,7 +5,7 @@ import asyncio
 import pytest
 from starlette.responses import JSONResponse, Response
 
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from tests.unit.kube.server import PATH, PREFIX, World, status, vpc
 
 

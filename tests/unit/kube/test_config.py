@@ -10,7 +10,7 @@ import subprocess
 import pytest
 import yaml
 
-from hooks.http import ConnectError
+from hooks.common.http import ConnectError
 from hooks.kube import KubeconfigError, connect
 from hooks.kube.config import _Bearer
 from hooks.kube.kubeconfig import read_kubeconfig

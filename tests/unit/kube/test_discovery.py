@@ -7,7 +7,7 @@ import asyncio
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.meta.outcomes import KubeFailure
+from hooks.common.kube_types.results import KubeFailure
 from tests.fakes.kubernetes.widgets import CRDS, GROUP, crd
 from tests.unit.kube.any_kind import World
 

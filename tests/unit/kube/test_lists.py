@@ -10,12 +10,12 @@ import pytest
 from starlette.requests import Request
 from starlette.responses import Response
 
-from hooks.clock import SystemClock
+from hooks.cli.local.stack import serve_app
+from hooks.common.clock import SystemClock
+from hooks.common.deadline import Deadline
+from hooks.common.http.clients import ApiServerClient
 from hooks.kube import KubeClient
 from hooks.kube.lists import MAX_PAGE_BYTES, PAGE, SMALL_PAGE
-from hooks.meta.deadline import Deadline
-from hooks.stack.local import serve_app
-from hooks.transport.clients import ApiServerClient
 
 pytestmark = pytest.mark.real_time
 

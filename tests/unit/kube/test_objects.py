@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.kube import objects as client
-from hooks.kube.objects import ABSENT_VERSION
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.resources import ApiResource
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.kube import dynamic as client
+from hooks.kube.dynamic import ABSENT_VERSION
 from tests.unit.kube.any_kind import World
 
 MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", True)

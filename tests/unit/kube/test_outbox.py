@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.kube.outbox import MAX_IN_FLIGHT, MAX_QUEUED, SendQueue
+from hooks.kube.send_queue import MAX_IN_FLIGHT, MAX_QUEUED, SendQueue
 
 
 def slow(length: int) -> tuple[SendQueue[int], list[int]]:

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
+from hooks.common.clock import seeded_random
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.fakes.kubernetes import KubernetesApi
 from hooks.kube import KubeClient
 from hooks.kube.lists import OBJECTS_PER_REQUEST
-from hooks.local.kubernetes import KubernetesApi
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from tests.support.conditional_patch import check_conditional_patch
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock

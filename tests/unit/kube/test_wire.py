@@ -6,9 +6,9 @@ import json
 
 import yaml
 
-from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
-from hooks.kube.wire import KubeTransport
-from hooks.meta.deadline import Deadline
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
+from hooks.kube.transport import KubeTransport
 from tests.support.time import LoopClock
 
 

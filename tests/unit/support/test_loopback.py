@@ -7,7 +7,7 @@ from starlette.applications import Starlette
 from starlette.responses import JSONResponse, StreamingResponse
 from starlette.routing import Route
 
-from hooks.http import AsyncClient, ConnectError, ReadError, ReadTimeout
+from hooks.common.http import AsyncClient, ConnectError, ReadError, ReadTimeout
 from tests.support.loopback import Loopback
 
 

@@ -13,7 +13,7 @@ from hooks.aruba.engine.act.hand_over import inherited_annotations, inherited_ta
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import MaxAge
-from hooks.aruba.engine.observe.resource_owner import (
+from hooks.aruba.engine.observe.ownership import (
     creation_tag,
     filter_credible,
     foreign_tag,
@@ -21,7 +21,7 @@ from hooks.aruba.engine.observe.resource_owner import (
     owns,
     read_reported_owner,
 )
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.model.annotations import (
     ADOPTING,
@@ -40,9 +40,9 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.meta.times import format_time
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.times import format_time
 
 
 async def adopt(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:

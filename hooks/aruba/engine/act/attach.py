@@ -15,8 +15,8 @@ from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments, read_attachments, stamp_of
 from hooks.aruba.model.states import StateClass
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Patched
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import Patched
 
 ALREADY_APPLIED_CAUSES = frozenset({Cause.SEMANTIC, Cause.NOT_READY, Cause.CONFLICT, Cause.GONE})
 """Refusals that the cloud may give because it has already done what the request asks for."""

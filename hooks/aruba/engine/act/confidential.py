@@ -12,8 +12,8 @@ from hooks.aruba.engine.read.secrets import SecretRead, read_secret
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.schema import SecretKey
-from hooks.meta.deadline import Deadline
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.reconcile.ports import KubePort
 
 MIN_QUOTE_LENGTH = 12
 """How many characters in a row count as a quotation."""

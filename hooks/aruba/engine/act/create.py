@@ -5,17 +5,17 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine.act import confidential, requests
+from hooks.aruba.engine.act.delete_replaced import rename_replaced
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
-from hooks.aruba.engine.act.retire import rename_replaced
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe import consent
-from hooks.aruba.engine.observe.made import announce_items
-from hooks.aruba.engine.observe.names import check_name_free
+from hooks.aruba.engine.observe import overwrite_consent
+from hooks.aruba.engine.observe.name_checks import check_name_free
+from hooks.aruba.engine.observe.owned_items import announce_items
+from hooks.aruba.engine.observe.ownership import check_sole_owner, has_other_source
 from hooks.aruba.engine.observe.preflight import check_exclusive_use, check_prerequisites
 from hooks.aruba.engine.observe.replacement import create_only_digest
-from hooks.aruba.engine.observe.resource_owner import check_sole_owner, has_other_source
 from hooks.aruba.engine.observe.values import as_set
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import (
     CREATED_ID,
@@ -39,10 +39,10 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.runtime.live import SchemaChanged, check_fresh, patch_if_fresh
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_if_fresh
 
 _AUTHORIZATION_CAUSES = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.ACCOUNT)
 
@@ -146,16 +146,20 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
 
 async def _use_consent(assessment: Assessment, ports: Ports, deadline: Deadline) -> Stale | KubeFailure | None:
     """Records this object on the one whose data it overwrites, fenced by the version that has the consent."""
-    if (target := consent.overwrite_target(assessment)) is None:
+    if (target := overwrite_consent.overwrite_target(assessment)) is None:
         return None
     key = target.kind.names.plural, target.namespace, target.name
     raw = await ports.kube.get_object(*key, deadline)
     if isinstance(raw, KubeFailure):
         return raw
     live = OtherObject(target.kind, target.namespace, target.name, raw)
-    if (live.uid, live.id) != (target.uid, target.id) or consent.check_consent(assessment, live):
+    if (live.uid, live.id) != (target.uid, target.id) or overwrite_consent.check_consent(assessment, live):
         return Stale(f"{target} has changed since")
-    record = {OVERWRITTEN_BY: ",".join(dict.fromkeys((*consent.overwriters(live), consent.own_entry(assessment))))}
+    record = {
+        OVERWRITTEN_BY: ",".join(
+            dict.fromkeys((*overwrite_consent.overwriters(live), overwrite_consent.own_entry(assessment)))
+        )
+    }
     return await patch_other(live, record, {}, ports.kube, deadline)
 
 

@@ -9,16 +9,16 @@ from functools import partial
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.destruction import find_objections
-from hooks.aruba.engine.observe.names import check_name_not_reused
+from hooks.aruba.engine.decide.deletion_guards import find_objections
+from hooks.aruba.engine.observe.name_checks import check_name_not_reused
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.other_policies import was_recovered
+from hooks.aruba.engine.observe.ownership import check_sole_owner
 from hooks.aruba.engine.observe.preflight import check_delete_blockers
-from hooks.aruba.engine.observe.resource_owner import check_sole_owner
 from hooks.aruba.engine.observe.unmanaged import find_unmanaged
 from hooks.aruba.engine.read.context import Goal
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import DELETE_POLICY, CreateMark, go_finalizer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Put
@@ -26,11 +26,11 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.contract.controller import finalizer_name
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.meta.text import list_first
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.text import list_first
+from hooks.common.webhook_api.controller import finalizer_name
 
 REFUSAL_CAUSES = frozenset({Cause.NOT_READY, Cause.SEMANTIC, Cause.CONFLICT})
 ORPHAN_ADVICE = f"Or set {DELETE_POLICY}: orphan on this object, which keeps its resource"

@@ -8,10 +8,10 @@ from types import MappingProxyType
 from hooks.aruba.engine.act.adopt import adopt
 from hooks.aruba.engine.act.create import create, record_intent, restore_lost_mark
 from hooks.aruba.engine.act.delete import delete, delete_children, has_go_finalizer, is_released, orphan, release
+from hooks.aruba.engine.act.delete_replaced import delete_replaced
 from hooks.aruba.engine.act.hand_over import hand_over
 from hooks.aruba.engine.act.outcome import Done, Outcome
-from hooks.aruba.engine.act.retire import delete_replaced
-from hooks.aruba.engine.act.stale import check_before_reply, check_before_write
+from hooks.aruba.engine.act.stale_calls import check_before_reply, check_before_write
 from hooks.aruba.engine.act.update import update
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
@@ -19,8 +19,8 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.paths import InvalidPath
 from hooks.aruba.model.ports import Ports
-from hooks.meta.deadline import Deadline
-from hooks.runtime.live import SchemaChanged, patch_if_fresh
+from hooks.common.deadline import Deadline
+from hooks.common.reconcile.fencing import SchemaChanged, patch_if_fresh
 
 MIN_TIME_TO_WRITE = 3.0
 """Seconds that must be left in the pass before a write to the cloud may start."""

@@ -12,7 +12,7 @@ from hooks.aruba.engine.act.delete import BATCH_SIZE, TIME_TO_REPORT, has_go_fin
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.read.context import Goal
-from hooks.aruba.engine.read.others import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.status import ADOPTED
 from hooks.aruba.model.annotations import (
     ATTACHMENTS,
@@ -33,10 +33,10 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
-from hooks.meta.conditions import condition_of
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.reconcile.ports import KubePort
 
 SUCCESSOR_TIMEOUT = timedelta(seconds=60)
 """How long the old object waits for the first complete pass of the new one."""

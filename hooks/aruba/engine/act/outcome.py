@@ -7,14 +7,14 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.read.fingerprint import Fingerprint
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.runtime.live import patch_metadata
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.reconcile.fencing import patch_metadata
+from hooks.common.reconcile.ports import KubePort
 
 
 class Done(NamedTuple):

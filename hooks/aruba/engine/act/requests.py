@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.attachments import collection_of
 from hooks.aruba.engine.observe.diff import PendingChange
-from hooks.aruba.engine.observe.made import owned_keys
+from hooks.aruba.engine.observe.owned_items import owned_keys
 from hooks.aruba.engine.observe.values import as_set, desired_values
 from hooks.aruba.engine.read.references import ResolvedReferences, reference_uri
 from hooks.aruba.engine.read.status import Origin
@@ -21,7 +21,7 @@ from hooks.aruba.model.kind import Action, Kind, Put, Rotate, Switch
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.model.wire import Call
-from hooks.meta.objects import ObjectMeta, Raw
+from hooks.common.kube_types.objects import ObjectMeta, Raw
 
 
 class PutSubject(NamedTuple):

@@ -10,10 +10,10 @@ from hooks.aruba.engine.act.attach import send_attachment
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import PendingChange, compute_diff
-from hooks.aruba.engine.observe.made import announce_items
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
+from hooks.aruba.engine.observe.owned_items import announce_items
+from hooks.aruba.engine.observe.ownership import Ownership, check_sole_owner, ownership_of
 from hooks.aruba.engine.observe.preflight import check_exclusive_use
-from hooks.aruba.engine.observe.resource_owner import Ownership, check_sole_owner, ownership_of
 from hooks.aruba.engine.observe.rotation import current_fingerprint, sends_secret_in_every_put
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import SECRET_REPLACED
@@ -23,8 +23,8 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass
 from hooks.aruba.model.wire import Call
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Patched, Stale
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import Patched, Stale
 
 
 async def update(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from hooks.aruba.engine.decide.destruction import Objection, find_objections
+from hooks.aruba.engine.decide.deletion_guards import Objection, find_objections
 from hooks.aruba.engine.decide.step import Situation, Step, classify_situation, decide, find_violations
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionObservation
 from hooks.aruba.engine.observe.dependents import Dependents

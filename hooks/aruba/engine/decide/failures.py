@@ -6,7 +6,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.runtime import requeue
+from hooks.common.reconcile import requeue
 
 MINUTE, HOUR = 60.0, 3600.0
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
-from hooks.aruba.engine.observe.resource_owner import foreign_tag, has_other_source
+from hooks.aruba.engine.observe.ownership import foreign_tag, has_other_source
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark, is_owner_tag
@@ -17,7 +17,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass
-from hooks.meta.deadline import Deadline
+from hooks.common.deadline import Deadline
 
 NOT_RESTORED = "NotRestored"
 

@@ -7,7 +7,7 @@ lookup is checked, with the two proofs that the author cannot write: the ID in t
 from __future__ import annotations
 
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.resource_owner import is_from_lost_request
+from hooks.aruba.engine.observe.ownership import is_from_lost_request
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED

@@ -22,7 +22,7 @@ from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.sent import read_attachments
 from hooks.aruba.model.states import StateClass
-from hooks.meta.deadline import Deadline
+from hooks.common.deadline import Deadline
 
 
 class AttachedIds(NamedTuple):

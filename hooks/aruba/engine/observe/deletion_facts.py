@@ -1,4 +1,4 @@
-"""Reads what `decide.destruction` must know before anything is deleted: the whole tree, live (protocol §9.4)."""
+"""Reads what `decide.deletion_guards` must know before anything is deleted: the whole tree, live (protocol §9.4)."""
 
 from __future__ import annotations
 
@@ -6,23 +6,23 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.claims import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
+from hooks.aruba.engine.observe.claimants import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
 from hooks.aruba.engine.observe.dependents import Dependents, has_cascade_started, list_dependents, list_descendants
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
 from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations, was_recovered
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents, find_unmanaged
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.others import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import Policies, keeps_resource
 from hooks.aruba.engine.read.status import History, origin_of, read_status
 from hooks.aruba.model.annotations import INSTALLATION, USED_BY, create_attempt
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.ports import CloudPort, Ports
-from hooks.meta.conditions import condition_of
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
 
 
 class Descendant(NamedTuple):

@@ -7,19 +7,19 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.others import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.users import objects_of
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.catalog import refers
 from hooks.aruba.model.phases import GROUP
-from hooks.contract.controller import finalizer_name
-from hooks.contract.requests import Related
-from hooks.meta.conditions import condition_of
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.ports import KubePort
-from hooks.runtime.requeue import MAX_WAIT
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.reconcile.requeue import MAX_WAIT
+from hooks.common.webhook_api.controller import finalizer_name
+from hooks.common.webhook_api.requests import Related
 
 OWNERS_PER_LIST = 40
 """How many owners one label selector names, since it is part of a URL."""

@@ -6,13 +6,13 @@ from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE, policies_of, read_namespace_annotations
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.others import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.model.annotations import OWNER_LABEL, PROTECTION
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
 
 
 async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.observe.made import owned_keys
+from hooks.aruba.engine.observe.owned_items import owned_keys
 from hooks.aruba.engine.observe.values import (
     FieldValues,
     actual_values,
@@ -21,7 +21,7 @@ from hooks.aruba.engine.observe.values import (
 )
 from hooks.aruba.engine.read.bindings import recorded_bindings, redirected_references
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import keyed
@@ -30,7 +30,7 @@ from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Action, Change, Kind, Put
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.sent import read_attachments
-from hooks.meta.outcomes import KubeFailure
+from hooks.common.kube_types.results import KubeFailure
 
 
 class DiffKind(Enum):

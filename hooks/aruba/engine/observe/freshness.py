@@ -17,8 +17,8 @@ from hooks.aruba.model.live import in_use
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.model.wire import Reading
-from hooks.meta.times import parse_time
-from hooks.runtime import requeue
+from hooks.common.reconcile import requeue
+from hooks.common.times import parse_time
 
 SHARING_WINDOW = timedelta(seconds=0.3)
 """Lookups that are due within this time of each other share one reading."""

@@ -12,7 +12,7 @@ from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_ACCOUNT, rec
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.wire import ProjectVisibility
-from hooks.meta.deadline import Deadline
+from hooks.common.deadline import Deadline
 
 CONFIRMATION_WINDOWS = 2
 """How many create windows a deletion waits before it accepts that the whole project is gone."""

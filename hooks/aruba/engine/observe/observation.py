@@ -11,7 +11,7 @@ from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live, dig
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.meta.times import parse_time
+from hooks.common.times import parse_time
 
 
 class MaxAge:

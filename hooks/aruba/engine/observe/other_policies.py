@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import Policies, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import ADOPTED
 from hooks.aruba.model.annotations import PROTECTION, REQUESTED, create_attempt
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.phases import API_VERSION
-from hooks.contract.requests import Parent
-from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.webhook_api.requests import Parent
 
 UNPROTECT_ADVICE = f"remove {PROTECTION} from it, its Namespace or the settings"
 

@@ -6,11 +6,11 @@ from hooks.aruba.engine.observe.adoption import find_by_annotation
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import INSTALLATION, MOVED_FROM, MOVED_TO
 from hooks.aruba.model.ports import CloudPort
-from hooks.meta.deadline import Deadline
+from hooks.common.deadline import Deadline
 
 CANNOT_MOVE = "CannotMove"
 

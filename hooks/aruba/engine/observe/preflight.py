@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 
-from hooks.aruba.engine.observe.consent import check_consent, overwrite_target
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
+from hooks.aruba.engine.observe.overwrite_consent import check_consent, overwrite_target
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import ON_EXTERNAL_DELETE, CreateMark, is_copy
@@ -20,8 +20,8 @@ from hooks.aruba.model.kind import Holder, Pointer, rule
 from hooks.aruba.model.live import Live, in_use, last_segment, linked
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.aruba.model.states import StateClass, classify_state
-from hooks.meta.deadline import Deadline
-from hooks.meta.text import list_first
+from hooks.common.deadline import Deadline
+from hooks.common.text import list_first
 
 LOST_COPY = (
     "The annotations of this manifest show an earlier resource, which the cloud no longer has. The operator does not "

@@ -24,15 +24,15 @@ from hooks.aruba.engine.observe.freshness import (
 )
 from hooks.aruba.engine.observe.not_found import confirm_not_found, is_deletion_accepted
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
-from hooks.aruba.engine.observe.predecessor import find_predecessor_resource, refuse_empty_move
-from hooks.aruba.engine.observe.preflight import check_before_create
-from hooks.aruba.engine.observe.resource_owner import (
+from hooks.aruba.engine.observe.ownership import (
     Ownership,
     has_matching_name,
     has_other_source,
     is_from_lost_request,
     ownership_of,
 )
+from hooks.aruba.engine.observe.predecessor import find_predecessor_resource, refuse_empty_move
+from hooks.aruba.engine.observe.preflight import check_before_create
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History, Origin
 from hooks.aruba.model.annotations import (
@@ -52,8 +52,8 @@ from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass
 from hooks.aruba.model.wire import Listing, Reading
-from hooks.meta.deadline import Deadline
-from hooks.meta.times import parse_time
+from hooks.common.deadline import Deadline
+from hooks.common.times import parse_time
 
 DELETE_VISIBLE_AFTER = timedelta(seconds=60)
 """How long a resource may look unchanged after the cloud accepted its DELETE. Then the DELETE is sent again."""

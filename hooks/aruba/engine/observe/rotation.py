@@ -11,7 +11,7 @@ from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import RESTORED, SECRET_REPLACED, recorded_value
 from hooks.aruba.model.live import Live
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 NO_SECRET = Fingerprint("none", unsent=True)
 """The resource was adopted without a Secret. To name one later is a request to send its value."""

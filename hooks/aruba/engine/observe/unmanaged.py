@@ -11,7 +11,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.model.annotations import REQUESTED, tag_of
 from hooks.aruba.model.by_name import unstamped
@@ -22,7 +22,7 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.meta.deadline import Deadline
+from hooks.common.deadline import Deadline
 
 _SLASHES_OF_A_CHILD = "/projects/ID/providers/Aruba.Network/vpcs/ID".count("/")
 

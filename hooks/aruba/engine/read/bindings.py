@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.others import OtherObject, ids_in
+from hooks.aruba.engine.read.other_object import OtherObject, ids_in
 from hooks.aruba.engine.read.references import ResolvedReferences
 from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.model.kind import Kind
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 
 class ReferenceBinding(NamedTuple):

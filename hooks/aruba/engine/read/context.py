@@ -7,11 +7,11 @@ from datetime import datetime, timedelta
 from enum import Enum, auto
 
 from hooks.aruba.engine.read import tenancy
-from hooks.aruba.engine.read.cluster import NOT_READ, LiveState
+from hooks.aruba.engine.read.live_state import NOT_READ, LiveState
 from hooks.aruba.engine.read.location import collection_path, resource_tenant
 from hooks.aruba.engine.read.metadata import MetadataPatch, ownership_patch
 from hooks.aruba.engine.read.moves import Move, merge_related
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor
 from hooks.aruba.engine.read.policies import (
     EngineSettings,
@@ -57,10 +57,10 @@ from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.replaced import Replaced
-from hooks.contract.requests import Parent, Related, SyncCall
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.requeue import USUAL_FIRST_POLL
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.requeue import USUAL_FIRST_POLL
+from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 
 
 class Goal(Enum):

@@ -9,7 +9,7 @@ from __future__ import annotations
 from hashlib import scrypt, sha256
 from typing import NamedTuple
 
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
 
 UNSENT = " unsent"
 """Ends `status.sentSecret` while the resource keeps the value that it had before its adoption."""

@@ -6,7 +6,7 @@ from hooks.aruba.engine.read.references import ResolvedReferences
 from hooks.aruba.engine.read.status import PreviousStatus, recorded_parents
 from hooks.aruba.model.annotations import RESOURCE_TENANT, CreateMark, recorded_path, recorded_value
 from hooks.aruba.model.kind import Kind
-from hooks.contract.requests import Parent
+from hooks.common.webhook_api.requests import Parent
 
 
 def _may_exist(previous: PreviousStatus, mark: CreateMark) -> bool:

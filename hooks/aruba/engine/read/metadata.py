@@ -12,7 +12,7 @@ from typing import NamedTuple
 from msgspec.json import encode
 
 from hooks.aruba.engine.read.bindings import redirected_references
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import ResolvedReferences
 from hooks.aruba.engine.read.status import Origin, PreviousStatus
 from hooks.aruba.model.annotations import (
@@ -34,8 +34,8 @@ from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest, moved_from
 from hooks.aruba.model.phases import API_VERSION
-from hooks.contract.requests import Parent
-from hooks.meta.text import list_first
+from hooks.common.text import list_first
+from hooks.common.webhook_api.requests import Parent
 
 USED = "true"
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.others import OtherObject, ids_in, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, ids_in, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import HANDED_OVER, MOVED_FROM, MOVED_TO, create_attempt, recorded_value
@@ -13,12 +13,12 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName
 from hooks.aruba.model.moves import MOVE_LABEL, MOVED, move_digest, moved_from, parse_name
 from hooks.aruba.model.phases import API_VERSION
-from hooks.contract.requests import Parent, Related
-from hooks.meta.conditions import condition_of
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.webhook_api.requests import Parent, Related
 
 MAX_RENAME_CHAIN = 4
 """How many renames in a row a reference follows, while the objects in between still exist."""

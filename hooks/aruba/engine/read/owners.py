@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.bindings import recorded_bindings
 from hooks.aruba.engine.read.moves import follow_rename
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import NO_ANNOTATIONS, Policies, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
 from hooks.aruba.model.annotations import recorded_path
@@ -15,12 +15,12 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
-from hooks.contract.requests import Parent
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.times import parse_time
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.times import parse_time
+from hooks.common.webhook_api.requests import Parent
 
 
 class Ancestor(NamedTuple):

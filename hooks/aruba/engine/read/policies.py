@@ -24,7 +24,7 @@ from hooks.aruba.model.annotations import (
     read_duration,
 )
 from hooks.aruba.model.kind import Kind
-from hooks.meta.objects import ObjectMeta
+from hooks.common.kube_types.objects import ObjectMeta
 
 
 class EngineSettings(NamedTuple):

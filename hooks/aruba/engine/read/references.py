@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import INSTALLATION
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.catalog import Catalog
@@ -19,8 +19,8 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH, ReferencedName, long_form, named_references, omitted, source_of
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import BaseSpec
-from hooks.contract.requests import Parent, Related
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
+from hooks.common.webhook_api.requests import Parent, Related
 
 FIELD_ERRORS = MappingProxyType(
     {

@@ -8,15 +8,15 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.tenancy import SAME_TENANT
 from hooks.aruba.model.annotations import CREATE_PENDING, RESOURCE_TENANT
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import TIMED, Phase
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.times import parse_time
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.times import parse_time
 
 
 class RelativeFilter(NamedTuple):

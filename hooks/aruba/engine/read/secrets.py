@@ -11,11 +11,11 @@ from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import SECRETS_ROLE, USER_DATA, Confidential
 from hooks.aruba.model.schema import SecretKey
-from hooks.contract.requests import Parent
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.webhook_api.requests import Parent
 
 CHART_ADVICE = "ask an administrator to add it to the chart's rbac.userDataSecrets"
 _SERVICE_ACCOUNT = re.compile(r"system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)")

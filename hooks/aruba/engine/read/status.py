@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.read.others import ids_in
+from hooks.aruba.engine.read.other_object import ids_in
 from hooks.aruba.model.annotations import (
     INSTALLATION,
     CreateAttempt,
@@ -27,11 +27,11 @@ from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
-from hooks.contract.requests import Parent
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import ObjectMeta, Raw
-from hooks.meta.times import parse_time
-from hooks.runtime.requeue import last_progress
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.reconcile.requeue import last_progress
+from hooks.common.times import parse_time
+from hooks.common.webhook_api.requests import Parent
 
 
 class Origin(Enum):

@@ -8,8 +8,8 @@ from hooks.aruba.model.annotations import ALL_ANNOTATIONS, go_finalizer
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.phases import GROUP
-from hooks.contract.controller import finalizer_name
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
+from hooks.common.webhook_api.controller import finalizer_name
 
 MAX_ANNOTATION_LENGTH = 512
 """Characters of an annotation. The value of a longer one is invalid, or only its presence counts."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations
 from hooks.aruba.engine.read.references import ResolvedReferences, other_namespaces, spec_tenant
 from hooks.aruba.engine.read.status import is_reconcile_requested
@@ -19,11 +19,11 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references, omitted
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.tenant import is_valid_tenant
-from hooks.contract.requests import Parent, Related, SyncCall
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import ObjectMeta, Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.ports import KubePort
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 
 ALLOWED_TENANTS = "arubacloud.com/tenants"
 """On a Namespace: the tenants that its objects may name, separated by commas."""
@@ -98,7 +98,7 @@ async def read_namespaces(
 async def _read_namespace(
     name: str, call: SyncCall, kube: KubePort, deadline: Deadline
 ) -> NamespaceGrants | KubeFailure:
-    # A deletion needs a new read. Other writes get theirs in `act.stale`.
+    # A deletion needs a new read. Other writes get theirs in `act.stale_calls`.
     bypass_cache = call.finalizing or is_reconcile_requested(call.parent)
     cached = {} if bypass_cache else call.related.get("Namespace.v1", {}).get(name, {})
     raw = await kube.get_namespace(name, deadline, str(cached.get("metadata", {}).get("resourceVersion", "")))

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.read.others import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.relatives import RelativeFilter, is_attached
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP, VERSION
-from hooks.contract.requests import Related
-from hooks.meta.objects import Raw
+from hooks.common.kube_types.objects import Raw
+from hooks.common.webhook_api.requests import Related
 
 
 def watched_users(kind: Kind, catalog: Catalog) -> tuple[Kind, ...]:

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import ResolvedReferences
 from hooks.aruba.model.annotations import MOVED_FROM, is_owner_tag, resource_name
 from hooks.aruba.model.fields import FieldSpec, value_at
@@ -14,10 +14,10 @@ from hooks.aruba.model.kind import Kind, rule
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.naming import NAME_PATTERN, NAME_RULE, TAG_PATTERN, TAG_RULE
-from hooks.contract.requests import Parent
-from hooks.meta.objects import Raw
-from hooks.meta.text import MAX_LISTED
-from hooks.meta.times import parse_time
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import MAX_LISTED
+from hooks.common.times import parse_time
+from hooks.common.webhook_api.requests import Parent
 
 MUST_MATCH_FIELDS = ("tenant", "region", "zone")
 """Fields that must be the same in this object and in those that it refers to, if both have them."""

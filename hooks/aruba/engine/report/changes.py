@@ -15,15 +15,15 @@ from hooks.aruba.engine.read.bindings import lost_references
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.users import user_conflicts
+from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll
-from hooks.aruba.engine.report.wording import EXPIRED_NOTE, format_value
 from hooks.aruba.model.annotations import DELETE_POLICY, DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.sent import read_attachments
-from hooks.meta.text import capitalize, one_line
-from hooks.runtime import requeue
+from hooks.common.reconcile import requeue
+from hooks.common.text import capitalize, one_line
 
 ORPHAN_CLAUSE = f"you set {DELETE_POLICY}: orphan"
 

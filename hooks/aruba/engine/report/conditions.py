@@ -9,9 +9,9 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.engine.report.progress import PassReport, condition_message
 from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.meta.conditions import Condition, with_transition_time
-from hooks.meta.objects import Raw
-from hooks.meta.times import format_time
+from hooks.common.kube_types.conditions import Condition, with_transition_time
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import format_time
 
 _PHASES = frozenset(Phase)
 CONDITION_ORDER = (*map(str, Phase), "Ready", "Stalled", "ChangeRefused", "Suspended")

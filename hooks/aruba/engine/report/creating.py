@@ -8,18 +8,18 @@ from math import ceil
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.consent import NO_RECORD
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.observe.overwrite_consent import NO_RECORD
 from hooks.aruba.engine.read.references import WAITING_UNTIL
+from hooks.aruba.engine.report.messages import RESTORE_ADVICE, move_advice, objects_in_message, source_noun
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME, PassReport, next_poll, previous_message
-from hooks.aruba.engine.report.wording import RESTORE_ADVICE, move_advice, objects_in_message, source_noun
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, is_copy
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import States
-from hooks.contract.replies import RetryLater
-from hooks.meta.times import format_time, parse_time
-from hooks.runtime import requeue
+from hooks.common.reconcile import requeue
+from hooks.common.times import format_time, parse_time
+from hooks.common.webhook_api.replies import RetryLater
 
 CREATE_FAILED = "Create failed: "
 LOOKUP_NOTICE = "The operator looks for the resource. If there is none, it"

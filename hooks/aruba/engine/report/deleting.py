@@ -5,14 +5,15 @@ from __future__ import annotations
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.destruction import BLOCKED, DELAYED, ObjectionEffect
+from hooks.aruba.engine.decide.deletion_guards import BLOCKED, DELAYED, ObjectionEffect
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.dependents import DependentState
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.report.errors import describe_ambiguity, describe_lookup_failure, report_kubernetes_refusal
+from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, objects_in_message
 from hooks.aruba.engine.report.progress import (
     MESSAGE_HOLD_TIME,
     PassReport,
@@ -22,17 +23,16 @@ from hooks.aruba.engine.report.progress import (
     retry_cloud,
     status_retry_delay,
 )
-from hooks.aruba.engine.report.wording import ORPHANED_PREFIX, objects_in_message
 from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.contract.replies import RetryLater
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import list_first
-from hooks.meta.times import format_time
-from hooks.runtime import requeue
-from hooks.runtime.requeue import retry_kubernetes
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile import requeue
+from hooks.common.reconcile.requeue import retry_kubernetes
+from hooks.common.text import list_first
+from hooks.common.times import format_time
+from hooks.common.webhook_api.replies import RetryLater
 
 ORPHAN_ADVICE = f". To remove the object and keep the resource, set the annotation {DELETE_POLICY}: orphan"
 """The way out if the cloud does not answer: it needs neither credentials nor a response."""

@@ -10,16 +10,15 @@ from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT_STATES
 from hooks.aruba.engine.observe.adoption import NOT_RESTORED
-from hooks.aruba.engine.observe.consent import MAY_HAVE_RUN, NO_CONSENT, may_have_run_violation
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.observe.overwrite_consent import MAY_HAVE_RUN, NO_CONSENT, may_have_run_violation
+from hooks.aruba.engine.observe.ownership import has_other_source
 from hooks.aruba.engine.observe.predecessor import CANNOT_MOVE
-from hooks.aruba.engine.observe.resource_owner import has_other_source
 from hooks.aruba.engine.observe.values import desired_values, spec_digest
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message
 from hooks.aruba.engine.report.creating import CREATE_FAILED, describe_retry, previous_create_error, report_not_ready
-from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
-from hooks.aruba.engine.report.wording import (
+from hooks.aruba.engine.report.messages import (
     EXPIRED_NOTE,
     RESTORE_ADVICE,
     format_value,
@@ -27,6 +26,7 @@ from hooks.aruba.engine.report.wording import (
     seen_at_suffix,
     source_noun,
 )
+from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
 from hooks.aruba.model import published
 from hooks.aruba.model.annotations import (
     ADOPTION_POLICY,
@@ -41,10 +41,10 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.contract.replies import RetryLater
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import MAX_LISTED, capitalize
-from hooks.runtime import requeue
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile import requeue
+from hooks.common.text import MAX_LISTED, capitalize
+from hooks.common.webhook_api.replies import RetryLater
 
 _NON_SPEC_REASONS = ("ExternallyDeleted", NO_CONSENT, MAY_HAVE_RUN, CANNOT_MOVE, NOT_RESTORED)
 _TAGS_ERROR = re.compile(r"\btags?(\[\d+\])?:", re.IGNORECASE)

@@ -10,15 +10,15 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
-from hooks.aruba.engine.report.wording import ORPHANED_PREFIX, describe_change, without_times
+from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, describe_change, without_times
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase
-from hooks.contract.replies import Reply, SyncReply
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first
-from hooks.meta.times import format_time, parse_time
-from hooks.runtime.ports import KubePort
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.text import list_first
+from hooks.common.times import format_time, parse_time
+from hooks.common.webhook_api.replies import Reply, SyncReply
 
 
 class PassEvent(NamedTuple):

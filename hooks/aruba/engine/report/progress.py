@@ -11,11 +11,11 @@ from hooks.aruba.engine.observe.freshness import poll_times
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, classify_state
-from hooks.contract.replies import RetryLater
-from hooks.meta.objects import Raw
-from hooks.meta.times import format_time, parse_time
-from hooks.runtime import requeue
-from hooks.runtime.requeue import seconds_in_phase
+from hooks.common.kube_types.objects import Raw
+from hooks.common.reconcile import requeue
+from hooks.common.reconcile.requeue import seconds_in_phase
+from hooks.common.times import format_time, parse_time
+from hooks.common.webhook_api.replies import RetryLater
 
 MESSAGE_HOLD_TIME = timedelta(seconds=60)
 """For this long a waiting object keeps a message that is still true: each write wakes all objects that refer to it."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import MappingProxyType
 
-from hooks.aruba.engine.act.connection import SecretResult
+from hooks.aruba.engine.act.connection_secret import SecretResult
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import ReferenceState, Step
@@ -21,7 +21,7 @@ from hooks.aruba.engine.report.changes import (
     report_updating,
 )
 from hooks.aruba.engine.report.conditions import resumed_status, suspended_status
-from hooks.aruba.engine.report.connection import with_secret_record, with_secret_result
+from hooks.aruba.engine.report.connection_secret import with_secret_record, with_secret_result
 from hooks.aruba.engine.report.creating import (
     report_adopted,
     report_created,
@@ -38,19 +38,19 @@ from hooks.aruba.engine.report.errors import (
     report_request_failed,
     report_unreachable,
 )
-from hooks.aruba.engine.report.moved import report_moved
-from hooks.aruba.engine.report.paused import report_dry_run, report_suspended
+from hooks.aruba.engine.report.hand_over import report_moved
 from hooks.aruba.engine.report.progress import PassReport, has_progressed, next_attempt, report_unchanged
 from hooks.aruba.engine.report.status import compose_status, keep_failure_message
+from hooks.aruba.engine.report.suspended import report_dry_run, report_suspended
 from hooks.aruba.model.annotations import CreateMark, reconcile_at
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.contract.replies import FinalizeReply, Reply, RetryLater, SyncReply
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.text import capitalize, one_line
-from hooks.meta.times import format_duration
-from hooks.runtime.requeue import MAX_WAIT, USUAL_FIRST_POLL, retry_kubernetes
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.reconcile.requeue import MAX_WAIT, USUAL_FIRST_POLL, retry_kubernetes
+from hooks.common.text import capitalize, one_line
+from hooks.common.times import format_duration
+from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 
 MAX_MESSAGE_LENGTH = 4096
 SECRET_POLL_INTERVAL = 20.0

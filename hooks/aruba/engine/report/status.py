@@ -12,8 +12,8 @@ from typing import Any
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT_STATES, Step
-from hooks.aruba.engine.observe.made import item_records
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
+from hooks.aruba.engine.observe.owned_items import item_records
 from hooks.aruba.engine.observe.rotation import secret_status
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.bindings import next_bindings, redirected_references
@@ -22,9 +22,9 @@ from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
 from hooks.aruba.engine.report.conditions import build_conditions
-from hooks.aruba.engine.report.moved import inherited_status
+from hooks.aruba.engine.report.hand_over import inherited_status
+from hooks.aruba.engine.report.messages import is_same_failure
 from hooks.aruba.engine.report.progress import PassReport, has_progressed, next_attempt
-from hooks.aruba.engine.report.wording import is_same_failure
 from hooks.aruba.model.annotations import NOTHING_PENDING
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
@@ -32,10 +32,10 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.marks import At, Of, Seen, UsedBy
 from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import list_first, one_line
-from hooks.meta.times import format_precise
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first, one_line
+from hooks.common.times import format_precise
 
 TICK = timedelta(milliseconds=1)
 """Times in the status are cut to milliseconds."""

@@ -3,6 +3,6 @@
 Called by `hooks.aruba.manifests.files`. The templates read the generated files.
 """
 
-from hooks.aruba.manifests.chart.parts import FOLDER, TEMPLATES, chart_files
+from hooks.aruba.manifests.chart.files import FOLDER, TEMPLATES, chart_files
 
 __all__ = ["FOLDER", "TEMPLATES", "chart_files"]

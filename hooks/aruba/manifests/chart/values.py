@@ -1,6 +1,6 @@
 """All values of the chart: path, default, schema and description.
 
-`parts` generates values.yaml, values.schema.json and the README's table from them. The defaults come from `Settings`,
+`files` generates values.yaml, values.schema.json and the README's table from them. The defaults come from `Settings`,
 so the chart and the process always agree. The names are those of the Go operator's chart where it has the same value.
 """
 
@@ -9,9 +9,7 @@ from __future__ import annotations
 from hooks.aruba.manifests.chart.settings import GO_CHART_VALUES, SETTINGS
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.settings import Settings
-from hooks.manifests.chart import ChartValue
-from hooks.manifests.metacontroller import METACONTROLLER_VALUES
-from hooks.manifests.values import (
+from hooks.manifests.chart_values import (
     ACCOUNT_VALUES,
     ALERTING_VALUES,
     AUTH_VALUES,
@@ -25,6 +23,8 @@ from hooks.manifests.values import (
     one_of,
     pod_values,
 )
+from hooks.manifests.chart_values_files import ChartValue
+from hooks.manifests.metacontroller import METACONTROLLER_VALUES
 
 _DEFAULTS = Settings()
 _VAULT = "config.auth.multi.vault"

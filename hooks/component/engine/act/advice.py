@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.text import capitalize
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.model.kinds import STATEFUL_SET
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Key
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.resources import ApiResource
-from hooks.meta.text import capitalize
+from hooks.kube.dynamic import DynamicClient
 
 IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
 """In the API server's refusal to change a field of an existing object."""

@@ -7,26 +7,26 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import NamedTuple, Protocol
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.reconcile.ports import PassClock
 from hooks.component.engine.act.advice import DUPLICATE_KEY_ERROR, add_advice
-from hooks.component.engine.act.containers import Blocked, Kept, check_crd, check_namespace
+from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_namespace
 from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement
-from hooks.component.engine.decide.alternatives import without_displaced
+from hooks.component.engine.decide.exclusive_fields import without_displaced
 from hooks.component.engine.decide.managed_fields import REMOVED_VERSION_ERROR, prepare_managed_fields
 from hooks.component.engine.decide.steps import Step, WriteAction
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import OwnerId
-from hooks.component.engine.observe.requests import run_concurrently
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.names import DIGEST, FINALIZERS, NAME, OWNER_ID, RESULT_FINALIZER, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.model.status import Item, Key
-from hooks.kube.objects import ABSENT_VERSION, HELD_BY_PREDECESSOR, DynamicClient, WriteResult
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.resources import ApiResource, ApiResources
-from hooks.runtime.ports import PassClock
+from hooks.kube.dynamic import ABSENT_VERSION, HELD_BY_PREDECESSOR, DynamicClient, WriteResult
 
 
 @dataclass

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.managed_fields import manual_protections, prepare_managed_fields
-from hooks.component.engine.decide.reclaiming import without_reclaimed
+from hooks.component.engine.decide.reclaimed_fields import without_reclaimed
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.policies import UpdatePolicy
-from hooks.kube.objects import DynamicClient, WriteResult
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import ApiResource
+from hooks.kube.dynamic import DynamicClient, WriteResult
 
 _NULL_ERROR = 'Invalid value: "null"'
 """In the API server's refusal of a null that the schema of a custom object does not allow."""

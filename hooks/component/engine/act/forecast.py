@@ -4,6 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.protection import (
     DeletePolicies,
     DeleteReason,
@@ -11,22 +15,18 @@ from hooks.component.engine.decide.protection import (
     delete_policies,
     may_delete,
 )
-from hooks.component.engine.decide.sharing import uses_without_owning
+from hooks.component.engine.decide.shared_crds import uses_without_owning
 from hooks.component.engine.decide.waves import may_recreate
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.ownership import OwnerId, check_adoption, is_owned_by
-from hooks.component.engine.observe.requests import run_concurrently
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST
-from hooks.component.engine.read.other_tools import is_paused
+from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key, Phase
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import ApiResources
+from hooks.kube.dynamic import DynamicClient
 
 _IN_SYNC = "in sync"
 

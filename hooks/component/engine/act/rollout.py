@@ -7,6 +7,10 @@ from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
 from hooks.component.engine.decide.protection import (
@@ -16,11 +20,11 @@ from hooks.component.engine.decide.protection import (
     loses_data,
     may_delete,
 )
-from hooks.component.engine.decide.sharing import is_user
+from hooks.component.engine.decide.shared_crds import is_user
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.live import find_instance, read_live_objects
-from hooks.component.engine.observe.owned_claims import PvcFinder
+from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnerId, is_foreign, is_owned_by, owner_id, owner_of
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.component import Component
@@ -32,11 +36,7 @@ from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
 from hooks.kube import KubeClient
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import ApiResources
+from hooks.kube.dynamic import DynamicClient
 
 MAX_REPEATED_WRITES = 5
 """How often one pass makes the same write to an object."""

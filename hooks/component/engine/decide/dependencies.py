@@ -6,9 +6,9 @@ from collections import deque
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.status import Artifact, State
-from hooks.meta.objects import Raw
 
 
 class ComponentName(NamedTuple):

@@ -12,6 +12,7 @@ from datetime import timedelta
 from functools import reduce
 from typing import Any
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.managed_fields import (
     FLUX_MANAGER,
     HELM_MANAGERS,
@@ -26,7 +27,6 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import NAME
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Item
-from hooks.meta.objects import Raw
 
 CORRECTION_INTERVAL = timedelta(seconds=2)
 """The least time between two corrections of an object, in case a program changes it back."""

@@ -13,6 +13,8 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import NamedTuple
 
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import one_line
 from hooks.component.engine.decide.protection import may_delete_hook
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.steps import RETRY_ADVICE, Plan, Snapshot, Step, WriteAction
@@ -29,15 +31,13 @@ from hooks.component.engine.observe.ownership import (
 from hooks.component.engine.observe.readiness import without_deletion
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST, digest
-from hooks.component.engine.read.hints import HintFault
-from hooks.component.engine.read.release import HOOK_WAVE, weight_of
+from hooks.component.engine.read.helm_hooks import HOOK_WAVE, weight_of
+from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model import helm, names
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import CRD, POD, RUN_KINDS, has_ttl
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy
 from hooks.component.model.status import HookResult, HookRun, Item, Phase, Readiness
-from hooks.meta.objects import Raw
-from hooks.meta.text import one_line
 
 _MAX_REASON_LENGTH = 200
 """Characters of the reason for a failure."""

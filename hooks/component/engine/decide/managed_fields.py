@@ -4,19 +4,19 @@ Server-side apply only removes fields that the same manager has applied. So fiel
 Flux, and those that the operator wrote with PUT or POST, first become part of the operator's own entry. An annotation
 with which somebody keeps the live object is the exception: no update removes it.
 
-The operator also takes fields that conflict with the new manifest (`alternatives`), from any manager.
+The operator also takes fields that conflict with the new manifest (`exclusive_fields`), from any manager.
 """
 
 from __future__ import annotations
 
-from hooks.component.engine.decide.alternatives import FieldPath, find_displaced
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.exclusive_fields import FieldPath, find_displaced
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.annotations import own_delete_policy
-from hooks.component.engine.read.other_tools import PROTECTING_KEYS, requires_confirmation
+from hooks.component.engine.read.gitops_annotations import PROTECTING_KEYS, requires_confirmation
 from hooks.component.model.names import DELETE_POLICY, NAME
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
-from hooks.meta.objects import Raw
-from hooks.meta.resources import ApiResources
 
 KUBECTL_PREFIX = "kubectl"
 """Beginning of the managers whose fields `ssa-override` takes over."""

@@ -5,7 +5,7 @@ present manifest and the live object each count, and the most careful one wins. 
 manifest can bring back: data is deleted only if the user has removed it from the source, has deleted the Component, or
 has confirmed the deletion. An object counts as data if Kubernetes would delete PVCs with it.
 
-What a Namespace or a CRD contains is checked just before the write (`act.containers`).
+What a Namespace or a CRD contains is checked just before the write (`act.deletion_guards`).
 """
 
 from __future__ import annotations
@@ -14,23 +14,23 @@ from datetime import datetime
 from enum import Enum, auto
 from typing import NamedTuple
 
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
+from hooks.common.times import parse_time
 from hooks.component.engine.decide.managed_fields import is_scaled_by_others
-from hooks.component.engine.decide.sharing import user_annotations
+from hooks.component.engine.decide.shared_crds import user_annotations
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.hook_waves import is_legacy_hook
-from hooks.component.engine.read.other_tools import requires_confirmation
+from hooks.component.engine.read.gitops_annotations import requires_confirmation
+from hooks.component.engine.read.legacy_status import is_legacy_hook
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CONTAINER_KINDS, DATA_KINDS, NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import DIGEST, HOOK, HOOK_RUN, PRUNE, UPDATE_POLICY, WANTED_REPLICAS
 from hooks.component.model.policies import DeletePolicy, PrunePolicy, UpdatePolicy, read_policy, to_kebab
 from hooks.component.model.status import Item, Key, OperationStage
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first
-from hooks.meta.times import parse_time
 
 
 class DeleteReason(Enum):

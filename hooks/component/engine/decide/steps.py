@@ -8,13 +8,13 @@ from enum import Enum
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.protection import DeletePolicies
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.status import Item, Key, ManagedType
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
 
 DEFAULT_POLICIES = DeletePolicies()
 RETRY_ADVICE = "correct the cause. To run it again without another change, change any annotation of the Component"

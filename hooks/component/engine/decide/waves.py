@@ -10,10 +10,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import groupby
 
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
 from hooks.component.engine.decide.drift import due_correction, without_fields_of_controllers
-from hooks.component.engine.decide.ignored import with_live_values
+from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
 from hooks.component.engine.decide.order import WaveStage, apply_key, is_due
+from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.protection import (
     DeletePolicies,
     DeleteReason,
@@ -23,11 +27,10 @@ from hooks.component.engine.decide.protection import (
     may_delete,
     with_protected_replicas,
 )
+from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.records import update_records
-from hooks.component.engine.decide.removal import PrunePlanner
-from hooks.component.engine.decide.sharing import is_user, join_patch, uses_without_owning, with_users
+from hooks.component.engine.decide.shared_crds import is_user, join_patch, uses_without_owning, with_users
 from hooks.component.engine.decide.steps import RETRY_ADVICE, Plan, Snapshot, Step, WriteAction
-from hooks.component.engine.decide.work import PlanBuilder
 from hooks.component.engine.observe.ownership import (
     NO_PVCS,
     OwnedPvcs,
@@ -44,15 +47,12 @@ from hooks.component.engine.observe.ownership import (
 from hooks.component.engine.observe.readiness import without_deletion
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.hints import HintFault
-from hooks.component.engine.read.other_tools import ignores_drift, is_paused
+from hooks.component.engine.read.gitops_annotations import ignores_drift, is_paused
+from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model.kinds import has_ttl
 from hooks.component.model.names import APPLY_ORDER, CONFIRM, DIGEST, OWNER_ID
 from hooks.component.model.policies import DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first
 
 _PURGE_PHASES = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
 

@@ -10,10 +10,10 @@ from datetime import datetime, timedelta
 from enum import Enum
 from typing import Any, NamedTuple, TypeVar
 
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import one_line
+from hooks.common.times import parse_time
 from hooks.component.model.status import Readiness
-from hooks.meta.objects import Raw
-from hooks.meta.text import one_line
-from hooks.meta.times import parse_time
 
 T = TypeVar("T", int, str, list[Any])
 

@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId
-from hooks.component.engine.observe.requests import gather_or_fail
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import CRD, covers_kind
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key, ManagedType, Phase
-from hooks.kube.objects import DynamicClient
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.resources import ApiResource, ApiResources
+from hooks.kube.dynamic import DynamicClient
 
 MAX_SINGLE_GETS = 100
 """So many objects in one Namespace are read with one list."""

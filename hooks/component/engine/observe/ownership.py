@@ -7,11 +7,11 @@ from collections.abc import Iterable
 from hashlib import sha256
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first, one_line
 from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, MOVED, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first, one_line
 
 
 class OwnerId(NamedTuple):

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import datetime
 
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.observe.kstatus import (
     CURRENT,
     ReadinessResult,
@@ -13,12 +15,10 @@ from hooks.component.engine.observe.kstatus import (
     group_kind,
     in_progress,
 )
-from hooks.component.engine.read.hints import HintFault, StatusHints, read_hints
+from hooks.component.engine.read.status_hints import HintFault, StatusHints, read_hints
 from hooks.component.model.kinds import API_SERVICE, CRD, POD
 from hooks.component.model.names import HOOK_RUN, STATUS_HINT
 from hooks.component.model.status import Readiness
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import Raw
 
 REQUIRED_CONDITIONS: dict[tuple[str, str], tuple[str, ...]] = {
     CRD: ("Established", "NamesAccepted"),

@@ -8,12 +8,12 @@ from datetime import timedelta
 from functools import partial
 from typing import TypeVar
 
-from hooks.component.engine.read.other_tools import forbids_deletion
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import parse_duration
+from hooks.component.engine.read.gitops_annotations import forbids_deletion
 from hooks.component.model.faults import format_value
 from hooks.component.model.names import DELETE_POLICY
 from hooks.component.model.policies import DeletePolicy, P, read_policy
-from hooks.meta.objects import Raw
-from hooks.meta.times import parse_duration
 
 MIN_WAVE, MAX_WAVE = -32768, 32767
 """Range of waves."""

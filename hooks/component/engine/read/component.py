@@ -7,19 +7,19 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.component.engine.read.hook_waves import infer_operation
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
+from hooks.common.times import parse_duration
+from hooks.common.webhook_api.controller import finalizer_name
+from hooks.component.engine.read.legacy_status import infer_operation
 from hooks.component.engine.read.limits import check_spec_limits
 from hooks.component.engine.read.sap_status import convert_sap_status
-from hooks.component.model.hiding import Redactor
 from hooks.component.model.kinds import selected_types
 from hooks.component.model.names import NAME
+from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import ComponentStatus, Item, ManagedType, SourceStatus
-from hooks.contract.controller import finalizer_name
-from hooks.meta.objects import Raw
-from hooks.meta.text import list_first
-from hooks.meta.times import parse_duration
 
 DEFAULT_REQUEUE = timedelta(minutes=10)
 MIN_INTERVAL = timedelta(seconds=1)

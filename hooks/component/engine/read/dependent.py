@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import NamedTuple
 
-from hooks.component.engine.read.pointers import Pointer
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.read.ignore_rules import Pointer
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Key, ManagedType
-from hooks.meta.objects import Raw
 
 
 class Dependent(NamedTuple):

@@ -7,8 +7,8 @@ import re
 from collections.abc import Mapping
 from hashlib import sha256
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.policies import ReconcilePolicy
-from hooks.meta.objects import Raw
 
 ONCE_DIGEST = "__once__"
 """Digest of an object that is written only once, whatever its manifest says."""

@@ -6,14 +6,14 @@ import json
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from hooks.common.json_depth import MAX_DEPTH, is_too_deep
+from hooks.common.kube_types.objects import Raw
 from hooks.component.archive import MAX_PATH_LENGTH, MIB
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.pointers import pointer_faults
+from hooks.component.engine.read.ignore_rules import pointer_faults
 from hooks.component.model.faults import Fault, format_value, invalid
 from hooks.component.model.spec import ComponentSpec, DataRef, ObjectRef
 from hooks.component.model.status import Item, Phase, Readiness
-from hooks.meta.nesting import MAX_DEPTH, is_too_deep
-from hooks.meta.objects import Raw
 
 ETCD_MAX_BYTES = 3 * MIB // 2
 """Bytes of one object in etcd, by its default."""

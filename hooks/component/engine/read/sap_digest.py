@@ -9,9 +9,9 @@ from contextlib import suppress
 from datetime import timedelta
 from typing import Any
 
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import format_duration, parse_duration
 from hooks.component.model.gojson import GoStruct, go_digest
-from hooks.meta.objects import Raw
-from hooks.meta.times import format_duration, parse_duration
 
 _FIELD_ORDER = {
     "spec": "namespace name kubeConfig serviceAccountName suspend requeueInterval retryInterval timeout adoptionPolicy "

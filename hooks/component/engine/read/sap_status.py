@@ -10,13 +10,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST, component_digest
 from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.names import NAME
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy, read_policy
 from hooks.component.model.status import ComponentStatus, Item, Key, Phase, SourceStatus, State
-from hooks.meta.objects import Raw
 
 _DEFAULT_POLICIES = {
     "adoptionPolicy": AdoptionPolicy.IF_UNOWNED,

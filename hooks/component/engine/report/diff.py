@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from difflib import SequenceMatcher
 from typing import Any
 
-from hooks.component.model.hiding import REDACTED, Redactor, is_secret
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import DIGEST, FINALIZERS, HOOK_RUN, OWNER_ID
-from hooks.meta.objects import Raw
+from hooks.component.model.redaction import REDACTED, Redactor, is_secret
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _BOOKKEEPING_KEYS = frozenset((DIGEST, HOOK_RUN, OWNER_ID, LAST_APPLIED))

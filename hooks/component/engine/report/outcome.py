@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import datetime
 from typing import NamedTuple
 
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import MAX_LISTED, capitalize
 from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
@@ -12,8 +14,6 @@ from hooks.component.engine.read.location import ClusterLocation, check_move, ha
 from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Item, Key, Operation, Reason, Revision, SourceStatus, State
-from hooks.meta.outcomes import KubeFailure
-from hooks.meta.text import MAX_LISTED, capitalize
 
 REQUEUE_NOW = 0.01
 """Seconds until a pass that only needs the stored status. Metacontroller ignores 0."""

@@ -8,17 +8,17 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from typing import Any
 
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.common.reconcile.requeue import jitter
+from hooks.common.text import one_line
+from hooks.common.times import format_duration, format_precise, format_time, parse_time
+from hooks.common.webhook_api.replies import SyncReply
 from hooks.component.engine.read.component import Component, UnreadableComponent
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Attempt, Outcome
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.spec import ApiModel
 from hooks.component.model.status import Phase, Reason, State
-from hooks.contract.replies import SyncReply
-from hooks.meta.conditions import conditions_by_type
-from hooks.meta.objects import Raw
-from hooks.meta.text import one_line
-from hooks.meta.times import format_duration, format_precise, format_time, parse_time
-from hooks.runtime.requeue import jitter
 
 MAX_MESSAGE_LENGTH = 4096
 """Characters of a message."""

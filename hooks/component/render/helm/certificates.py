@@ -16,7 +16,7 @@ from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from hooks.component.render.helm.stream import RSA_EXPONENT, RandomStream
+from hooks.component.render.helm.random_stream import RSA_EXPONENT, RandomStream
 from hooks.component.render.job import RenderContext, RenderJob
 
 PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey | ed25519.Ed25519PrivateKey

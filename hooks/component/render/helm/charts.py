@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from string import whitespace
 from typing import Any
 
+from hooks.common.parsing.text import as_utf8, decode_text, normalize_bytes, normalize_text
 from hooks.component.archive import unpack
 from hooks.component.render.documents import is_blank, read_map, read_objects
 from hooks.component.render.fault import BadInput
@@ -19,7 +20,6 @@ from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.helm.functions import api_versions
 from hooks.component.render.helm.ignore import apply_helmignore
 from hooks.component.render.job import RenderContext, RenderJob
-from hooks.reading.text import as_utf8, decode_text, normalize_bytes, normalize_text
 
 CHART_FILE = "Chart.yaml"
 MAX_SUBCHART_DEPTH = 20

@@ -14,7 +14,7 @@ from typing import Any
 
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes
-from hooks.component.render.helm import functions, repeatable
+from hooks.component.render.helm import functions, seeded_random
 from hooks.component.render.helm.gateway import CALL
 from hooks.component.render.helm.rewrite import DELIMITERS, Replacement, rewrite
 from hooks.component.render.job import TRACE_FILE, RenderContext, RenderJob
@@ -72,7 +72,7 @@ class Dialect:
         self._trace = job.trace
         self._context = context
         self._is_chart = files is None
-        self._random = repeatable.RandomFunctions(job, context)
+        self._random = seeded_random.RandomFunctions(job, context)
         own = functions.chart_functions(context) if files is None else functions.template_functions(context, files)
         self._functions = {**own, "rewrite": self._rewrite_text, "trace": _write_trace}
         self._replacements = {
@@ -96,7 +96,7 @@ class Dialect:
                 "kubernetesVersion": self._replacements["kubernetesVersion"]._replace(printed=' | dig "GitVersion" ""'),
                 "fromJson": Replacement("mustFromJson"),
             }
-        names = "|".join((*self._replacements, *repeatable.FUNCTIONS))
+        names = "|".join((*self._replacements, *seeded_random.FUNCTIONS))
         self._call_pattern = rf"[^\w.$](?:{names})\b|\.Has\b|APIVersions" if delimiters == DELIMITERS else ""
 
     @property
@@ -118,7 +118,7 @@ class Dialect:
             functions.read_all_apis(self._context)
 
         def replacement_for(word: str) -> Replacement | None:
-            if word in repeatable.FUNCTIONS:
+            if word in seeded_random.FUNCTIONS:
                 counts[word] += 1  # unlike a line number, this stays when the file gets other lines
                 place = _quote(f"{path} {counts[word]}")
                 return Replacement(f'list "{word}" {place} (include "operator:caller" $)', CALL + _CASTS.get(word, ""))
@@ -142,7 +142,7 @@ class Dialect:
     def call(self, name: str, *arguments: Any) -> Any:
         """Makes a call of a template."""
         try:
-            if name not in repeatable.FUNCTIONS:
+            if name not in seeded_random.FUNCTIONS:
                 return _call_checked(self._functions[name], arguments)
             place, caller, *values = arguments
             return self._random.keep_helm_value(

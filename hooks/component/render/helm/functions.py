@@ -13,10 +13,10 @@ from ipaddress import IPv4Address
 from textwrap import indent
 from typing import Any
 
+from hooks.common.parsing.errors import ParseFault
 from hooks.component.render.fault import BadInput
 from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, RenderContext, group_down_error
 from hooks.component.render.parser import parse
-from hooks.reading.fault import ParseFault
 
 FunctionTable = dict[str, Callable[..., Any]]
 CHECK_API_FUNCTION = "operatorKnownAPI"

@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
+from hooks.common.parsing.text import BOM, decode_text
 from hooks.component.render.files import apply_ignore_file
-from hooks.reading.text import BOM, decode_text
 
 HELMIGNORE = ".helmignore"
 _PATTERN_ELEMENT = re.compile(r"\[(\^?)((?:(?:\\.|[^\\\]-])(?:-(?:\\.|[^\\\]-]))?)+)\]|\\.|.", re.DOTALL)

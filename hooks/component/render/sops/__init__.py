@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from hooks.common.parsing.text import as_utf8
 from hooks.component.render.fault import BadInput
-from hooks.reading.text import as_utf8
 
 _MARKER = b"ENC[AES256_GCM,data:"
 

@@ -9,10 +9,10 @@ import json
 import re
 from typing import Any
 
+from hooks.common.parsing.text import BOM, decode_text
 from hooks.component.render.fault import BadInput
 from hooks.component.render.sops import Keyring, yaml_files
 from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, is_metadata, to_bytes
-from hooks.reading.text import BOM, decode_text
 
 _INI_ENTRY = re.compile(
     r"""\s*(?: [;\#][ ]*(?P<comment>.*)

@@ -10,8 +10,8 @@ import pyrage  # type: ignore[import-untyped]  # the package has no type informa
 import pysequoia
 from pysequoia.packet import PacketPile, Tag
 
+from hooks.common.parsing.text import normalize_bytes
 from hooks.component.render.fault import BadInput
-from hooks.reading.text import normalize_bytes
 
 _ENCRYPTED_KEY_FIELD = re.compile(r"(key_groups__list_\d+__map_|)(\w+?)__list_\d+__map_enc")
 _PGP_KEY = re.compile(rb"-{5}BEGIN PGP PRIVATE KEY BLOCK-{5}.*?-{5}END PGP PRIVATE KEY BLOCK-{5}", re.DOTALL)

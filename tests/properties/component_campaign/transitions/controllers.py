@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from hooks.local.kubernetes import KubernetesApi
-from hooks.local.kubernetes.registry.lifecycle import WriteOptions
-from hooks.local.kubernetes.registry.store import StoreEvent
+from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.kubernetes.registry.lifecycle import WriteOptions
+from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.properties.component_campaign.transitions.source import CLAIM_SPEC, NAMESPACE, PVC, Part
 from tests.support.component.user import Object
 

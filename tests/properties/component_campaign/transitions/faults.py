@@ -8,7 +8,7 @@ from typing import Any
 
 from starlette.responses import JSONResponse
 
-from hooks.clock import Random
+from hooks.common.clock import Random
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.component_campaign.chaos import SLOW

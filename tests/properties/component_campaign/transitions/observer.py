@@ -9,8 +9,8 @@ from collections.abc import Callable
 from math import inf
 from typing import NamedTuple
 
-from hooks.local.kubernetes.registry.store import StoreEvent
-from hooks.telemetry.log import CONTEXT_FIELDS
+from hooks.common.telemetry.log import CONTEXT_FIELDS
+from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.properties.component_campaign.transitions.source import PVC, VERSION, Version, is_kept, part_of
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import Object

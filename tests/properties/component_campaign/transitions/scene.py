@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from hooks.clock import Random
+from hooks.common.clock import Random
 from hooks.component.model.names import API_VERSION, CONFIRM
 from tests.properties.component_campaign.transitions.observer import Observer, Request
 from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Part, Version, draw_part, is_kept

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import yaml
 
-from hooks.clock import Random
+from hooks.common.clock import Random
 from hooks.component.model.names import DELETE_POLICY, MOVED, RESOURCE_POLICY, UPDATE_POLICY
 from tests.support.component.app import deployment, job
 from tests.support.component.runs import hook_job

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from hooks.clock import seeded_random
+from hooks.common.clock import seeded_random
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic

@@ -15,12 +15,12 @@ from urllib.parse import parse_qs, unquote_plus
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
 from hooks.aruba.cloud.session import CloudUrls
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.direct import StaticCredentials
+from hooks.aruba.credentials.static import StaticCredentials
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Call
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
-from hooks.meta.deadline import Deadline
+from hooks.common.clock import seeded_random
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from hooks.aruba.cloud.errors import classify_response, connection_failure
 from hooks.aruba.model.failure import Cause
-from hooks.http import ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, RemoteProtocolError
+from hooks.common.http import ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, RemoteProtocolError
 from tests.support.time import EPOCH
 
 JSON = {"Content-Type": "application/json"}

@@ -8,7 +8,7 @@ import pytest
 from hooks.aruba.cloud import session
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.live import Live
-from hooks.http import AsyncBaseTransport, AsyncClient, ConnectTimeout
+from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectTimeout
 from tests.unit.aruba.cloud.script import Reply, World
 
 HELD_UP = "the request was delayed for too long and was not sent"

@@ -383,7 +383,7 @@ async def test_each_collection_has_its_own_cache_entry():
 
 
 async def test_the_cache_is_limited(monkeypatch):
-    monkeypatch.setattr("hooks.aruba.cloud.listings.MAX_CACHED_ROWS", 200)
+    monkeypatch.setattr("hooks.aruba.cloud.listing_cache.MAX_CACHED_ROWS", 200)
     world = World(shelf(MANY))
     point = world.ago()
     assert len((await world.listing(point)).rows) == 250

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from hooks.aruba.cloud import paths
-from hooks.http import URL
+from hooks.common.http import URL
 
 BAD = [
     "",

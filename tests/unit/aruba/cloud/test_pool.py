@@ -6,13 +6,13 @@ import pytest
 
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
 from hooks.aruba.cloud.session import CloudUrls
-from hooks.aruba.credentials.direct import StaticCredentials
+from hooks.aruba.credentials.static import StaticCredentials
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
-from hooks.clock import SystemClock, seeded_random
-from hooks.http import AsyncClient
-from hooks.http import Limits as PoolLimits
-from hooks.meta.deadline import Deadline
+from hooks.common.clock import SystemClock, seeded_random
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.http import Limits as PoolLimits
 
 BODY = b'{"access_token": "token-1", "expires_in": 3600}'
 

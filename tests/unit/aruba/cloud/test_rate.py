@@ -5,7 +5,7 @@ from email.utils import format_datetime
 
 import pytest
 
-from hooks.aruba.cloud.rate import RateLimiter
+from hooks.aruba.cloud.rate_limit import RateLimiter
 from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live

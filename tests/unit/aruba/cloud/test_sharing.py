@@ -4,7 +4,7 @@ import asyncio
 from collections import Counter
 from math import ceil
 
-from hooks.aruba.cloud.turns import MAX_QUEUED_PER_COLLECTION
+from hooks.aruba.cloud.scheduler import MAX_QUEUED_PER_COLLECTION
 from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live

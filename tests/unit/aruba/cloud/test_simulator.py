@@ -7,14 +7,14 @@ import pytest
 
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
 from hooks.aruba.cloud.session import CloudUrls
-from hooks.aruba.credentials.direct import StaticCredentials
+from hooks.aruba.credentials.static import StaticCredentials
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Reading
-from hooks.clock import seeded_random
-from hooks.http import AsyncClient
-from hooks.meta.deadline import Deadline
-from hooks.simulator import ADMIN_PATH, Simulator, token_path
+from hooks.common.clock import seeded_random
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.fakes.aruba_cloud import ADMIN_PATH, Simulator, token_path
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 

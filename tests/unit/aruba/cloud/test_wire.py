@@ -8,7 +8,7 @@ import pytest
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
-from hooks.http import AsyncClient, ConnectError, ConnectTimeout, PoolTimeout
+from hooks.common.http import AsyncClient, ConnectError, ConnectTimeout, PoolTimeout
 from tests.unit.aruba.cloud.script import CREATE, HTML, NOT_FOUND, PROBLEM, VPCS, App, Reply, World, row, shelf
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import FAILED_BACKOFF, REJECTED_BACKOFF, CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.tenant_cache import FAILED_BACKOFF, REJECTED_BACKOFF, CacheAges, TenantCredentialCache
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
 from hooks.aruba.model.failure import Failure
 from tests.support.time import LoopClock

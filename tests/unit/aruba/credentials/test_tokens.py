@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenants import REJECTED_BACKOFF, CacheAges, TenantCredentialCache
+from hooks.aruba.credentials.tenant_cache import REJECTED_BACKOFF, CacheAges, TenantCredentialCache
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live

@@ -26,9 +26,9 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
-from hooks.contract.requests import Parent, SyncCall
-from hooks.meta.deadline import Deadline
-from hooks.meta.times import format_time
+from hooks.common.deadline import Deadline
+from hooks.common.times import format_time
+from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.support.time import EPOCH
 
 Object = dict[str, Any]

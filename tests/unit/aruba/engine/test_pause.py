@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from hooks.aruba.engine.pause import (
+from hooks.aruba.engine.reply_delay import (
     BUSY_FACTOR,
     LONG_DELAY,
     MAX_POLL_WAITERS,
@@ -15,9 +15,9 @@ from hooks.aruba.engine.pause import (
     SHORT_DELAY,
     ReplyDelayer,
 )
-from hooks.contract.replies import RetryLater, SyncReply
-from hooks.contract.requests import SyncCall
-from hooks.runtime.replies import RETRY_WHEN_STORED
+from hooks.common.reconcile.reply_cache import RETRY_WHEN_STORED
+from hooks.common.webhook_api.replies import RetryLater, SyncReply
+from hooks.common.webhook_api.requests import SyncCall
 
 
 def always(reply: SyncReply | RetryLater) -> AsyncMock:

@@ -10,7 +10,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Listing
 from hooks.aruba.settings import Settings
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.http import AsyncClient, ConnectError
+from hooks.common.http import AsyncClient, ConnectError
 from tests.support.time import LoopClock
 from tests.unit.aruba.cloud.script import VPCS, row
 

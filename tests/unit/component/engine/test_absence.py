@@ -6,17 +6,17 @@ import asyncio
 from datetime import timedelta
 from typing import Any
 
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.act.rollout import Rollout, find_foreign_instance
-from hooks.component.engine.decide.removal import SETTLE_TIME
+from hooks.component.engine.decide.pruning import SETTLE_TIME
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
 from hooks.component.model.status import Item
-from hooks.http import AsyncClient
 from hooks.kube import KubeClient
-from hooks.kube.objects import DynamicClient
-from hooks.meta.objects import Raw
+from hooks.kube.dynamic import DynamicClient
 from tests.support.component.cluster import KUBE, Cluster
 from tests.unit.component.engine.manifests import config_map, crd, manifest, read, stored, written
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.engine.decide.alternatives import find_displaced, without_displaced
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.component.engine.decide.exclusive_fields import find_displaced, without_displaced
 from hooks.component.engine.decide.managed_fields import prepare_managed_fields
 from hooks.component.model.names import NAME
 from hooks.component.model.policies import UpdatePolicy
-from hooks.meta.resources import ApiResource, ApiResources
 
 ROLLING = {"strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%"}}}
 RECREATE = {"strategy": {"type": "Recreate"}}

@@ -7,7 +7,7 @@ import pytest
 
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.readiness import assess_readiness
-from hooks.component.engine.read.hints import HintFault, check_hints
+from hooks.component.engine.read.status_hints import HintFault, check_hints
 from hooks.component.model.names import STATUS_HINT
 from hooks.component.model.status import Readiness
 from tests.support.live import READY, live

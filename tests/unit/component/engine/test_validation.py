@@ -8,13 +8,13 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.engine.read.validation import MAX_OBJECTS, check_pruning, read_defaults
 from hooks.component.model.faults import invalid
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key, ManagedType
-from hooks.meta.resources import ApiResource, ApiResources
 from tests.unit.component.engine.manifests import (
     CLUSTER,
     SERVED,

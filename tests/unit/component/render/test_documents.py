@@ -6,8 +6,8 @@ import json
 
 import pytest
 
+from hooks.common.json_depth import MAX_DEPTH
 from hooks.component.render.documents import find_objects
-from hooks.meta.nesting import MAX_DEPTH
 
 HEAD = "apiVersion: v1\nkind: Thing\n"
 

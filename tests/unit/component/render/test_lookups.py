@@ -10,11 +10,11 @@ from contextlib import aclosing
 
 import pytest
 
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.render.job import RenderJob
 from hooks.component.render.pool import ANSWER_WAIT, BORROW_SECONDS, WorkerPool
 from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerProcess, WorkerQuery, WorkerStopped
 from hooks.component.render.renderer import MAX_LOOKUPS, Renderer
-from hooks.meta.outcomes import KubeFailure
 from tests.support.rendering import CHAINS, chained, job_of, next_link, showing
 
 PATIENCE = 120

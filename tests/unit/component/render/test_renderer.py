@@ -8,12 +8,12 @@ import marshal
 
 import pytest
 
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.render import pipeline, renderer
 from hooks.component.render.job import RenderJob
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
 from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerStopped
 from hooks.component.render.renderer import Renderer
-from hooks.meta.outcomes import KubeFailure
 from tests.support.rendering import InProcess, fault_of, job_of, showing
 
 

@@ -12,15 +12,15 @@ from math import inf
 
 import pytest
 
-from hooks.clock import SystemClock
-from hooks.component.controllers.health import TOO_COSTLY, HealthChecker
+from hooks.common.clock import SystemClock
+from hooks.common.deadline import Deadline
+from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.engine.read.component import read_component
 from hooks.component.model.status import Key
-from hooks.component.monitoring.health import sandbox_warning
+from hooks.component.monitoring.collectors import sandbox_warning
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import COMMAND, WorkerProcess
 from hooks.component.render.sandbox import LANDLOCK_WITH_PORTS, landlock_version
-from hooks.meta.deadline import Deadline
 from tests.support.rendering import chart, engine, fault_of, job_of, objects_of, showing
 from tests.support.sops import age_key, encrypted, pgp_key
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks.component.settings import _parse_http_sources
-from hooks.component.sources.web import is_allowed
+from hooks.component.sources.untrusted_http import is_allowed
 
 ALLOWED = _parse_http_sources("https://files.test/team/, http://open.test:8080")
 

@@ -8,11 +8,11 @@ from hashlib import sha256
 import pytest
 from starlette.responses import JSONResponse
 
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.faults import FaultCause
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.source import FetchedSource
-from hooks.meta.outcomes import KubeFailure
 from tests.support.component.cluster import KUBE, Cluster
 
 

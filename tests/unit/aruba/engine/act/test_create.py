@@ -13,9 +13,9 @@ from hooks.aruba.model.annotations import CREATE_PENDING, owner_tag
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
-from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import Patched, Stale
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import Patched, Stale
 from tests.unit.aruba.engine.scene import DEADLINE, NOW, UID, FakeCloud, Scene, live, scene
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.aruba.engine.decide.standing import rate_limit_identity
+from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.model.asker import Activity
 from tests.unit.aruba.engine.scene import ago, scene
 

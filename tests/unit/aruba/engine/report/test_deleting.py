@@ -15,7 +15,7 @@ from hooks.aruba.engine.observe.not_found import is_deletion_accepted
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.report.reply import build_reply
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.contract.replies import SyncReply
+from hooks.common.webhook_api.replies import SyncReply
 from tests.unit.aruba.engine.scene import NOW, Scene, ago, scene
 
 DOWN = Failure(Cause.TECHNICAL, "down", 503)

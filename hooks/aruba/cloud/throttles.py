@@ -1,0 +1,69 @@
+"""The pauses that the API requests with a 429 (docs/design.md#fair-shares).
+
+A 429 does not say what is limited. It pauses its collection. If several collections of a project get one, and no
+request in the project succeeds in between, the project pauses too. The same holds for the projects of a credential.
+"""
+
+from __future__ import annotations
+
+from hooks.aruba.cloud.paths import collection_label, project_of
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.common.clock import Clock
+
+FIRST_WIDE_THROTTLE = 5.0
+"""Seconds for which two throttled parts pause the whole. Each further part doubles them, up to `Retry-After`."""
+_MAX_DOUBLINGS = 7
+_SCOPE_NAMES = ("this API key", "this project", "this collection")
+
+Scope = tuple[str, ...]
+"""Nothing for the credential; a project; or a project and a collection."""
+
+
+class Throttles:
+    """The pauses of one credential."""
+
+    def __init__(self, clock: Clock) -> None:
+        self._clock = clock
+        self._until: dict[Scope, float] = {}
+        self._throttled: dict[Scope, dict[str, float]] = {}
+        """The parts of each scope that got a 429 since its last success, and when their pauses end."""
+
+    def check(self, path: str) -> Failure | None:
+        """Returns the failure for a request that must not be sent yet. Without a path, only the credential counts."""
+        if not self._until:
+            return None
+        scope, now = _scope_of(path) if path else (), self._clock.monotonic()
+        until, depth = max((self._until.get(scope[:depth], now), depth) for depth in range(len(scope) + 1))
+        text = f"the Aruba API limits the request rate of {_SCOPE_NAMES[depth]}"
+        return Failure(Cause.THROTTLED, text, retry_after=until - now, sent=False) if until > now else None
+
+    def record_throttled(self, path: str, seconds: float) -> None:
+        scope, now = _scope_of(path), self._clock.monotonic()
+        self._expire(now)
+        self._extend(scope, now + seconds)
+        for depth, part in enumerate(scope):
+            parts = self._throttled.setdefault(scope[:depth], {})
+            parts[part] = now + seconds
+            if len(parts) > 1:
+                wide = FIRST_WIDE_THROTTLE * 2 ** min(len(parts) - 2, _MAX_DOUBLINGS)
+                self._extend(scope[:depth], now + min(seconds, wide))
+
+    def record_success(self, path: str) -> None:
+        """Forgets the evidence that the project or the credential is limited. Running pauses stay."""
+        self._throttled.pop((), None)
+        self._throttled.pop((project_of(path),), None)
+
+    def _extend(self, scope: Scope, until: float) -> None:
+        self._until[scope] = max(until, self._until.get(scope, until))
+
+    def _expire(self, now: float) -> None:
+        self._until = {scope: until for scope, until in self._until.items() if until > now}
+        active = {
+            scope: {part: until for part, until in parts.items() if until > now}
+            for scope, parts in self._throttled.items()
+        }
+        self._throttled = {scope: parts for scope, parts in active.items() if parts}
+
+
+def _scope_of(path: str) -> Scope:
+    return project_of(path), collection_label(path)

@@ -1,0 +1,135 @@
+"""Vault mode: each tenant has its own credential, which is cached and read again when it is old or rejected.
+
+The lookup blocks, so `run` executes it in a worker thread. Tenants are independent of each other: a missing
+secret or a slow lookup affects only its own tenant.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, MutableMapping
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from cachetools import LRUCache
+
+from hooks.aruba.credentials.credential import Credential, credentials_failure
+from hooks.aruba.credentials.threads import LookupRunner
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
+from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.tenant import is_valid_tenant
+from hooks.common.clock import Clock, wait_for_task
+
+MAX_TENANTS = 4096
+FAILED_BACKOFF = (5.0, 60.0)
+"""First and longest pause in seconds between two lookups that fail."""
+REJECTED_BACKOFF = 10.0
+"""Shortest time in seconds between two lookups that are due to a rejected credential."""
+
+
+class CacheAges(NamedTuple):
+    """After `refresh_after` seconds a credential is read again. If that fails, it stays in use for `expire_after` seconds in total."""
+
+    refresh_after: float = 300.0
+    expire_after: float = 3600.0
+
+
+@dataclass
+class _Entry:
+    """The cache entry of one tenant; times are in seconds of `Clock.monotonic`."""
+
+    credential: Credential | None = None
+    read_at: float = 0.0
+    next_lookup: float = 0.0
+    """Earliest time of the next lookup."""
+    backoff: float = FAILED_BACKOFF[0]
+    error: str = ""
+    rejected: bool = False
+    lookup: asyncio.Task[None] | None = None
+
+
+def ignore_outcome(outcome: str, text: str) -> None:
+    """Default for `observe`: does nothing."""
+
+
+class TenantCredentialCache:
+    """The credentials of all tenants.
+
+    `look_up` reads one tenant's secret and `run` executes it. `ages` returns the current settings. `observe` receives
+    the outcome and the error text of each lookup.
+    """
+
+    def __init__(
+        self,
+        look_up: Callable[[str], VaultLookup],
+        ages: Callable[[], CacheAges],
+        clock: Clock,
+        run: LookupRunner,
+        observe: Callable[[str, str], None] = ignore_outcome,
+    ) -> None:
+        self._look_up = look_up
+        self._run = run
+        self._ages = ages
+        self._clock = clock
+        self._observe = observe
+        self._entries: MutableMapping[str, _Entry] = LRUCache(MAX_TENANTS)
+
+    async def get_credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
+        if not tenant:
+            return credentials_failure("no tenant is set, neither in spec.tenant nor in the Project")
+        if not is_valid_tenant(tenant):
+            return credentials_failure(f"{tenant[:127]!r} is not a valid tenant name")
+        entry = self._entries.get(tenant)
+        if entry is None:
+            entry = self._entries[tenant] = _Entry()
+        if self._needs_lookup(entry):
+            self._start_lookup(tenant, entry)
+        lookup = entry.lookup if entry.rejected or not self._is_usable(entry) else None
+        if lookup is not None and not await wait_for_task(lookup, seconds):  # the lookup continues
+            return credentials_failure(f"the credentials could not be read within {seconds:.0f} s")
+        if entry.credential is not None and self._is_usable(entry):
+            return entry.credential
+        return credentials_failure(
+            f"no credentials for tenant {tenant}: {entry.error or 'the secret could not be read'}"
+        )
+
+    def report_rejected(self, tenant: str, credential: Credential) -> None:
+        """Makes the next call of `credential` read Vault again, unless that happened a moment ago."""
+        entry = self._entries.get(tenant)
+        now = self._clock.monotonic()
+        if entry is None or entry.credential != credential:
+            return
+        if now >= max(entry.read_at + REJECTED_BACKOFF, entry.next_lookup):
+            entry.rejected = True
+
+    def _is_usable(self, entry: _Entry) -> bool:
+        return entry.credential is not None and self._clock.monotonic() - entry.read_at < self._ages().expire_after
+
+    def _needs_lookup(self, entry: _Entry) -> bool:
+        now = self._clock.monotonic()
+        if entry.lookup is not None:
+            return False
+        if entry.rejected:
+            return True
+        stale = entry.credential is None or now - entry.read_at >= self._ages().refresh_after
+        return stale and now >= entry.next_lookup
+
+    def _start_lookup(self, tenant: str, entry: _Entry) -> None:
+        """Starts a task that all callers for this tenant share; it continues if one of them is cancelled."""
+        entry.lookup = asyncio.get_running_loop().create_task(self._refresh(tenant, entry))
+
+    async def _refresh(self, tenant: str, entry: _Entry) -> None:
+        try:
+            found = await self._run(self._look_up, tenant)
+        finally:
+            entry.lookup, entry.rejected = None, False
+        self._observe(found.outcome, found.text)
+        now = self._clock.monotonic()
+        if found.credential is not None:
+            entry.credential, entry.read_at, entry.error = found.credential, now, ""
+            entry.next_lookup, entry.backoff = now, FAILED_BACKOFF[0]
+            return
+        if found.outcome in (LookupOutcome.MISSING, LookupOutcome.DENIED):
+            entry.credential = None  # not an outage: Vault says that access was withdrawn
+        entry.error = found.text
+        entry.next_lookup, entry.backoff = now + entry.backoff, min(2 * entry.backoff, FAILED_BACKOFF[1])

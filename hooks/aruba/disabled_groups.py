@@ -1,0 +1,30 @@
+"""Finds the groups of kinds that the settings turn off although they have objects.
+
+Without these kinds, the operator would not see that a database uses an address, or belongs to a Project.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from hooks.aruba.model.catalog import Catalog
+from hooks.common.deadline import Deadline
+from hooks.kube import KubeClient
+
+TIMEOUT = 5.0
+"""Seconds for all requests. The process serves nothing meanwhile."""
+
+
+async def find_groups_in_use(catalog: Catalog, enabled: Collection[str], kube: KubeClient) -> dict[str, str]:
+    """Returns a message for each such group. Only objects that the operator has served count: they have a phase."""
+    deadline, found = Deadline(kube.monotonic() + TIMEOUT), {}
+    disabled = [kind for kind in catalog if kind.group and kind.group not in enabled]
+    installed = await kube.plurals(deadline) if disabled else frozenset()
+    for kind in (kind for kind in disabled if kind.names.plural in installed):
+        listed = await kube.list_objects(kind.names.plural, "", deadline)
+        if isinstance(listed, list) and any((item.get("status") or {}).get("phase") for item in listed):
+            found[kind.group] = (
+                f"kind-groups: {kind.group} stays on, because {kind} objects exist: add it to the setting again, "
+                "or delete the objects of the group and restart the hooks"
+            )
+    return found

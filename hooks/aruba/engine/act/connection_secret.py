@@ -1,0 +1,243 @@
+"""Writes the connection Secret, restores it, and deletes those under earlier names.
+
+The status names a Secret before it is created, so that none is left behind if the reply of a pass is lost.
+"""
+
+from __future__ import annotations
+
+from base64 import b64decode, b64encode
+from typing import NamedTuple
+
+from hooks.aruba.engine.act.stale_calls import FreshnessFailure, check_before_secret
+from hooks.aruba.engine.decide import connection_secret as decide
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.fingerprint import Fingerprint
+from hooks.aruba.engine.read.secrets import read_secret, role_binding_advice, rotated_key
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.marks import CONNECTION
+from hooks.aruba.model.output import Accepted, Download, Written
+from hooks.aruba.model.ports import Outputs, Ports
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+
+WAITING, UNAVAILABLE, CONFLICT = "WaitingForSecret", "SecretUnavailable", "SecretConflict"
+
+
+class SecretResult(NamedTuple):
+    """What became of the Secret. With a `reason`, the object is not Ready; a `text` without one is only a note."""
+
+    written: Written
+    reason: str = ""
+    text: str = ""
+
+
+class _MissingValue(NamedTuple):
+    """Why the confidential value is not known. `keep_old`: the value in the Secret may still be right."""
+
+    text: str
+    keep_old: bool = False
+
+
+async def sync_secret(
+    step: Step, assessment: Assessment, ports: Ports, deadline: Deadline
+) -> SecretResult | FreshnessFailure:
+    """Returns None if there is nothing to report: no Secret is wanted, or the pass may not touch it."""
+    if (
+        assessment.kind.output is None
+        or ports.outputs is None
+        or assessment.goal is not Goal.KEEP
+        or assessment.references.spec is None
+    ):
+        return None
+    name, written = decide.secret_name(assessment), decide.recorded_secret(assessment)
+    if not (name or written.names) or assessment.managed_by or assessment.policies.suspended:
+        return None
+    if assessment.policies.observing:
+        text = f"the mode is observe, so the operator does not write the Secret {name} of spec.connectionSecret"
+        return SecretResult(written, "" if written.version else WAITING, text) if name else None
+    name = "" if decide.is_obsolete(step, assessment, assessment.kind.output) else name
+    writer = _SecretWriter(assessment, name, ports, ports.outputs, deadline)
+    if not name:
+        return await writer.delete_old_secrets(written)
+    if name not in written.names:
+        return await writer.record_name()
+    return await writer.write() if decide.may_write(step, assessment) else None
+
+
+class _SecretWriter:
+    def __init__(self, assessment: Assessment, name: str, ports: Ports, outputs: Outputs, deadline: Deadline) -> None:
+        assert assessment.kind.output is not None, "only such a kind has a Secret"
+        self._ctx, self._output, self._kube, self._deadline = assessment, assessment.kind.output, ports.kube, deadline
+        self._secrets, self._download = outputs
+        self._namespace, self._name = assessment.parent.metadata.namespace or "", name
+        self._recorded = decide.recorded_secret(assessment)
+        self._description = f"the Secret {self._namespace}/{self._name} of spec.connectionSecret"
+        self._checked = False
+
+    async def record_name(self) -> SecretResult:
+        """Forgets the earlier names that led to no Secret, so that the list stays short."""
+        names = []
+        for name in self._recorded.names:
+            found = await self._secrets.get(self._namespace, name, self._deadline)
+            if self._may_be_ours(found):
+                names.append(name)
+        written = self._recorded.model_copy(update={"names": (*names, self._name)})
+        return SecretResult(written, WAITING, f"the operator writes {self._description} next")
+
+    def _may_be_ours(self, found: Raw | KubeFailure | None) -> bool:
+        if isinstance(found, KubeFailure):  # without the right, the operator never wrote this Secret
+            return not found.permanent or bool(self._recorded.version)
+        return found is not None and decide.is_ours(self._ctx, found)
+
+    async def write(self) -> SecretResult | FreshnessFailure:
+        live = await self._secrets.get(self._namespace, self._name, self._deadline)
+        if (
+            isinstance(live, dict)
+            and not decide.is_ours(self._ctx, live)
+            and decide.may_take_ownership(self._ctx, live)
+        ):
+            return await self._take_ownership(live)
+        if isinstance(live, KubeFailure):
+            return self._explain_failure(live)
+        if live is not None and not decide.is_ours(self._ctx, live):
+            text = f"{self._description} exists, and does not belong to this object: choose another name, or delete it"
+            return SecretResult(self._recorded, CONFLICT, text)
+        values = decide.plain_values(self._ctx, self._output)
+        if isinstance(values, str):
+            return SecretResult(self._recorded, WAITING, f"{self._description} is written as soon as {values}")
+        key = self._output.confidential
+        if reason := decide.withheld_reason(self._ctx, key):
+            return await self._store(live, values, Written(), f"{self._description} has no {key.key}, because {reason}")
+        return await self._store_with_confidential(live, values, key)
+
+    async def _take_ownership(self, live: Raw) -> SecretResult | FreshnessFailure:
+        """Becomes the owner of the Secret, so that it is not deleted with the earlier object, and then writes it."""
+        if stale := await self._check_fresh():
+            return stale
+        taken = await self._secrets.set_owners(
+            live, self._new_secret({})["metadata"]["ownerReferences"], self._deadline
+        )
+        if isinstance(taken, KubeFailure):
+            return self._explain_failure(taken, written=True)
+        return taken if isinstance(taken, Stale) else await self.write()
+
+    async def _store_with_confidential(
+        self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download
+    ) -> SecretResult | FreshnessFailure:
+        """Adds the confidential value: that of an untouched Secret, unless a new one is due."""
+        intact = live if live is not None and decide.version_of(live) == self._recorded.version else {}
+        names = [key.key, *(dict(key.more) if isinstance(key, Download) else ())]
+        old = {name: b64decode(text) for name in names if (text := (intact.get("data") or {}).get(name))}
+        if old and not decide.needs_refresh(self._ctx, key):
+            return await self._store(live, values | old, self._recorded)
+        new = await self._check_fresh() or await (
+            self._read_accepted_value(key) if isinstance(key, Accepted) else self._download_values(key)
+        )
+        if isinstance(new, dict):
+            written = Written(source=decide.value_version(self._ctx, key), time=self._ctx.now.replace(microsecond=0))
+            return await self._store(live, values | new, written)
+        if not isinstance(new, _MissingValue):
+            return new
+        if old and new.keep_old:
+            return SecretResult(self._recorded, "", f"{self._description} keeps its last {key.key}, because {new.text}")
+        return await self._store_without_confidential(
+            live, values, key, f"{self._description} is not up to date, because {new.text}"
+        )
+
+    async def _store_without_confidential(
+        self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download, text: str
+    ) -> SecretResult | FreshnessFailure:
+        """Restores the other keys, and leaves the confidential one alone. The first version is always complete."""
+        if not (values and self._recorded.version):
+            return SecretResult(self._recorded, WAITING, text)
+        present = ((live or {}).get("data") or {}).get(key.key)
+        stored = await self._store(live, values | ({key.key: b64decode(present)} if present else {}), Written())
+        if isinstance(stored, SecretResult) and not stored.reason:
+            return stored._replace(reason=WAITING, text=text)
+        return stored
+
+    async def _read_accepted_value(self, key: Accepted) -> dict[str, bytes] | _MissingValue | KubeFailure:
+        other = self._ctx.references.for_field(key.reference)[0]
+        key_ref = rotated_key(other.kind, other.spec)
+        if key_ref is not None:
+            secret = await read_secret(*key_ref, self._namespace, self._kube, self._deadline)
+            accepted, version = Fingerprint.from_status(other.status), secret.fingerprint.version
+            usable = secret.value and version != other.status.get("pendingSecret")
+            if secret.failure or (usable and accepted.matches(secret.value, version)):
+                return secret.failure or {key.key: secret.value}
+        return _MissingValue(f"the cloud has not accepted the present {key.key} of {other}: check that object")
+
+    async def _download_values(self, key: Download) -> dict[str, bytes] | _MissingValue:
+        """The text has no details of a response: each new one would change the status, and so start another pass."""
+        response = await self._download(self._ctx.tenant, f"{self._ctx.resource_path}/{key.name}", self._deadline)
+        readers = ((key.key, key.read), *key.more)
+        values = {name: b"" if isinstance(response, Failure) else read(response) for name, read in readers}
+        if isinstance(response, Failure) and response.cause is Cause.FORBIDDEN:
+            return _MissingValue("the API key may not download it: give the key that right", keep_old=True)
+        failed = _MissingValue("the download from the cloud fails. The operator retries", keep_old=True)
+        return values if all(values.values()) else failed
+
+    async def _store(
+        self, live: Raw | None, values: dict[str, bytes], written: Written, note: str = ""
+    ) -> SecretResult | FreshnessFailure:
+        data = {key: b64encode(value).decode() for key, value in values.items()}
+        stored: Raw | Stale | KubeFailure
+        if live is not None and (live.get("data") or {}) == data:
+            stored = live
+        elif stale := await self._check_fresh():
+            return stale
+        elif live is None:
+            stored = await self._secrets.create(self._new_secret(data), self._deadline)
+        else:
+            stored = await self._secrets.set_data(live, data, self._deadline)
+        if isinstance(stored, KubeFailure):
+            return self._explain_failure(stored, written=True)
+        if isinstance(stored, Stale):
+            return stored
+        update = {"names": self._recorded.names, "version": decide.version_of(stored)}
+        return await self.delete_old_secrets(written.model_copy(update=update), note)
+
+    def _new_secret(self, data: Raw) -> Raw:
+        parent = self._ctx.parent
+        owner = {"apiVersion": parent.apiVersion, "kind": str(self._ctx.kind), "name": parent.metadata.name}
+        owners = [owner | {"uid": parent.metadata.uid, "controller": True}]
+        metadata = {"name": self._name, "namespace": self._namespace, "ownerReferences": owners}
+        return {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": CONNECTION, "data": data}
+
+    async def delete_old_secrets(self, written: Written, note: str = "") -> SecretResult | FreshnessFailure:
+        """Deletes the Secrets under earlier names. One that stays does not keep the object from being Ready."""
+        names = [self._name] if self._name else []
+        for name in (name for name in written.names if name != self._name):
+            found = await self._secrets.get(self._namespace, name, self._deadline)
+            if found is None or not self._may_be_ours(found):
+                continue
+            if stale := await self._check_fresh():
+                return stale
+            deleted = found if isinstance(found, KubeFailure) else await self._secrets.delete(found, self._deadline)
+            if not isinstance(deleted, dict):
+                names.append(name)
+                advice = (
+                    role_binding_advice(self._namespace, deleted)
+                    if isinstance(deleted, KubeFailure) and deleted.permanent
+                    else ""
+                )
+                note = f"the earlier Secret {name} is not deleted yet: {advice or 'the operator retries'}"
+        return SecretResult(written.model_copy(update={"names": tuple(names)}) if names else Written(), "", note)
+
+    async def _check_fresh(self) -> FreshnessFailure:
+        """Compares the hook call with the live objects, once."""
+        stale = None if self._checked else await check_before_secret(self._ctx, self._kube, self._deadline)
+        self._checked = stale is None
+        return stale
+
+    def _explain_failure(self, failure: KubeFailure, *, written: bool = False) -> SecretResult | KubeFailure:
+        """The response to a write is not shown, because an admission webhook may quote the Secret."""
+        if not failure.permanent:
+            return failure._replace(text=f"cannot write {self._description}") if written else failure
+        advice = role_binding_advice(self._namespace, failure)
+        if written and "cannot " not in failure.text:  # it was not RBAC
+            advice = "check the quota and admission policies of the Namespace, or delete the Secret if it is immutable"
+        return SecretResult(self._recorded, UNAVAILABLE, f"Kubernetes refuses to write {self._description}: {advice}")

@@ -1,0 +1,137 @@
+"""Checks that the hook call shows what Kubernetes has now, as far as the step depends on it.
+
+The call comes from a cache, and may even be forged. Before any write, everything that decides it is read live.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.policies import namespace_annotations
+from hooks.aruba.model.phases import GROUP, Phase
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
+from hooks.common.reconcile.ports import KubePort
+
+FreshnessFailure = Stale | KubeFailure | SchemaChanged | None
+
+
+async def check_before_reply(
+    step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline
+) -> FreshnessFailure:
+    """Checks a call whose step only reports.
+
+    A reply to an old status could overwrite our own later reply, wake the next pass, and so on without end (mc §3.5).
+    That an edit needs no request must hold for the live spec, which may have a newer schema.
+    """
+    trusted = (assessment.shows_last_reply and not (assessment.edited and step is Step.DONE)) or is_at_rest(
+        step, assessment
+    )
+    if trusted and not assessment.keeps_changing:
+        return None
+    return await check_fresh(
+        kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=step is Step.DONE
+    )
+
+
+def is_at_rest(step: Step, assessment: Assessment) -> bool:
+    """Whether the object is Ready and stays so."""
+    ready = assessment.previous.condition("Ready")
+    same = ready.get("status") == "True" and ready.get("observedGeneration") == assessment.parent.metadata.generation
+    return step is Step.DONE and assessment.previous.phase == Phase.ACTIVE and same
+
+
+async def check_before_write(
+    step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline
+) -> FreshnessFailure:
+    """Checks a call whose step writes. The object itself comes last, so that this read is the most recent."""
+    checks = [_check_reference(reference, kube, deadline) for reference in _references_in_use(step, assessment)]
+    if _depends_on_policies(step, assessment):
+        checks += [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
+    for stale in await kube.gather(checks):
+        if stale is not None:
+            return stale
+    if step is Step.CLAIM or (step is Step.RECORD_INTENT and assessment.needs_intent):
+        return None  # their patch compares the object: see `patch_if_fresh`
+    return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
+
+
+async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
+    """Checks a call before anything confidential is read, or a Secret written. Any status may give a value."""
+    checks = [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
+    used = assessment.kind.output.references if assessment.kind.output else ()
+    checks += [
+        _check_spec_and_status(other, kube, deadline) for other in assessment.references.objects if other.field in used
+    ]
+    for stale in await kube.gather(checks):
+        if stale is not None:
+            return stale
+    return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
+
+
+async def _check_spec_and_status(other: OtherObject, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
+    raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    live = OtherObject(other.kind, other.namespace, other.name, raw)
+    same = (live.uid, live.spec, live.status) == (other.uid, other.spec, other.status)
+    return None if same else Stale(f"{other} has changed since")
+
+
+def _depends_on_policies(step: Step, assessment: Assessment) -> bool:
+    """Whether the step changes the cloud, or which resource the object has. A deletion has read its policies live."""
+    forgets_resource = step is Step.RECORD_INTENT and bool(assessment.previous.resource_id)
+    return assessment.goal is Goal.KEEP and (
+        step in (Step.CREATE, Step.UPDATE, Step.RETIRE, Step.ADOPT) or forgets_resource
+    )
+
+
+def _references_in_use(step: Step, assessment: Assessment) -> list[OtherObject]:
+    """Returns the referenced objects whose IDs or tenant the request contains."""
+    existing = [reference for reference in assessment.references.objects if reference.raw is not None]
+    if step is Step.UPDATE:
+        in_path = [assessment.kind.parent_field(name).name for name in assessment.kind.collection.placeholders]
+        return [
+            reference for reference in existing if reference.field in (*in_path, *assessment.diff.changes[0].fields)
+        ]
+    return existing if step in (Step.CREATE, Step.ADOPT) else []
+
+
+async def _check_reference(reference: OtherObject, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
+    raw = await kube.get_shared(reference.kind.names.plural, reference.namespace, reference.name, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    live = OtherObject(reference.kind, reference.namespace, reference.name, raw)
+    same = raw is not None and _used_values(live) == _used_values(reference)
+    return None if same else Stale(f"{reference} has changed since")
+
+
+def _used_values(reference: OtherObject) -> Raw:
+    """Returns everything that a request takes from a referenced object."""
+    ids = {name: value for name, value in reference.status.items() if name.endswith("ID")}
+    inherited = {name: reference.spec.get(name) for name in ("tenant", "projectReference")}
+    return {**ids, **inherited, "uid": reference.uid, "deleting": reference.deleting}
+
+
+async def _check_namespace(
+    name: str, used: Mapping[str, object] | None, kube: KubePort, deadline: Deadline
+) -> FreshnessFailure:
+    raw = await kube.get_namespace(name, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    return None if have_same_policies(raw, used) else Stale(f"the Namespace {name} has changed since")
+
+
+def have_same_policies(first: Mapping[str, object] | None, second: Mapping[str, object] | None) -> bool:
+    """Whether two readings of a Namespace lead to the same decisions."""
+    return _policy_annotations(first) == _policy_annotations(second)
+
+
+def _policy_annotations(namespace: Mapping[str, object] | None) -> dict[str, str]:
+    return {key: value for key, value in namespace_annotations(namespace).items() if key.startswith(f"{GROUP}/")}

@@ -1,0 +1,133 @@
+"""Decides whether a pass may write the connection Secret, and which of its values are known."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.read.fingerprint import UNSENT
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.secrets import confirm_command, rotated_key
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.marks import CONNECTION
+from hooks.aruba.model.moves import moved_from
+from hooks.aruba.model.output import Accepted, Download, Output, Written
+from hooks.common.kube_types.objects import Raw
+
+DOWNLOAD_INTERVAL = timedelta(days=1)
+
+
+def secret_name(assessment: Assessment) -> str:
+    return str(raw_at(assessment.parent.spec, "connectionSecret.name") or "")
+
+
+def recorded_secret(assessment: Assessment) -> Written:
+    return Written.model_validate(assessment.previous.raw.get("connection") or {})
+
+
+def may_write(step: Step, assessment: Assessment) -> bool:
+    """Whether the object has proven its right to the resource: in this pass, or when it wrote the Secret before."""
+    live, state = assessment.observation.live, assessment.situation.resource
+    if assessment.violations or live is None or state not in (ResourceState.READY, ResourceState.IN_PROGRESS):
+        return False
+    return step is Step.DONE or (
+        bool(recorded_secret(assessment).version) and live.id == assessment.previous.id_of("resourceID")
+    )
+
+
+def is_obsolete(step: Step, assessment: Assessment, output: Output) -> bool:
+    """Whether the Secret has a download of a resource that is proven lost. Its readers learn that from its deletion."""
+    lost = assessment.situation.resource is ResourceState.GONE and step in (Step.BLOCKED, Step.RECORD_INTENT)
+    return lost and isinstance(output.confidential, Download) and bool(recorded_secret(assessment).version)
+
+
+def is_ours(assessment: Assessment, secret: Raw) -> bool:
+    """Kubernetes never changes the type of a Secret, so nobody can point the operator at one with another purpose."""
+    owners = secret["metadata"].get("ownerReferences") or ()
+    return secret.get("type") == CONNECTION and any(
+        owner.get("uid") == assessment.parent.metadata.uid for owner in owners
+    )
+
+
+def may_take_ownership(assessment: Assessment, secret: Raw) -> bool:
+    """Whether this is the connection Secret of the object that this one continues, after a rename or a restore.
+
+    A backup tool may drop the owner. Such a Secret counts only for an object that did not request its resource itself.
+    """
+    meta, owners = assessment.parent.metadata, secret["metadata"].get("ownerReferences") or ()
+    earlier = moved_from(meta)
+    names = {meta.name, *([earlier.name] if earlier and earlier.namespace == meta.namespace else [])}
+    continued = all(owner.get("kind") == str(assessment.kind) and owner.get("name") in names for owner in owners)
+    return secret.get("type") == CONNECTION and continued and assessment.attempt.at is None
+
+
+def version_of(secret: Raw) -> str:
+    return f"{secret['metadata']['uid']}/{secret['metadata']['resourceVersion']}"
+
+
+def plain_values(assessment: Assessment, output: Output) -> dict[str, bytes] | str:
+    """Returns the values that referenced objects give, or what the Secret waits for."""
+    values = {}
+    for key in output.plain:
+        other = next(iter(assessment.references.for_field(key.reference)), None)
+        if other is None or not _matches_resource(assessment, other):
+            return f"{other or key.reference} has the resource that this {assessment.kind} was created with"
+        value = key.convert(str(raw_at(other.raw, key.path) or ""))
+        if value:
+            values[key.key] = value.encode()
+        elif key.required:
+            return f"{other} shows the {key.key} in {key.path}"
+    return values
+
+
+def _matches_resource(assessment: Assessment, other: OtherObject) -> bool:
+    """After an edit of the spec, a reference may lead to a resource that has nothing to do with this one."""
+    kind, ids = other.kind, assessment.kind.collection.ids(assessment.path or "")
+    other_ids = {name: other.status.get(kind.parent_field(name).id_field) for name in kind.collection.placeholders}
+    other_ids[kind.names.singular] = other.id
+    same_name = (
+        assessment.kind.collection.by_name is None
+        or assessment.references.resource_name(assessment.kind) == assessment.name
+    )
+    return same_name and all(
+        str(other_ids[name]).lower() == ids[name].lower() for name in other_ids.keys() & ids.keys()
+    )
+
+
+def value_version(assessment: Assessment, key: Accepted | Download) -> str:
+    """Returns a text that changes with the confidential value."""
+    if isinstance(key, Accepted):
+        return str(assessment.references.for_field(key.reference)[0].status.get("sentSecret") or "")
+    if assessment.observation.ready is None:  # the cloud shows the new version while the upgrade still runs
+        return recorded_secret(assessment).source or ""
+    return f"{assessment.observation.ready.id}/{assessment.observation.ready.get(key.version) or ''}"
+
+
+def withheld_reason(assessment: Assessment, key: Accepted | Download) -> str:
+    """Returns why the Secret does not get the confidential value, if waiting does not help."""
+    if isinstance(key, Download):
+        return ""
+    other, source = assessment.references.for_field(key.reference)[0], value_version(assessment, key)
+    if other.namespace != assessment.parent.metadata.namespace:
+        return f"{other} is in another Namespace"
+    unknown = source.endswith(UNSENT) or (not source and other.status.get("origin") == "Adopted")
+    if not unknown:
+        return ""
+    advice = "name a Secret in its spec, which sets a new one"
+    if key_ref := rotated_key(other.kind, other.spec):
+        advice = (
+            f"change it in the Secret, or set the Secret's present one: {confirm_command(other.namespace, key_ref[1])}"
+        )
+    return f"{other} was adopted with a {key.key} that the operator does not know: {advice}"
+
+
+def needs_refresh(assessment: Assessment, key: Accepted | Download) -> bool:
+    """Whether the confidential value must be read again although nobody has touched the Secret."""
+    written = recorded_secret(assessment)
+    if value_version(assessment, key) != (written.source or ""):
+        return True
+    return isinstance(key, Download) and (
+        assessment.reconcile_requested or written.time is None or assessment.now - written.time >= DOWNLOAD_INTERVAL
+    )

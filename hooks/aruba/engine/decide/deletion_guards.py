@@ -1,0 +1,308 @@
+"""Decides whether a deletion may destroy anything (docs/design.md#deletion).
+
+`find_objections` is the only place for that decision. It looks at the object, at the owners above it, at the descendants
+below it, and at other objects that ask for the same resource. `act.delete` deletes a resource or a child only if the
+facts were read and no rule objects.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime
+from enum import IntEnum, auto
+from typing import NamedTuple
+
+from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
+from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
+from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE
+from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.owners import Ancestor
+from hooks.aruba.engine.read.policies import own_deletion_policy
+from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, MOVED_FROM, PROTECTION
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.live import Live
+from hooks.common.text import MAX_LISTED, list_first
+
+BLOCKED, DELAYED = "DeletionBlocked", "DeletionDelayed"
+KEPT_OWNER_DELAY_FACTOR = 6
+"""How many times longer a deletion waits for that of a protected or orphaned owner. A prune deletes owners last."""
+
+
+class ObjectionEffect(IntEnum):
+    """What an objection does to the deletion. If there are several, the lowest value decides."""
+
+    ORPHAN = auto()
+    """The object is released, and its resource stays."""
+    BLOCK = auto()
+    """The deletion waits until a person acts, or until the cause ends."""
+    DELAY = auto()
+    """The deletion waits until a certain time."""
+
+
+class Objection(NamedTuple):
+    """Why the deletion does not destroy anything now. `text` is a clause with the cause and the next step."""
+
+    text: str
+    effect: ObjectionEffect = ObjectionEffect.BLOCK
+    reason: str = BLOCKED
+    """The reason of the condition Ready."""
+    until: datetime | None = None
+    failure: Failure | None = None
+    """The failed read, if the objection is that something is unknown."""
+
+
+def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
+    """Returns the objections with the strongest effect, or nothing if the deletion may continue."""
+    found = [objection for guard in GUARDS for objection in guard(ctx, facts)]
+    strongest = min((objection.effect for objection in found), default=None)
+    return tuple(dict.fromkeys(objection for objection in found if objection.effect is strongest))[:MAX_LISTED]
+
+
+def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:
+    """Whether the deletion would destroy anything that it can still be kept from. An accepted DELETE is final."""
+    return not ctx.previous.delete_accepted and (facts.deletes_resource or facts.deletes_children)
+
+
+def check_tenant(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """The Namespace may not use the credentials that the DELETE would need."""
+    if ctx.goal is Goal.DELETE and facts.may_exist:
+        yield from (Objection(violation.text) for violation in ctx.tenant_violations)
+
+
+def check_own_protection(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    if ctx.policies.protected and _would_destroy(ctx, facts):
+        yield Objection(f"this object is protected: {UNPROTECT_ADVICE}")
+
+
+def check_deletion_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Some tools prune before they apply, so the new object of a rename may be a moment away."""
+    until = deletion_requested_at(ctx) + ctx.settings.deletion_delay
+    if facts.may_exist and not ctx.previous.delete_accepted and ctx.now < until:
+        yield Objection("a new object may still take over the resource", ObjectionEffect.DELAY, DELAYED, until)
+
+
+def check_data_of_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """A database or a key is the data of its server, so the server's policy covers it in any order of deletion.
+
+    While such a deletion waits, the objects inside it wait too, such as the grants of a database.
+    """
+    chain = [*(owner.object for owner in ctx.ancestors), ctx.as_object]
+    for owner, inner in zip(ctx.ancestors, chain[1:], strict=True):
+        if owner.keeps_resource and inner.deleting and _is_data_of(inner, owner) and _owner_policies_apply(ctx, facts):
+            yield _inherit_owner_policy(ctx, owner, inner)
+
+
+def check_data_of_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """An owner may have been protected before somebody removed its finalizer, or edited the reference to it.
+
+    The deletion of a database or key is therefore blocked. Any other deletion stays blocked only if it was waiting for
+    `allow-delete` when the owner's object disappeared.
+    """
+    ready = ctx.previous.condition("Ready")
+    was_blocked = ready.get("reason") == BLOCKED and f" {ALLOW_DELETE}=" in str(ready.get("message"))
+    for owner in ctx.ancestors:
+        if (
+            not owner.verified
+            and (was_blocked or _is_data_of(ctx.as_object, owner))
+            and _owner_policies_apply(ctx, facts)
+        ):
+            cause = f"no object has the {owner.object.kind} that contains it, which may have been protected"
+            yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}")
+
+
+def check_deleted_with_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Whatever is deleted together with a protected or orphaned owner shares that owner's outcome."""
+    for owner in ctx.ancestors:
+        if owner.keeps_resource and owner.deleted_at is not None and _owner_policies_apply(ctx, facts):
+            yield _inherit_owner_policy(ctx, owner, ctx.as_object)
+
+
+def check_kept_owner_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Only time tells the removal of a single object from the start of a prune that will reach the owner too."""
+    until = deletion_requested_at(ctx) + KEPT_OWNER_DELAY_FACTOR * ctx.settings.deletion_delay
+    for owner in ctx.ancestors:
+        if owner.keeps_resource and ctx.now < until and _owner_policies_apply(ctx, facts):
+            text = f"{owner.object} keeps its contents if it is deleted too"
+            yield Objection(text, ObjectionEffect.DELAY, DELAYED, until)
+
+
+def _owner_policies_apply(ctx: Context, facts: DeletionFacts) -> bool:
+    return facts.may_exist and _would_destroy(ctx, facts) and not ctx.as_object.allows_deletion
+
+
+def _is_data_of(inner: OtherObject, owner: Ancestor) -> bool:
+    return inner.kind.holds_data and owner.object.kind.holds_data and not inner.allows_deletion
+
+
+def _inherit_owner_policy(ctx: Context, owner: Ancestor, inner: OtherObject) -> Objection:
+    if owner.orphans:
+        cause = f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{owner.policies.invalid_remark(DELETE_POLICY)}"
+        advice = f"set the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name} before you delete its object"
+        return Objection(f"{cause}. To delete such a resource on purpose, {advice}", ObjectionEffect.ORPHAN)
+    cause = f"it is inside {owner.object}, which is protected{owner.policies.invalid_remark(PROTECTION)}"
+    return Objection(f"{cause}. {_allow_delete_advice(inner)}")
+
+
+def _allow_delete_advice(target: OtherObject) -> str:
+    arguments = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
+    data = " and its data" if target.kind.may_contain_data else ""
+    return f"To delete {target}{data} on purpose, run: kubectl annotate --overwrite {arguments} {ALLOW_DELETE}={target.name}"
+
+
+def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """A new object is about to take over the resource, or one around it. `orphan` waits only until the timeout."""
+    if ctx.policies.deletion == "orphan" and ctx.overdue:
+        return
+    for claim in facts.claims:
+        if claim.basis is ClaimBasis.MOVE and not claim.target.allows_deletion:
+            cause = f"{claim.claimant} is taking over the resource of {claim.target}"
+            yield Objection(f"{cause}: if that does not end, follow its message, or remove {MOVED_FROM} from it")
+
+
+def check_other_claimants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Data is not deleted while another object wants it, because that object would get an empty resource instead."""
+    for claim in facts.claims if _would_destroy(ctx, facts) else ():
+        consent = claim.target.allows_deletion or ctx.as_object.allows_deletion
+        if claim.basis is not ClaimBasis.MOVE and claim.target.kind.may_contain_data and not consent:
+            yield Objection(f"{_explain_claim_basis(claim)}. {_allow_delete_advice(claim.target)}")
+
+
+def _explain_claim_basis(claim: ResourceClaim) -> str:
+    target, other = claim.target, claim.claimant
+    move = f"{MOVED_FROM}: {target.name if other.namespace == target.namespace else target.key}"
+    if claim.basis is ClaimBasis.PREDECESSOR:
+        return (
+            f"{other}, from which {target} took the resource, still exists: to give the resource back, set "
+            f"{DELETE_POLICY}: orphan on {target}, and then follow the message of the old object"
+        )
+    if claim.basis is ClaimBasis.LATE_MOVE:
+        return (
+            f"{other} names {target} in {MOVED_FROM}, but had created a resource of its own before: "
+            f"to keep the older data, first set {PROTECTION}: 'true' on {target}, "
+            f"then delete {other} and create it again"
+        )
+    if claim.basis is ClaimBasis.UNRESOLVED_MOVE:
+        return f"{MOVED_FROM} of {other} names no object: if it is the new name of {target}, set {move} on it"
+    basis = "by its ID" if claim.basis is ClaimBasis.ID else "by its name"
+    return f"{other} asks for the resource of {target} {basis}: to keep the data, set the annotation {move} on {other}"
+
+
+def check_protected_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    for descendant in facts.descendants:
+        if descendant.policies.protected:
+            yield Objection(
+                f"{descendant.object} is protected{descendant.policies.invalid_remark(PROTECTION)}: {UNPROTECT_ADVICE}"
+            )
+
+
+def check_kept_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """A resource that must stay cannot outlast the one that contains it."""
+    for descendant in facts.descendants:
+        if (
+            descendant.has_resource
+            and descendant.keeps_resource
+            and facts.deletes_resource
+            and not descendant.policies.protected
+        ):
+            cause = f"{DELETE_POLICY} is orphan" if descendant.policies.deletion == "orphan" else "it was adopted"
+            cause += descendant.policies.invalid_remark(DELETE_POLICY)
+            advice = f"set {DELETE_POLICY}: delete on it to delete it too"
+            yield Objection(f"the resource of {descendant.object} must stay, because {cause}: {advice}")
+
+
+def check_foreign_copies(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    for descendant in filter(_loses_resource, facts.descendants):
+        other = descendant.object
+        if other.kind.source is not None and other.namespace != ctx.parent.metadata.namespace and not other.deleting:
+            yield Objection(f"{other} is a copy in another Namespace: delete it first, if you no longer need its data")
+
+
+def check_blocked_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """A deletion that would stop at one descendant does not begin with the others."""
+    for descendant in filter(_loses_resource, facts.descendants):
+        if descendant.outside_users:
+            users = list_first([str(user) for user in descendant.outside_users])
+            yield Objection(f"{descendant.object} is still used by {users}: delete that first, or remove the reference")
+        if descendant.managed_elsewhere:
+            yield Objection(f"another installation manages {descendant.object}: follow the message of that object")
+        elif descendant.policies.suspended or (descendant.policies.observing and not ctx.policies.observing):
+            state = "suspended" if descendant.policies.suspended else "only observed"
+            yield Objection(f"{descendant.object} is {state}: remove that annotation from it or its Namespace")
+
+
+def _loses_resource(descendant: Descendant) -> bool:
+    return descendant.has_resource and not descendant.keeps_resource
+
+
+def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """The cloud would delete databases without an object together with their server.
+
+    It is said to refuse while keys exist. But that rests on one report, so no annotation skips the check for them.
+    """
+    for found in filter(_is_data, facts.unmanaged):
+        assert found.kind is not None, "the inventory of a project is no data"
+        collection, is_self = found.kind.collection.name, found.container.uid == ctx.parent.metadata.uid
+        subject, target = ("it", "this object") if is_self else (str(found.container), str(found.container))
+        advice = f"set the annotation {DELETE_POLICY}: delete on {target} to delete all data in it"
+        if found.kind.collection.tag_in_name:
+            advice = f"set the annotation {DELETE_POLICY}: orphan on this object to keep them"
+        elif own_deletion_policy(found.container.meta) == "delete":
+            continue
+        if found.rows:
+            names = list_first([repr(row.get("name")) for row in found.rows])
+            yield Objection(
+                f"{subject} has {collection} without an object ({names}): {advice}",
+                reason=f"{collection.capitalize()}Exist",
+            )
+        elif found.failure is not None:
+            yield Objection(
+                f"cannot list the {collection} of {target}: {found.failure.text}. Or {advice}", failure=found.failure
+            )
+
+
+def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """The cloud deletes no resource that still contains others, so the deletion would end half done.
+
+    This is a prediction, so `allow-delete` skips it. A list that cannot be read counts only if data is at stake.
+    """
+    if not facts.deletes_children or ctx.as_object.allows_deletion:
+        return
+    advice = f"or delete the rest now, with the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name}"
+    has_data = any(descendant.object.kind.holds_data for descendant in filter(_loses_resource, facts.descendants))
+    for found in (found for found in facts.unmanaged if not _is_data(found)):
+        if found.rows:
+            names = list_first([_describe_row(found, row) for row in found.rows])
+            yield Objection(f"{found.container} contains {names} without an object: delete that in the cloud, {advice}")
+        elif found.failure is not None and has_data:
+            text = f"it is unknown what {found.container} contains: {found.failure.text}. Wait for the next attempt"
+            yield Objection(f"{text}, {advice}", failure=found.failure)
+
+
+def _is_data(found: UnmanagedContents) -> bool:
+    return found.kind is not None and found.kind.holds_data and found.container.kind.holds_data
+
+
+def _describe_row(found: UnmanagedContents, row: Live) -> str:
+    return f"{found.kind or row.meta('category.typology.name') or 'resource'} {row.name!r} ({unstamped(row.id)})"
+
+
+GUARDS = (
+    check_tenant,
+    check_own_protection,
+    check_deletion_delay,
+    check_data_of_kept_owner,
+    check_data_of_unknown_owner,
+    check_deleted_with_kept_owner,
+    check_kept_owner_delay,
+    check_pending_move,
+    check_other_claimants,
+    check_protected_descendants,
+    check_kept_descendants,
+    check_foreign_copies,
+    check_blocked_descendants,
+    check_unmanaged_data,
+    check_unmanaged_contents,
+)

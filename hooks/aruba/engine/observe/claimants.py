@@ -1,0 +1,173 @@
+"""Finds the objects that ask for a resource whose own object is being deleted, as after a rename (protocol §9.4)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from enum import Enum, auto
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.tenancy import NamespaceGrants
+from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, MOVED_TO, RESOURCE_ID, RESOURCE_NAME
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import ReferencedName
+from hooks.aruba.model.moves import parse_name
+from hooks.aruba.model.phases import Phase
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+
+MIN_OBJECTS_TO_CACHE = 100
+"""Up to this number of objects, each deletion lists its kind itself."""
+CACHE_TTL = timedelta(seconds=10)
+
+
+class ClaimBasis(Enum):
+    """How an object asks for a resource."""
+
+    MOVE = auto()
+    """Its annotation moved-from names the object, and it has not taken the resource yet."""
+    LATE_MOVE = auto()
+    """The same, but it got a resource of its own before it had the annotation."""
+    UNRESOLVED_MOVE = auto()
+    """Its annotation moved-from names no object, so it may be a mistyped name of this one."""
+    PREDECESSOR = auto()
+    """It has handed the resource over and still exists, as when the commit with the rename is reverted."""
+    ID = auto()
+    NAME = auto()
+
+
+class ResourceClaim(NamedTuple):
+    """The object `claimant` asks for the resource of the object `target`."""
+
+    target: OtherObject
+    claimant: OtherObject
+    basis: ClaimBasis
+
+
+class ClaimCandidates(NamedTuple):
+    """What a list of all objects of one kind shows of possible claims."""
+
+    listed_at: datetime
+    claimants: tuple[OtherObject, ...]
+    """The objects that have no resource, or take part in a rename."""
+    names: frozenset[ReferencedName]
+    """The names of all objects."""
+
+    @classmethod
+    def from_objects(cls, objects: Sequence[OtherObject], listed_at: datetime) -> ClaimCandidates:
+        active = (other for other in objects if not other.deleting)
+        claimants = tuple(other for other in active if not other.id or other.moved_from or other.handed_over)
+        return cls(listed_at, claimants, frozenset(other.key for other in objects))
+
+
+class CandidateCache:
+    """The last list of each kind with many objects. Without it, deleting all of them would take quadratic time."""
+
+    def __init__(self) -> None:
+        self._by_kind: dict[str, ClaimCandidates] = {}
+
+    def get(self, kind: Kind, since: datetime, now: datetime) -> ClaimCandidates | None:
+        """Returns a list that began at or after `since`, and is still recent."""
+        cached = self._by_kind.get(str(kind))
+        return cached if cached is not None and cached.listed_at >= max(since, now - CACHE_TTL) else None
+
+    def put(self, kind: Kind, candidates: ClaimCandidates) -> None:
+        if len(candidates.names) > MIN_OBJECTS_TO_CACHE:
+            self._by_kind[str(kind)] = candidates
+
+
+async def find_claims(
+    ctx: Context,
+    targets: Sequence[OtherObject],
+    candidates: ClaimCandidates,
+    name: str,
+    kube: KubePort,
+    deadline: Deadline,
+) -> list[ResourceClaim] | KubeFailure:
+    """Returns the claims to the resources of these objects of one kind. `name` is this object's name in the cloud."""
+    claims = []
+    for target in (target for target in targets if target.id and candidates.claimants):
+        names = {*_cloud_names(target), *([name] if target.uid == ctx.parent.metadata.uid else [])}
+        for other in (other for other in candidates.claimants if other.uid != target.uid):
+            basis = _claim_basis(target, other, names, other.moved_from in candidates.names)
+            allowed = basis is not None and await _may_claim(ctx, target, other, kube, deadline)
+            if isinstance(allowed, KubeFailure):
+                return allowed
+            if basis is not None and allowed:
+                claims.append(ResourceClaim(target, other, basis))
+    return claims
+
+
+def _claim_basis(
+    target: OtherObject, other: OtherObject, names: set[str], predecessor_exists: bool
+) -> ClaimBasis | None:
+    if other.id.lower() == target.id.lower():
+        return ClaimBasis.PREDECESSOR if other.handed_over else None  # `check_sole_owner` decides other duplicates
+    if other.moved_from == target.key:
+        if not other.id:
+            return ClaimBasis.MOVE
+        # An object that is older than the target names an earlier object of the same name.
+        return ClaimBasis.LATE_MOVE if _creation_time(target) <= _creation_time(other) else None
+    if other.id:
+        return None
+    named_ids = {other.annotation(RESOURCE_ID).strip().lower()}
+    if target.kind.collection.cloud_names:
+        named_ids.add(other.annotation(CREATED_ID).partition(" ")[0].lower())
+    if target.id.lower() in named_ids:
+        return ClaimBasis.ID
+    if not _may_have_same_parent(target, other):
+        return None
+    if not names.isdisjoint(_cloud_names(other)) or unstamped(target.id).lower() in named_ids:
+        return ClaimBasis.NAME
+    never_active = Phase.ACTIVE not in conditions_by_type(other.status.get("conditions"))
+    unresolved = bool(other.annotation(MOVED_FROM)) and not predecessor_exists and never_active
+    return ClaimBasis.UNRESOLVED_MOVE if unresolved and other.namespace == target.namespace else None
+
+
+def _creation_time(other: OtherObject) -> str:
+    return str(other.metadata.get("creationTimestamp"))
+
+
+def _cloud_names(other: OtherObject) -> set[str]:
+    """Returns the names that the object's resource has, or would be looked for under."""
+    collection = other.kind.collection
+    if collection.by_name is not None:
+        name = unstamped(other.id) or raw_at(other.spec, collection.by_name.field)
+        return {name} if isinstance(name, str) else set()
+    if name := other.annotation(RESOURCE_NAME):
+        return {name}
+    return {other.name, *([other.moved_from.name] if other.moved_from and not other.id else [])}
+
+
+def _may_have_same_parent(target: OtherObject, other: OtherObject) -> bool:
+    """Whether the other object asks in the same collection. Within one Namespace, an unknown parent may be the same."""
+    owner = target.kind.owner
+    if owner is None:
+        return target.spec.get("tenant") == other.spec.get("tenant")
+    if wanted := other.recorded_ids(owner):
+        return wanted == target.recorded_ids(owner)
+    unseen = not other.phase and other.spec.get(owner.name) == target.spec.get(owner.name)
+    return unseen or other.namespace == target.namespace
+
+
+async def _may_claim(
+    ctx: Context, target: OtherObject, other: OtherObject, kube: KubePort, deadline: Deadline
+) -> bool | KubeFailure:
+    """Whether the claim counts. An object in another Namespace must have the resource, a consent or a grant."""
+    scope = ctx.settings.for_kind(target.kind).adoption
+    if other.namespace == target.namespace or other.id.lower() == target.id.lower() or scope == "any":
+        return True
+    if parse_name(target.annotation(MOVED_TO), target.namespace) == other.key:
+        return True
+    if scope != "namespace":
+        return False
+    namespace = await kube.get_namespace(other.namespace, deadline)
+    if isinstance(namespace, KubeFailure):
+        return namespace
+    return str(target.status.get("projectID") or target.id).lower() in NamespaceGrants(namespace).adoptable

@@ -1,0 +1,66 @@
+"""The checks before a request that addresses a resource by its name alone (protocol §17)."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.observe.ownership import list_others
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.model.annotations import CREATE_PENDING, REQUESTED
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.long_form import long_form
+from hooks.aruba.model.ports import Ports
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.times import format_time
+
+
+async def check_name_free(ctx: Context, path: str, ports: Ports, deadline: Deadline) -> Failure | KubeFailure | None:
+    """Before a create: checks that no other object has a better claim to the name, and that it is free right now."""
+    if ctx.kind.collection.by_name is None:
+        return None
+    others, name = await list_others(ctx, ports.kube, deadline), ctx.references.resource_name(ctx.kind)
+    if isinstance(others, KubeFailure):
+        return others
+    advice = f"change spec.{ctx.kind.collection.by_name.field}"
+    if rival := next((other for other in others if _has_priority(other, ctx, path, name)), None):
+        return _held_failure(
+            f"{rival} has asked for the name {name!r} first: {advice}, or delete one of the two", "NameTaken"
+        )
+    reading = await ports.cloud.get_resource(ctx.tenant, path, name, ports.clock.now(), deadline, proof=True)
+    if isinstance(reading, Failure):
+        return reading._replace(sent=False)
+    return _held_failure(f"{name!r} has just appeared in the cloud", "AlreadyExists") if reading.live else None
+
+
+def _has_priority(other: OtherObject, ctx: Context, path: str, name: str) -> bool:
+    """An object that has sent its request comes first, then the older one. Only the operator writes a status."""
+    kind, meta = ctx.kind, ctx.parent.metadata
+    assert kind.collection.by_name is not None, "the caller has checked that"
+    parents = {key: other.status.get(kind.parent_field(key).id_field) for key in kind.collection.placeholders}
+    if parents != kind.collection.ids(path):
+        return False
+    if (unstamped(other.id) or other.recorded_value(REQUESTED)) == name:
+        return bool(other.id) or not other.annotation(CREATE_PENDING).startswith("none")
+    field = kind.collection.by_name.field
+    same = raw_at(other.spec, field) == raw_at(long_form(kind, ctx.parent.spec, meta.namespace), field)
+    own_age = format_time(meta.creationTimestamp) if meta.creationTimestamp else "", meta.uid
+    return same and not other.deleting and (str(other.metadata.get("creationTimestamp")), other.uid) < own_age
+
+
+async def check_name_not_reused(ctx: Context, live: Live, ports: Ports, deadline: Deadline) -> Failure | Stale | None:
+    """Before a DELETE: checks that nobody has deleted the resource and used its name again."""
+    if ctx.kind.collection.by_name is None:
+        return None
+    reading = await ports.cloud.get_resource(
+        ctx.tenant, ctx.path or "", live.id, ports.clock.now(), deadline, proof=True
+    )
+    if isinstance(reading, Failure):
+        return reading._replace(sent=False)
+    return None if reading.live else Stale("the resource has just been deleted")
+
+
+def _held_failure(text: str, reason: str) -> Failure:
+    return Failure(Cause.HELD, text, title="In the way", detail=text, sent=False, reason=reason)

@@ -1,0 +1,63 @@
+"""Decides whether a create may overwrite the data of another resource: with consent, and once (protocol §18)."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import ALLOW_RESTORE, CREATE_PENDING, OVERWRITTEN_BY, OWNER_TAG, CreateMark, is_copy
+from hooks.common.times import parse_time
+
+NO_CONSENT, MAY_HAVE_RUN = "ConsentMissing", "MayHaveRun"
+NO_RECORD = "A request may have reached the cloud, which shows no record of it"
+
+
+def overwrite_target(ctx: Context) -> OtherObject | None:
+    field = ctx.kind.overwrites
+    return next(iter(ctx.references.for_field(field.name)), None) if field else None
+
+
+def own_entry(ctx: Context) -> str:
+    """Returns what the annotation overwritten-by of the target says of this object."""
+    meta = ctx.parent.metadata
+    return f"{meta.namespace}/{meta.name} {meta.uid}"
+
+
+def overwriters(target: OtherObject) -> list[str]:
+    return [item for item in target.annotation(OVERWRITTEN_BY).split(",") if item]
+
+
+def check_consent(ctx: Context, target: OtherObject) -> Violation | None:
+    """Returns why no request may be sent, although the cloud shows no record of one."""
+    if ctx.mark is CreateMark.EXPIRED or (own_entry(ctx) in overwriters(target) and ctx.mark is not CreateMark.REFUSED):
+        return may_have_run_violation(ctx)
+    meta, allowed = ctx.parent.metadata, target.annotation(ALLOW_RESTORE).strip()
+    name = meta.name if target.namespace == meta.namespace else f"{meta.namespace}/{meta.name}"
+    caveat = _reason_to_require_uid(ctx, target)
+    if allowed == meta.uid or (allowed in (name, f"{meta.namespace}/{meta.name}") and not caveat):
+        return None
+    arguments = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
+    text = (
+        f"This would overwrite all data of {target}, which has not agreed{caveat}. Nothing was sent. To agree, run: "
+        f"kubectl annotate --overwrite {arguments} {ALLOW_RESTORE}={meta.uid if caveat else name}"
+    )
+    return Violation(NO_CONSENT, text, NO_CONSENT)
+
+
+def _reason_to_require_uid(ctx: Context, target: OtherObject) -> str:
+    """A name can come back, from Git or a backup. So it counts once, and only if the target knows its whole past."""
+    earlier = {item.partition(" ")[0] for item in overwriters(target) if item != own_entry(ctx)}
+    if is_copy(ctx.parent.metadata) or own_entry(ctx).partition(" ")[0] in earlier:
+        return ": an earlier object with this name or manifest has had its turn"
+    created = target.status.get("origin") == "Created" and parse_time(target.recorded_value(CREATE_PENDING))
+    if not created or target.recorded_value(OWNER_TAG):
+        return ": it was adopted, restored or replaced, so a name may be left from earlier"
+    return ""
+
+
+def may_have_run_violation(ctx: Context) -> Violation:
+    text = (
+        f"{NO_RECORD}. The operator never sends it again: check "
+        f"the data of {overwrite_target(ctx)}, delete this object, and create one with another name if you need it"
+    )
+    return Violation(MAY_HAVE_RUN, text, MAY_HAVE_RUN)

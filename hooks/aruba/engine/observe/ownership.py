@@ -1,0 +1,296 @@
+"""Decides whether a cloud resource is this object's, and finds the owners of others (protocol §3).
+
+Every step that uses a resource calls `ownership_of`.
+
+The owner tag alone proves nothing, because anybody can copy it in the console. A resource is the object's if the object
+recorded its ID, or if it fits the object's own last create request: tag, name and time of creation.
+"""
+
+from __future__ import annotations
+
+import re
+from enum import Enum, auto
+
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.status import CREATED, Origin
+from hooks.aruba.engine.read.tenancy import NamespaceGrants
+from hooks.aruba.model.annotations import (
+    CREATED_ID,
+    DELETE_POLICY,
+    OWNER_TAG,
+    RESOURCE_ID,
+    RESOURCE_PATH,
+    CreateMark,
+    is_owner_tag,
+    owner_tag,
+    proven_tag,
+)
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.live import Live
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.times import parse_time
+
+UNKNOWN_OWNER = "an unknown owner (Kubernetes did not list the other objects)"
+
+
+class Ownership(Enum):
+    """To whom a resource belongs, as seen from one object."""
+
+    OURS = auto()
+    UNPROVEN = auto()
+    """It may be this object's, but nothing proves it: a person must decide."""
+    OTHERS = auto()
+    """It belongs to another object, or to nobody."""
+
+
+def ownership_of(ctx: Context, live: Live) -> Ownership:
+    """Decides about a resource of this object's kind, in the place where its resource was or would be created."""
+    if live.id.lower() == ctx.previous.resource_id.lower():
+        return _ownership_of_recorded(ctx, live)
+    if ctx.previous.is_replaced(live.id):
+        return Ownership.OTHERS
+    if ctx.kind.collection.by_name:
+        return _ownership_by_name(ctx, live)
+    tags = [tag for tag in live.tags if is_owner_tag(tag)]
+    same_name = has_matching_name(ctx, live)
+    if ctx.owner_tag not in tags:
+        lost_tags = not tags and same_name and _may_have_lost_its_tags(ctx, live)
+        return Ownership.UNPROVEN if lost_tags else Ownership.OTHERS
+    if _fits_last_request(ctx, live):
+        return Ownership.OURS if same_name else Ownership.UNPROVEN
+    return Ownership.UNPROVEN if same_name else Ownership.OTHERS
+
+
+def has_matching_name(ctx: Context, live: Live) -> bool:
+    """Where the cloud chooses the names, any resource counts that a request of this object may have made."""
+    if not ctx.kind.collection.cloud_names:
+        return live.name == ctx.name
+    created, meta = parse_time(live.meta("creationDate")), ctx.parent.metadata
+    older = created and meta.creationTimestamp and created < meta.creationTimestamp - ctx.settings.create_window
+    sources_known = all(field.read(live) and ctx.references.ids(field) for field in ctx.kind.references if field.source)
+    foreign = older or (meta.generation == 1 and sources_known and has_other_source(ctx, live))
+    return ctx.owner_tag in live.tags or not foreign
+
+
+def has_other_source(ctx: Context, live: Live) -> bool:
+    """Whether a copy is, or may be, of another original than the spec names. The object's own tag outweighs that."""
+    sources = () if proven_tag(ctx.parent.metadata, live.tags) else [f for f in ctx.kind.references if f.source]
+    return any(f.read(live) != unstamped(str(ctx.references.ids(f))) for f in sources)
+
+
+def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
+    """Without tags, only the time tells. If the cloud has accepted the request, the object has recorded the name."""
+    recorded = ctx.previous.resource_id
+    if live.name != ctx.name:
+        return Ownership.OTHERS
+    if recorded:
+        new = ctx.mark is CreateMark.RECENT or _was_created_during_attempt(
+            ctx, live
+        )  # the first needs no clock of the cloud
+        return Ownership.OURS if recorded == live.name and new else Ownership.UNPROVEN
+    return Ownership.UNPROVEN if ctx.mark is CreateMark.MISSING and ctx.previous.intent_recorded else Ownership.OTHERS
+
+
+def is_from_lost_request(ctx: Context, live: Live) -> bool:
+    """Whether a resource without tags fits a request whose answer was lost. A person may have made it just then."""
+    lost = not ctx.previous.resource_id and ctx.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+    return (
+        bool(ctx.kind.collection.by_name) and lost and live.name == ctx.name and _was_created_during_attempt(ctx, live)
+    )
+
+
+def creation_tag(ctx: Context, live: Live) -> str:
+    """Returns the tag under which an adoption counts as a creation. Data that a person may have made never does."""
+    meta = ctx.parent.metadata
+    restored = ctx.policies.restoring and not ctx.named_id
+    if ctx.kind.collection.by_name is None:
+        return proven_tag(meta, live.tags) or (foreign_tag(ctx, live) if restored else "")
+    if is_from_lost_request(ctx, live):
+        return ctx.owner_tag if ctx.kind.recreate else ""
+    # There is no tag. The ID in a saved object has the time of the creation; Git has only the manifest.
+    saved = meta.annotations.get(CREATED_ID, "").partition(" ")[0] == live.id
+    owners = ctx.references.for_field(ctx.kind.owner.name) if ctx.kind.owner is not None else ()
+    in_own_server = all(owner.status.get("origin") == CREATED for owner in owners)
+    return ctx.owner_tag if saved or (restored and (in_own_server or not ctx.kind.holds_data)) else ""
+
+
+def _was_created_during_attempt(ctx: Context, live: Live) -> bool:
+    created, attempt = parse_time(live.meta("creationDate")), ctx.attempt.at
+    if created is None or attempt is None:
+        return attempt is not None
+    return abs(created - attempt) <= ctx.settings.create_window
+
+
+def _ownership_of_recorded(ctx: Context, live: Live) -> Ownership:
+    """The object recorded this ID. Another object's tag contradicts that, unless this object adopted the resource.
+
+    If only the status has the ID, and the tag is gone too, a person must confirm the deletion.
+    """
+    if ctx.owner_tag in live.tags:
+        return Ownership.OURS
+    if ctx.origin is not Origin.ADOPTED and any(map(is_owner_tag, live.tags)):
+        return Ownership.OTHERS
+    confirmed = ctx.policies.own_deletion or ctx.named_id.lower() == live.id.lower()
+    unproven = ctx.origin is Origin.UNPROVEN and ctx.goal is Goal.DELETE and not confirmed
+    return Ownership.UNPROVEN if unproven else Ownership.OURS
+
+
+def _fits_last_request(ctx: Context, live: Live) -> bool:
+    """Whether the last create request, whose answer was lost, may have created this resource.
+
+    An object that knows the ID of its resource has no such request: then anything else with its tag is a copy.
+    """
+    if ctx.previous.resource_id or ctx.mark is CreateMark.INTENT:
+        return False
+    return ctx.mark is CreateMark.MISSING or _is_newer_than_attempt(ctx, live)
+
+
+def _may_have_lost_its_tags(ctx: Context, live: Live) -> bool:
+    """Whether this namesake without tags may come from the last request: somebody or some service removed the tags."""
+    response_lost = not ctx.previous.resource_id and ctx.mark is CreateMark.EXPIRED
+    return (
+        response_lost
+        and ctx.attempt.at is not None
+        and (ctx.kind.collection.cloud_names or _is_newer_than_attempt(ctx, live))
+    )
+
+
+def _is_newer_than_attempt(ctx: Context, live: Live) -> bool:
+    """Whether the resource is not older than the last attempt, as far as the cloud tells. Clocks may differ."""
+    created = parse_time(live.meta("creationDate"))
+    attempt = ctx.attempt.at
+    return created is None or attempt is None or created >= attempt - ctx.settings.create_window
+
+
+def foreign_tag(ctx: Context, live: Live) -> str:
+    """Returns the owner tag of another object on the resource, or an empty text."""
+    return next((tag for tag in live.tags if is_owner_tag(tag) and tag != ctx.owner_tag), "")
+
+
+async def read_reported_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> str | None:
+    """Returns the owner that the status names for this resource; empty if it names none, None if a list must tell.
+
+    Thousands of objects can wait in AlreadyExists. If every pass listed their kind, the load would be quadratic.
+    """
+    message = str(ctx.previous.raw.get("message") or "")
+    reported = ctx.previous.condition("Ready").get("reason") == "AlreadyExists" and live.id in message
+    if not reported or UNKNOWN_OWNER in message or ctx.edited or ctx.reconcile_requested:
+        return None
+    match = re.search(rf"belongs to {ctx.kind} ([a-z0-9-]+)/([a-z0-9.-]*[a-z0-9])", message)
+    if match is None:
+        return ""
+    raw = await kube.get_object(ctx.kind.names.plural, match[1], match[2], deadline)
+    other = OtherObject(ctx.kind, match[1], match[2], raw if isinstance(raw, dict) else None)
+    return str(other) if isinstance(raw, KubeFailure) or (raw is not None and owns(other, live)) else None
+
+
+async def _find_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> str:
+    reported = await read_reported_owner(ctx, live, kube, deadline)
+    if reported is not None:
+        return reported
+    listed = await list_others(ctx, kube, deadline)
+    if isinstance(listed, KubeFailure):
+        return UNKNOWN_OWNER
+    return next((str(other) for other in listed if owns(other, live)), "")
+
+
+async def find_owners(ctx: Context, observation: Observation, kube: KubePort, deadline: Deadline) -> dict[str, str]:
+    """Returns the objects that own other resources, by the resource's ID in lower case.
+
+    Looks only for the owner of a resource that is in the way, and of new namesakes.
+    """
+    live = observation.live
+    if observation.state is ResourceState.NOT_OURS and live is not None:
+        if ctx.goal is Goal.KEEP and (observation.violation or ctx.violations or ctx.managed_by):
+            return {}  # the message is about something else
+        return {live.id.lower(): await _find_owner(ctx, live, kube, deadline)}
+    rows = [
+        row
+        for row in observation.name_conflicts or ()
+        if not any(row.id in text for text in ctx.previous.name_conflicts)
+    ]
+    listed = await list_others(ctx, kube, deadline) if rows else []
+    if isinstance(listed, KubeFailure):
+        return {}
+    return {row.id.lower(): str(other) for row in rows for other in listed if owns(other, row)}
+
+
+async def check_sole_owner(
+    ctx: Context, live: Live, kube: KubePort, deadline: Deadline
+) -> Failure | KubeFailure | None:
+    """Before a request: checks that no other object has recorded this resource too.
+
+    Anybody can write the ID of a resource on an object. Only the tag of the object's own UID makes the check needless.
+    """
+    if owner_tag(ctx.parent.metadata.uid) in live.tags:
+        return None
+    others = await list_others(ctx, kube, deadline)
+    if isinstance(others, KubeFailure):
+        return others
+    # Annotations in another Namespace count only while the object's status is lost.
+    owners = [other for other in others if owns(other, live) and (_has_proof(ctx, other, live) or not other.phase)]
+    found = await filter_credible(ctx, owners, live, kube, deadline)
+    if isinstance(found, KubeFailure):
+        return found
+    if not found:
+        return None
+    text = f"{found[0]} has the same resource {live.id}. Set {DELETE_POLICY}: orphan on the wrong object and delete it"
+    return Failure(Cause.CONFLICT, text, title="Two objects", sent=False)
+
+
+async def filter_credible(
+    ctx: Context, claimants: list[OtherObject], live: Live, kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Returns the objects whose claim counts: it is proven, or their Namespace may adopt the resource.
+
+    A missing status is no proof, because an author can keep the operator from writing one.
+    """
+    if ctx.settings.adoption == "any":
+        return claimants
+    project = ctx.kind.collection.ids(ctx.path or "").get("project", live.id).lower()
+    unproven = {other.namespace for other in claimants if not _has_proof(ctx, other, live)}
+    allowed = set()
+    for name in sorted(unproven) if ctx.settings.adoption == "namespace" else ():
+        raw = await kube.get_namespace(name, deadline)
+        if isinstance(raw, KubeFailure):
+            return raw
+        if project in NamespaceGrants(raw).adoptable:
+            allowed.add(name)
+    return [other for other in claimants if other.namespace in allowed or _has_proof(ctx, other, live)]
+
+
+def _has_proof(ctx: Context, other: OtherObject, live: Live) -> bool:
+    """Whether its status or the resource shows the claim. Objects within one Namespace trust each other."""
+    proven = other.id.lower() == live.id.lower() or owner_tag(other.uid) in live.tags
+    return proven or other.namespace == ctx.parent.metadata.namespace
+
+
+async def list_others(ctx: Context, kube: KubePort, deadline: Deadline) -> list[OtherObject] | KubeFailure:
+    """Lists all other objects of this kind live."""
+    listed = await kube.list_objects(ctx.kind.names.plural, "", deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    others = [wrap_object(ctx.kind, raw) for raw in listed]
+    return [other for other in others if other.uid != ctx.parent.metadata.uid]
+
+
+def owns(other: OtherObject, live: Live) -> bool:
+    """Whether a resource carries this object's owner tag, or the object has recorded its ID.
+
+    After the loss of a status, the annotation resource-id counts if the operator itself completed the adoption.
+    """
+    if other.handed_over:
+        return False
+    adopted = other.annotation(RESOURCE_ID).strip() if other.recorded_value(RESOURCE_PATH) is not None else ""
+    tag = other.recorded_value(OWNER_TAG) or owner_tag(other.uid)
+    if other.kind.collection.by_name and other.id == live.name:  # it has just created a resource with this name
+        return True
+    untagged = (
+        other.recorded_value(CREATED_ID) if other.kind.collection.by_name else ""
+    )  # after a hand-over or a restore
+    return tag in live.tags or (other.id or untagged or adopted).lower() == live.id.lower()

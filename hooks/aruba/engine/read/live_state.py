@@ -1,0 +1,229 @@
+"""Reads from the Kubernetes API what a pass must not take from the hook call.
+
+The call comes from a cache that may be older than a protection that a person just set, and a forged call could name any
+tenant. During a deletion it also lacks the referenced objects.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from hooks.aruba.engine.read.moves import Move, follow_references, merge_related, read_move
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.owners import Ancestor, read_ancestors
+from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
+from hooks.aruba.engine.read.references import in_long_form, spec_tenant
+from hooks.aruba.engine.read.secrets import SecretRead, read_rotated_secret
+from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
+from hooks.aruba.engine.read.tenancy import NamespaceGrants, denied_references, permitted_objects, read_namespaces
+from hooks.aruba.model.annotations import RESOURCE_TENANT, create_attempt, recorded_path, recorded_value
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.installation import Installation
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import named_references, omitted
+from hooks.aruba.model.phases import GROUP, VERSION
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.webhook_api.requests import Parent, Related, SyncCall
+
+EMPTY: Mapping[str, Any] = MappingProxyType({})
+
+
+class LiveState(NamedTuple):
+    """What the pass read live."""
+
+    namespaces: Mapping[str, NamespaceGrants] = EMPTY
+    """Namespaces whose annotations allow tenants and references; empty unless the settings ask for them."""
+    references: Mapping[str, Mapping[str, Raw]] = EMPTY
+    """Referenced objects, as in `SyncCall.related`, if a deletion still needs them."""
+    inherited: Mapping[str, Mapping[str, Raw]] = EMPTY
+    """Objects of inherited references. The call lacks them, because `customize` knows only the spec."""
+    own_namespace: Raw | None = None
+    """The object's Namespace, if a deletion depends on its policies."""
+    crd_deleting: bool = False
+    installation: Installation = Installation()
+    """This installation of the operator."""
+    failure: KubeFailure | None = None
+    """Why the policies of a deletion are unknown: nothing may be deleted yet."""
+    secret: SecretRead = SecretRead()
+    """The version of the Secret whose changes the resource follows."""
+    move: Move = Move()
+    successors: Mapping[str, Mapping[str, Raw]] = EMPTY
+    """The new objects of referenced ones that were renamed, under their old names."""
+    owners: tuple[Ancestor, ...] = ()
+    """The objects above this one, if it is being deleted."""
+
+
+NOT_READ = LiveState()
+
+
+async def read_live_state(
+    kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, kube: KubePort, deadline: Deadline
+) -> LiveState | KubeFailure:
+    """Reads what this call needs. Returns a KubeFailure if a later attempt may succeed and nothing is known yet."""
+    namespaces = await read_namespaces(kind, call, settings, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return namespaces
+    cluster_id = await kube.cluster_id(deadline)
+    if isinstance(cluster_id, KubeFailure):
+        if own_deletion_policy(call.parent.metadata) != "orphan":
+            return cluster_id
+        cluster_id = ""
+    secret = await read_rotated_secret(kind, call.parent, kube, deadline)
+    if secret.failure:
+        return secret.failure
+    move = await read_move(kind, call.parent, settings, kube, deadline)
+    if isinstance(move, KubeFailure):
+        return move
+    state = LiveState(
+        namespaces, installation=Installation(settings.cluster_name, cluster_id), secret=secret, move=move
+    )
+    if not (call.finalizing and call.parent.metadata.deleting):
+        return await _read_references(kind, catalog, call, settings, state, kube, deadline)
+    needed = set(_locating_fields(kind, catalog, call.parent, settings))
+    if not needed:
+        return state
+    parent = in_long_form(kind, catalog, call.parent, permitted_objects(kind, call.parent, call.related, namespaces))
+    return state._replace(references=await _read_locating_references(kind, catalog, parent, needed, kube, deadline))
+
+
+async def _read_references(
+    kind: Kind,
+    catalog: Catalog,
+    call: SyncCall,
+    settings: EngineSettings,
+    state: LiveState,
+    kube: KubePort,
+    deadline: Deadline,
+) -> LiveState | KubeFailure:
+    """Adds the referenced objects that the hook call lacks: those that were renamed, and the inherited ones."""
+    status = call.parent.status or {}
+    renamed = await follow_references(
+        _permitted_references(kind, catalog, call.parent, call.related, state), status, kube, deadline
+    )
+    if isinstance(renamed, KubeFailure):
+        return renamed
+    fields = omitted(kind, call.parent.spec)
+    if not fields:
+        return state._replace(successors=renamed)
+    visible = permitted_objects(kind, call.parent, merge_related(call.related, renamed), state.namespaces)
+    parent = in_long_form(kind, catalog, call.parent, visible)
+    inherited = await _read_inherited(kind, catalog, parent, fields, kube, deadline)
+    if isinstance(inherited, KubeFailure):
+        return inherited
+    others = [
+        other
+        for other in _permitted_references(kind, catalog, parent, inherited, state)
+        if kind.by_name[other.field] in fields
+    ]
+    more = await follow_references(others, status, kube, deadline)
+    if isinstance(more, KubeFailure):
+        return more
+    state = state._replace(inherited=inherited, successors=merge_related(renamed, more))
+    if not (inherited and settings.requires_grants):
+        return state
+    # Inherited references may lead to yet another Namespace.
+    namespaces = await read_namespaces(kind, call.model_copy(update={"parent": parent}), settings, kube, deadline)
+    return namespaces if isinstance(namespaces, KubeFailure) else state._replace(namespaces=namespaces)
+
+
+def _permitted_references(
+    kind: Kind, catalog: Catalog, parent: Parent, visible: Related, state: LiveState
+) -> list[OtherObject]:
+    """Returns the objects that the spec names and may refer to, also those that are missing."""
+    denied = set(denied_references(kind, parent, state.namespaces))
+    return [
+        OtherObject(
+            catalog[field.to.kind],
+            *ref,
+            visible.get(f"{field.to.kind}.{GROUP}/{VERSION}", {}).get(str(ref)),
+            field.name,
+        )
+        for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
+        if field.to is not None and (field.to.kind, *ref) not in denied
+    ]
+
+
+async def _read_inherited(
+    kind: Kind, catalog: Catalog, parent: Parent, fields: list[FieldSpec], kube: KubePort, deadline: Deadline
+) -> Related | KubeFailure:
+    found: Related = {}
+    for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
+        if field in fields and field.to is not None:
+            raw = await kube.get_shared(catalog[field.to.kind].names.plural, ref.namespace, ref.name, deadline)
+            if isinstance(raw, KubeFailure):
+                return raw
+            found[f"{field.to.kind}.{GROUP}/{VERSION}"] = {str(ref): raw} if raw else {}
+    return found
+
+
+async def read_deletion_state(
+    kind: Kind, catalog: Catalog, parent: Parent, state: LiveState, kube: KubePort, deadline: Deadline
+) -> LiveState:
+    """Reads whether the CRD is being deleted too, and the policies of the Namespace and of the owners.
+
+    `delete-policy: orphan` on the object is the way out of every failure, so it depends on as few reads as possible.
+    """
+    state = await _read_policies(kind, parent, state, kube, deadline)
+    if state.failure or state.crd_deleting or state.move.handed_over:
+        return state
+    owners = await read_ancestors(kind, catalog, parent, state.own_namespace, kube, deadline)
+    if not isinstance(owners, KubeFailure):
+        return state._replace(owners=owners)
+    return state if own_deletion_policy(parent.metadata) == "orphan" else state._replace(failure=owners)
+
+
+async def _read_policies(kind: Kind, parent: Parent, state: LiveState, kube: KubePort, deadline: Deadline) -> LiveState:
+    own_policy = own_deletion_policy(parent.metadata)
+    if own_policy != "delete":
+        deleting = await kube.is_crd_deleting(kind.names.plural, deadline)
+        if deleting is True:
+            return state._replace(crd_deleting=True)
+        if isinstance(deleting, KubeFailure) and own_policy != "orphan":
+            return state._replace(failure=deleting)
+    if own_policy == "orphan":
+        return state
+    name = parent.metadata.namespace or ""
+    namespace = await kube.get_namespace(name, deadline)
+    if namespace is None or isinstance(namespace, KubeFailure):
+        return state._replace(failure=namespace or KubeFailure(f"the Namespace {name} is not found"))
+    return state._replace(own_namespace=namespace)
+
+
+async def _read_locating_references(
+    kind: Kind, catalog: Catalog, parent: Parent, fields: set[str], kube: KubePort, deadline: Deadline
+) -> Related:
+    """Reads the referenced objects that tell where the resource is, or under which tenant, if no record does."""
+    found: Related = {}
+    for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
+        if field.name in fields and field.to is not None:
+            plural = catalog[field.to.kind].names.plural
+            raw = await kube.get_object(plural, ref.namespace, ref.name, deadline)
+            if isinstance(raw, dict):
+                found.setdefault(f"{field.to.kind}.{GROUP}/{VERSION}", {})[f"{ref.namespace}/{ref.name}"] = raw
+    return found
+
+
+def _locating_fields(kind: Kind, catalog: Catalog, parent: Parent, settings: EngineSettings) -> Iterator[str]:
+    previous, attempt = read_status(parent), create_attempt(parent.metadata)
+    if not (previous.resource_id or previous.intent_recorded):
+        return
+    if not _has_recorded_location(kind, parent, previous, attempt.at is not None):
+        yield from (kind.parent_field(name).name for name in kind.collection.placeholders)
+    if settings.vault and not (recorded_value(parent.metadata, RESOURCE_TENANT) or spec_tenant(None, parent.spec)):
+        yield from (field.name for field in kind.references if _is_project(catalog, field))
+
+
+def _has_recorded_location(kind: Kind, parent: Parent, previous: PreviousStatus, attempted: bool) -> bool:
+    """Whether the annotation or the status tells the collection of the resource."""
+    recorded = recorded_path(parent.metadata, kind.collection)
+    return bool(recorded and (previous.resource_id or attempted)) or recorded_parents(kind, previous) is not None
+
+
+def _is_project(catalog: Catalog, field: FieldSpec) -> bool:
+    return field.to is not None and catalog[field.to.kind].owner is None

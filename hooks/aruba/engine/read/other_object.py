@@ -1,0 +1,159 @@
+"""Other custom resources of the cluster: referenced objects, dependents, and owners of other cloud resources."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM
+from hooks.aruba.model.fields import FieldSpec, raw_at
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import ReferencedName, long_form
+from hooks.aruba.model.moves import parse_name
+from hooks.aruba.model.phases import Phase, Reason
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.times import parse_time
+
+
+class OtherObject:
+    """One object of the cluster beside the one that the pass is about."""
+
+    def __init__(self, kind: Kind, namespace: str, name: str, raw: Raw | None, field: str = "") -> None:
+        self.kind, self.namespace, self.name = kind, namespace, name
+        self.raw = raw
+        """The object as Kubernetes returned it; None if it does not exist."""
+        self.field = field
+        """The field of this object's spec that refers to it."""
+        self.managed_by = ""
+        """Another installation that manages it; empty if this one does."""
+        self.metadata, self.status = self._section("metadata"), self._section("status")
+        self.uid = str(self.metadata.get("uid") or "")
+        self.id = str(self.status.get("resourceID") or "")
+        """The ID of its cloud resource, empty if the status has none."""
+        self.phase = str(self.status.get("phase") or "")
+        self._spec: Raw | None = None
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.namespace}/{self.name}"
+
+    @property
+    def spec(self) -> Raw:
+        """The spec with complete references."""
+        if self._spec is None:
+            self._spec = long_form(self.kind, self._section("spec"), self.namespace, self.status)
+        return self._spec
+
+    def _section(self, name: str) -> Raw:
+        part = (self.raw or {}).get(name)
+        return part if isinstance(part, dict) else {}
+
+    @property
+    def active_since(self) -> datetime | None:
+        """When it became Active; None if it is in another phase."""
+        active = conditions_by_type(self.status.get("conditions")).get(Phase.ACTIVE, {})
+        return parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
+
+    @property
+    def last_transition(self) -> datetime | None:
+        """When one of its conditions last changed."""
+        times = (
+            parse_time(found.get("lastTransitionTime"))
+            for found in conditions_by_type(self.status.get("conditions")).values()
+        )
+        return max(filter(None, times), default=None)
+
+    @property
+    def lost(self) -> bool:
+        """Whether it exists, but has no resource, or reports that its resource is gone."""
+        reason = conditions_by_type(self.status.get("conditions")).get("Ready", {}).get("reason")
+        return self.raw is not None and (not self.id or reason in ("ExternallyDeleted", "ResourceMissing"))
+
+    @property
+    def deleting(self) -> bool:
+        return bool(self.metadata.get("deletionTimestamp"))
+
+    @property
+    def ready(self) -> bool:
+        """Whether a request may contain its ID."""
+        return self.phase == Phase.ACTIVE and bool(self.id) and not self.deleting and not self.managed_by
+
+    @property
+    def progressing(self) -> bool:
+        """Whether it becomes Active without the help of a person, as far as its phase tells."""
+        return not (self.raw is None or self.deleting or self.managed_by or self.phase == Phase.FAILED)
+
+    @property
+    def invalid(self) -> bool:
+        """Whether its own spec is invalid, so that it reports the fault itself."""
+        conditions = self.status.get("conditions") or ()
+        failed = next((c for c in conditions if isinstance(c, dict) and c.get("type") == Phase.FAILED), {})
+        return failed.get("status") == "True" and failed.get("reason") == Reason.INTENTION_FAILED
+
+    @property
+    def problem(self) -> str:
+        """Why it is not ready, in a clause; empty if it is."""
+        if self.raw is None:
+            return f"{self} does not exist"
+        if self.deleting:
+            return f"{self} is being deleted"
+        if self.managed_by:
+            return f"{self} is managed by another installation"
+        if self.ready:
+            return ""
+        return f"{self} has failed" if self.phase == Phase.FAILED else f"{self} is not Active yet"
+
+    def recorded_ids(self, field: FieldSpec) -> frozenset[str]:
+        """The IDs of the resources that were attached for this field when the cloud was last read."""
+        return ids_in(self.status, field.id_field)
+
+    def annotation(self, name: str) -> str:
+        return str((self.metadata.get("annotations") or {}).get(name) or "")
+
+    def recorded_value(self, name: str) -> str | None:
+        """The value of an annotation that ends in the object's own UID; None if it is missing or was copied."""
+        value, found, uid = self.annotation(name).rpartition(" ")
+        return value if found and uid == self.uid else None
+
+    @property
+    def key(self) -> ReferencedName:
+        return ReferencedName(self.namespace, self.name)
+
+    @property
+    def meta(self) -> ObjectMeta:
+        """The metadata of an object that exists."""
+        return ObjectMeta.model_validate(self.metadata)
+
+    @property
+    def moved_from(self) -> ReferencedName | None:
+        """The earlier object that its annotation moved-from names."""
+        named = parse_name(self.annotation(MOVED_FROM), self.namespace)
+        return None if named == self.key else named
+
+    @property
+    def handed_over(self) -> bool:
+        """Whether it has given its resource to another object."""
+        return self.recorded_value(HANDED_OVER) is not None
+
+    @property
+    def allows_deletion(self) -> bool:
+        """Whether its annotation allow-delete names it, so that its data may be destroyed on purpose."""
+        return self.annotation(ALLOW_DELETE).strip() == self.name
+
+    def refers_to(self, field: str, namespace: str | None, name: str | None) -> bool:
+        """Whether this field of its spec refers to the object of that name."""
+        value = raw_at(self.spec, field)
+        references = value if isinstance(value, list) else [value]
+        return any(isinstance(r, dict) and (r.get("namespace"), r.get("name")) == (namespace, name) for r in references)
+
+
+def wrap_object(kind: Kind, raw: Raw) -> OtherObject:
+    """Wraps an object that Kubernetes returned."""
+    meta = raw["metadata"]
+    return OtherObject(kind, str(meta.get("namespace")), str(meta.get("name")), raw)
+
+
+def ids_in(status: Raw, field: str) -> frozenset[str]:
+    """Returns the IDs in a field of a status, one or a list, in lower case."""
+    value = status.get(field)
+    found = value if isinstance(value, list) else [value]
+    return frozenset(str(item).lower() for item in found if item)

@@ -1,0 +1,127 @@
+"""Delays a reply that changes nothing: for a lookup that is about to be due, or while related objects are changing.
+
+Metacontroller calls for each change of a related object, but merges all events that arrive during a call (mc §3.2).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+
+from hooks.aruba.engine.report.reply import METADATA_PATCHED
+from hooks.aruba.model.annotations import user_label
+from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.objects import Raw
+from hooks.common.reconcile.reply_cache import RETRY_WHEN_STORED
+from hooks.common.webhook_api.replies import Reply, SyncReply
+from hooks.common.webhook_api.requests import SyncCall
+
+SHORT_DELAY = 0.2
+"""Seconds if the object may have work as soon as the cloud finishes a job."""
+LONG_DELAY = 0.6
+"""Seconds if it is at rest, or a related object has not even sent its request."""
+BUSY_FACTOR = 5
+"""How many times longer both are while a third of the workers wait."""
+DELAY_PER_OBJECT = 0.01
+"""Seconds for each related object. The owner of thousands would otherwise take a whole core while they are deleted."""
+MAX_DELAY = 5.0
+MAX_POLL_WAIT = 0.6
+"""Seconds that a call waits in all for lookups that are about to be due."""
+MAX_POLL_WAITERS = 2
+"""Calls that may wait for a lookup. A crowd of new objects would otherwise hold all workers, and delay other users."""
+MAX_WAITING_WORKERS = 18
+"""Metacontroller's workers of one kind that all replicas together may keep waiting; the docs ask for 20 or more."""
+_CHANGING_PHASES = (None, Phase.PENDING, Phase.DELETED, *TIMED)
+
+
+class ReplyDelayer:
+    """The delayed replies of one kind."""
+
+    def __init__(self, sleep: Callable[[float], Awaitable[None]], replicas: int) -> None:
+        self._sleep = sleep
+        self._waiting, self._max_waiting = 0, max(1, MAX_WAITING_WORKERS // replicas)
+
+    async def reconcile_through_polls(self, call: SyncCall, reconcile: Callable[[], Awaitable[Reply]]) -> Reply:
+        """Returns the reply of `reconcile`. If a lookup is about to be due, it waits and reconciles again."""
+        reply, budget = await reconcile(), MAX_POLL_WAIT
+        if _is_suspended(call):
+            return reply
+        while (seconds := _seconds_until_poll(call, reply)) <= budget and await self._wait(seconds, MAX_POLL_WAITERS):
+            reply, budget = await reconcile(), budget - seconds
+        return reply
+
+    def delay(self, call: SyncCall, reply: Reply) -> Awaitable[object] | None:
+        """See `Controller.delay`."""
+        seconds = (
+            0.0 if _is_suspended(call) else _delay_for_related(call, reply, busy=self._waiting >= self._max_waiting / 3)
+        )
+        return self._wait(seconds, self._max_waiting) if seconds else None
+
+    async def _wait(self, seconds: float, limit: int) -> bool:
+        """Waits, unless `limit` calls wait already: other objects need workers too. Returns whether it did."""
+        if not seconds or self._waiting >= min(limit, self._max_waiting):
+            return False
+        self._waiting += 1
+        try:
+            await self._sleep(seconds)
+        finally:
+            self._waiting -= 1
+        return True
+
+
+def _is_suspended(call: SyncCall) -> bool:
+    """`undelete` writes the status of such an object, and a late reply would replace it."""
+    return condition_of(call.parent.status, "Suspended").get("status") == "True"
+
+
+def _seconds_until_poll(call: SyncCall, reply: Reply) -> float:
+    """Returns the seconds until the next lookup if the reply would only ask for a call at that time, else 0."""
+    if isinstance(reply, SyncReply) and _waits_for_cloud(reply.status) and reply.status == call.parent.status:
+        return reply.resyncAfterSeconds and reply.resyncAfterSeconds + 0.001  # it is rounded
+    return 0.0
+
+
+def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
+    """`busy`: many objects wait, so each step of a related object takes seconds, and only its last one is urgent."""
+    status = call.parent.status or {}
+    unchanged = (
+        reply is RETRY_WHEN_STORED
+        or reply is METADATA_PATCHED
+        or (isinstance(reply, SyncReply) and reply.status == status)
+    )
+    if not unchanged or _waits_for_cloud(status):
+        return 0.0
+    groups = (group for name, group in call.related.items() if name != "Namespace.v1")
+    related = [item for group in groups for item in group.values()]
+    if not call.finalizing and status.get("phase") != Phase.ACTIVE:  # it does not wait for its own users
+        label = user_label(call.parent.metadata.uid)
+        related = [item for item in related if label not in (item["metadata"].get("labels") or {})]
+    changing = [item.get("status") or {} for item in related if _is_changing(item, call.finalizing)]
+    if not changing:
+        return 0.0
+    at_rest = status.get("phase") == Phase.ACTIVE and not call.finalizing
+    soon = all(map(_is_nearly_done, changing)) if busy else not any(map(_waits_for_others, changing))
+    delay = (SHORT_DELAY if soon and not at_rest else LONG_DELAY) * (BUSY_FACTOR if busy else 1)
+    max_delay = min(MAX_DELAY, reply.resyncAfterSeconds / 3) if isinstance(reply, SyncReply) else MAX_DELAY
+    return min(max(delay, DELAY_PER_OBJECT * len(related)), max_delay)
+
+
+def _is_changing(item: Raw, finalizing: bool) -> bool:
+    """A deletion counts only for another deletion. Other objects do not wait for it, and may be deleted next."""
+    phase = (item.get("status") or {}).get("phase")
+    return (
+        finalizing and phase != Phase.FAILED if item["metadata"].get("deletionTimestamp") else phase in _CHANGING_PHASES
+    )
+
+
+def _waits_for_cloud(status: Raw) -> bool:
+    return condition_of(status, status.get("phase")).get("reason") == Reason.SYNCHRONIZING
+
+
+def _is_nearly_done(status: Raw) -> bool:
+    return _waits_for_cloud(status) or status.get("phase") == Phase.DELETED
+
+
+def _waits_for_others(status: Raw) -> bool:
+    reason = condition_of(status, "Ready").get("reason")
+    return reason in ("WaitingForReferences", "ChildrenExist", "InUse")

@@ -1,0 +1,47 @@
+"""Reports on the old object of a rename, and what the status of the new one takes over from it."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.report.errors import current_phase, current_reason
+from hooks.aruba.engine.report.progress import PassReport, status_retry_delay
+from hooks.aruba.model.annotations import HANDED_OVER
+from hooks.aruba.model.moves import MOVED
+from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.schema import CommonStatus
+from hooks.common.kube_types.objects import Raw
+
+_RESOURCE_FIELDS = ("origin", "appliedSpec", "defaultedFields", "replaces")
+"""The common fields that describe the resource, and not the progress of one object."""
+
+
+def report_moved(assessment: Assessment) -> PassReport:
+    """The object has handed its resource over."""
+    successor, deleting = assessment.move.successor, assessment.parent.metadata.deleting
+    resource = assessment.previous.resource_id or "of this object"
+    advice = "No action is needed" if deleting else "Delete this object, which has no effect in the cloud"
+    if successor is None:
+        text = (
+            f"The resource {resource} was handed over to an object that no longer has it. To manage it from here "
+            f"again, remove the annotation {HANDED_OVER}. Or delete this object, which has no effect in the cloud"
+        )
+    else:
+        text = f"{successor} {'has taken' if successor.id else 'is taking'} over the resource {resource}. {advice}"
+    under_way = deleting or (successor is not None and successor.phase != Phase.ACTIVE)
+    phase = Phase.DELETING if deleting else current_phase(assessment)
+    return PassReport(
+        phase,
+        Reason.SHALL_SYNCHRONIZE if deleting else current_reason(assessment, phase),
+        text,
+        MOVED,
+        restart_clock=deleting and assessment.previous.phase != Phase.DELETING,
+        requeue_after=status_retry_delay(assessment) if under_way else None,
+    )
+
+
+def inherited_status(assessment: Assessment) -> Raw:
+    """Returns what only the old object's status knows, such as the accepted password and the node pools it made."""
+    old = assessment.move.predecessor
+    per_object = {*CommonStatus.model_fields, "connection", *(field.name for field in assessment.kind.references)}
+    old_status = old.status if old is not None and assessment.move.offered_id else {}
+    return {name: value for name, value in old_status.items() if name in _RESOURCE_FIELDS or name not in per_object}

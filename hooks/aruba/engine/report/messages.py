@@ -1,0 +1,101 @@
+"""Words that several reports share: values, changes, and texts without the parts that differ in each response."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from typing import Any
+
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.diff import PendingChange, compared_values
+from hooks.aruba.engine.observe.values import value_pairs
+from hooks.aruba.model.annotations import ADOPTION_POLICY, MOVED_FROM
+from hooks.aruba.model.kind import Action, Rotate
+from hooks.aruba.model.live import Live
+from hooks.common.text import one_line
+from hooks.common.times import format_time, parse_time
+
+FAILURE_MESSAGE_TTL = timedelta(minutes=2)
+"""How long the message of a failed lookup stays although the response differs: each new status starts another pass."""
+EXPIRED_NOTE = "its time has passed, so it does nothing any more: set a later time in the spec, or delete this object"
+SETS_SECRET = "set the present value of spec."  # noqa: S105 - the start of a message
+ORPHANED_PREFIX = "The resource stays in the cloud, because "
+RESTORE_ADVICE = (
+    f"If that object no longer exists, as after the loss of a cluster, set {ADOPTION_POLICY}: restore on the Namespace "
+    "until all objects are Ready"
+)
+_SEEN_AT = re.compile(r" \(seen at (\S+Z)\)")
+_TIME = re.compile(r" at \d{4}-\d\d-\d\dT[\d:.]+Z")
+_VOLATILE = re.compile(r"\S*\d\S*")
+"""Trace IDs, times, durations, ports and counts."""
+
+
+def seen_at_suffix(now: datetime) -> str:
+    """Returns the part of a message that says when the cloud gave this answer."""
+    return f" (seen at {format_time(now)})"
+
+
+def is_same_failure(text: str, before: str, now: datetime) -> bool:
+    """Whether the message of a failed lookup stays: the cause is the same, or the message is too new to change."""
+    if _VOLATILE.sub("", text) == _VOLATILE.sub("", before):
+        return True
+    match = _SEEN_AT.search(before)
+    since = parse_time(match[1]) if match is not None else None
+    return since is not None and now - since < FAILURE_MESSAGE_TTL
+
+
+def without_times(text: str) -> str:
+    """Returns a message for an Event, which has a time of its own."""
+    return _TIME.sub("", _SEEN_AT.sub("", text))
+
+
+def format_value(value: Any) -> str:
+    """Returns a value of a spec or of the cloud for a message."""
+    if isinstance(value, frozenset) and value:
+        return one_line("[" + ", ".join(sorted(map(str, value))) + "]", 400)
+    return "none" if value in (None, frozenset()) else one_line(str(value), 200)
+
+
+def describe_change(assessment: Assessment, change: PendingChange, live: Live) -> str:
+    """Returns what a request does, such as `change spec.sizeGB 50 → 80` or `attach BlockStorage default/data`."""
+    if isinstance(change.change, Action):
+        return " and ".join(_describe_attachments(assessment, change))
+    rotations = [pending.change for pending in assessment.diff.changes if isinstance(pending.change, Rotate)]
+    if isinstance(change.change, Rotate):
+        return f"{SETS_SECRET}{change.change.field}"
+    desired, actual = compared_values(assessment, live)
+    pairs = (
+        pair
+        for name in change.fields
+        for pair in value_pairs(assessment.kind.by_name[name], actual[name], desired[name])
+    )
+    values = (f"spec.{name} {format_value(old)} → {format_value(new)}" for name, old, new in pairs)
+    suffix = "".join(f" and {SETS_SECRET}{rotation.field}" for rotation in rotations if not rotation.name)
+    return f"change {', '.join(values)}{suffix}"
+
+
+def _describe_attachments(assessment: Assessment, change: PendingChange) -> Iterator[str]:
+    target = assessment.kind.by_name[change.fields[0]].to
+    kind = f"{target.kind} " if target is not None else ""
+    names = {obj.id.lower(): str(obj) for obj in (*change.detached, *assessment.references.objects)}
+    for verb, ids in (("attach", change.add), ("detach", change.remove)):
+        if ids:
+            yield f"{verb} {', '.join(sorted(names.get(item, kind + item) for item in ids))}"
+
+
+def objects_in_message(message: str) -> set[str]:
+    """Returns the objects that a message names, such as `VPC default/net`."""
+    return set(re.findall(r"[A-Z]\w+ [a-z0-9.-]+/[a-z0-9.-]*[a-z0-9]", message))
+
+
+def source_noun(assessment: Assessment) -> str:
+    """Returns what a copy is made of: `volumeReference` -> `volume`."""
+    return assessment.kind.source.stem if assessment.kind.source else ""
+
+
+def move_advice(assessment: Assessment, owner: str) -> str:
+    """Returns the sentence on how to take over the resource of another object; empty if that object is unknown."""
+    names = (text.partition(" ")[2] for text in objects_in_message(owner))
+    old = next((name.removeprefix(f"{assessment.parent.metadata.namespace}/") for name in names), "")
+    return f"If this is the new name of that object, set the annotation {MOVED_FROM}: {old}. " if old else ""

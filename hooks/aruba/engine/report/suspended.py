@@ -1,0 +1,106 @@
+"""Reports on suspended and observed objects: what the operator would do if it were allowed to."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.act import requests
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.report.errors import current_phase, current_reason
+from hooks.aruba.engine.report.progress import PassReport
+from hooks.aruba.model.annotations import DELETE_POLICY, INSTALLATION, MODE, SUSPEND
+from hooks.aruba.model.installation import THIS
+from hooks.aruba.model.phases import GROUP, Phase, Reason
+from hooks.common.reconcile import requeue
+from hooks.common.text import MAX_LISTED
+
+SUSPENDED = (
+    f"Suspended: the operator does nothing until {SUSPEND} is removed from the object, its Namespace and the settings"
+)
+
+
+def report_suspended(assessment: Assessment) -> PassReport:
+    if assessment.goal is Goal.KEEP:
+        phase = current_phase(assessment)
+        return PassReport(phase, Reason.SYNCHRONIZED, SUSPENDED, "Suspended", requeue_after=requeue.MAX_WAIT)
+    text = f"{SUSPENDED}. The deletion waits; {DELETE_POLICY}: orphan removes the object and keeps the resource"
+    return _report_deletion_waits(assessment, text, "Suspended")
+
+
+def report_managed_elsewhere(assessment: Assessment) -> PassReport:
+    """Another installation manages the object, for example the cluster that a backup was taken from."""
+    names, meta = assessment.kind.names, assessment.parent.metadata
+    other, own = assessment.managed_by.removeprefix("- "), str(assessment.installation).removeprefix("- ")
+    arguments = f"{names.plural}.{GROUP} -n {meta.namespace} {meta.name}"
+    command = f"kubectl annotate --overwrite {arguments} {INSTALLATION}={THIS}"
+    text = (
+        f"The installation {other!r} manages this object. This installation is {own!r}, so the operator changes "
+        f"and deletes nothing. To manage the object from here, stop the other installation and run: {command}"
+    )
+    if assessment.goal is not Goal.KEEP:
+        return _report_deletion_waits(assessment, text, "ManagedElsewhere")._replace(stalled=True)
+    phase = current_phase(assessment)
+    return PassReport(
+        phase, current_reason(assessment, phase), text, "ManagedElsewhere", stalled=True, requeue_after=requeue.MAX_WAIT
+    )
+
+
+def report_dry_run(assessment: Assessment) -> PassReport:
+    """Reports the decided step instead of taking it."""
+    if assessment.managed_by:
+        return report_managed_elsewhere(assessment)
+    cause = f"{MODE} is observe on the object, its Namespace or in the settings"
+    text = f"{describe_step(assessment)}. The operator sends nothing while {cause}"
+    if assessment.goal is not Goal.KEEP:
+        return _report_deletion_waits(assessment, text, "Observing")
+    exists = bool(assessment.previous.resource_id) and (
+        assessment.decided_step in (Step.UPDATE, Step.RETIRE, Step.DONE) or bool(assessment.diff.replaced)
+    )
+    phase = Phase.ACTIVE if exists else Phase.PENDING
+    return PassReport(phase, Reason.SYNCHRONIZED, text, "Observing", requeue_after=requeue.MAX_WAIT)
+
+
+def _report_deletion_waits(assessment: Assessment, text: str, reason: str) -> PassReport:
+    first = Phase.DELETING not in assessment.previous.conditions
+    return PassReport(
+        Phase.DELETING,
+        Reason.SHALL_SYNCHRONIZE,
+        text,
+        reason,
+        restart_clock=first,
+        requeue_after=requeue.MAX_WAIT,
+    )
+
+
+def describe_step(assessment: Assessment) -> str:
+    """Describes the decided step, with the request that it would send."""
+    step, live = assessment.decided_step, assessment.observation.live
+    if step is Step.CREATE:
+        path = assessment.kind.collection.at(assessment.references.parent_ids(assessment.kind) or {})
+        call = requests.create_request(assessment.kind, assessment.parent.metadata, assessment.references, path)
+        return f"Would send {call.target} to create {assessment.name!r}"
+    if step is Step.UPDATE and live is not None:
+        change = assessment.diff.changes[0]
+        fields = ", ".join(f"spec.{name}" for name in change.fields)
+        return f"Would send {requests.change_request(assessment, change, live).target} to change {fields}"
+    if step is Step.DELETE:
+        return f"Would send {requests.delete_request(assessment.kind, assessment.resource_path, assessment.references.spec).target}"
+    if step is Step.ORPHAN:
+        return "Would release this object and keep the resource, as the policy of an owner says"
+    if step is Step.ADOPT and live is not None:
+        source = f"which {assessment.move.predecessor} has" if assessment.move.offered_id else "which has the same name"
+        return f"Would adopt {live.id}, {source}"
+    if step in (Step.RECORD_INTENT, Step.RETIRE):
+        return _describe_replacement(assessment)
+    if step is Step.DELETE_CHILDREN:
+        children = ", ".join(map(str, assessment.dependents.deletable_children()[:MAX_LISTED]))
+        return f"Would first delete {children or 'its children'}"
+    return "Would look for the result of an earlier create request"
+
+
+def _describe_replacement(assessment: Assessment) -> str:
+    if assessment.decided_step is Step.RETIRE:
+        return f"Would delete the replaced resource {assessment.pending_replaced[0].id}"
+    if assessment.diff.replaced:
+        return f"Would replace the resource to change {', '.join(f'spec.{name}' for name in assessment.diff.replaced)}"
+    return f"The resource {assessment.previous.resource_id} was deleted in the cloud: would create a new one"

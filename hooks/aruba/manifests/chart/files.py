@@ -1,0 +1,131 @@
+"""Generates the chart's files. Called by `hooks.aruba.manifests.files`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from hooks.aruba.manifests.admission import kinds_named_in_spec, warning_rules
+from hooks.aruba.manifests.chart.readme import README_HEAD, README_TAIL
+from hooks.aruba.manifests.chart.values import VALUES
+from hooks.aruba.manifests.crd import crd
+from hooks.aruba.manifests.secrets import secrets_policy, secrets_role
+from hooks.aruba.manifests.text import BANNER as KINDS_BANNER
+from hooks.aruba.manifests.text import manifest
+from hooks.aruba.model import naming
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION, Phase
+from hooks.aruba.names import operator_names
+from hooks.common.kube_types.objects import Raw
+from hooks.manifests import OperatorNames, composite_controllers, metacontroller_rbac, webhooks_rbac
+from hooks.manifests.chart_templates import SHARED_FOLDER, role_rules, shared_chart_files
+from hooks.manifests.chart_values_files import render_readme, render_schema, render_values
+from hooks.manifests.yaml_writer import banner
+
+CHART = "helm/aruba-cloud-operator"
+FOLDER = f"{CHART}/generated"
+"""Contains only generated files, which the templates read."""
+TEMPLATES = f"{CHART}/{SHARED_FOLDER}"
+BANNER = banner("hooks/aruba/manifests/chart")
+
+
+def chart_files(catalog: Catalog) -> dict[str, str]:
+    """Returns the text of each file by its path in the repository."""
+    always = catalog.only(())
+    names = operator_names(always)
+    return {
+        **shared_chart_files(KINDS_BANNER, CHART, "aruba", names, map(crd, catalog), _rbac_rules(names), VALUES),
+        f"{FOLDER}/kinds.yaml": manifest([_kinds_data(always)]),
+        f"{FOLDER}/kube-state-metrics.yaml": manifest([kube_state_metrics(always)]),
+        f"{FOLDER}/groups.yaml": manifest([_groups_data(catalog)]),
+        f"{CHART}/values.yaml": render_values(BANNER, VALUES),
+        f"{CHART}/values.schema.json": render_schema(BANNER, VALUES),
+        f"{CHART}/README.md": render_readme(BANNER, README_HEAD, VALUES, README_TAIL),
+    }
+
+
+def _rbac_rules(names: OperatorNames) -> Raw:
+    return role_rules(names, webhooks_rbac(names), metacontroller_rbac(names))
+
+
+def _groups_data(catalog: Catalog) -> Raw:
+    secrets = {"role": [secrets_role()], "policy": secrets_policy("request.userInfo.username == '@user@'")}
+    return {"groups": {group: _group_data(catalog, group) for group in catalog.groups}, "secrets": secrets}
+
+
+def _group_data(catalog: Catalog, group: str) -> Raw:
+    """Returns what a group adds to the lists of the other generated files: if it is enabled, or only its CRDs are left.
+
+    Commands list every kind that has a CRD, and Metacontroller goes on watching it. So the rights to read stay.
+    """
+    kinds = catalog.in_group(group)
+    names, common = operator_names(kinds, ""), _rbac_rules(operator_names(()))
+    rules = {
+        role: [rule for rule in all_rules if rule not in common[role]]
+        for role, all_rules in _rbac_rules(names).items()
+        if role in ("hooks", "metacontroller", "view", "edit")
+    }
+    return {
+        "apiVersion": API_VERSION,
+        "kinds": [str(kind) for kind in kinds],
+        "enabled": {
+            "rbac": rules,
+            "compositecontrollers": {"items": composite_controllers(names, resync_period=0)},
+            "kinds": {
+                "plurals": list(names.plurals),
+                "namedInSpec": kinds_named_in_spec(catalog),
+                "impossible": warning_rules(kinds),
+            },
+        },
+        "left": {"rbac": dict.fromkeys(rules, rules["view"])},
+        "metrics": kube_state_metrics(kinds)["spec"]["resources"],
+    }
+
+
+def _kinds_data(catalog: Catalog) -> Raw:
+    return {
+        "group": GROUP,
+        "plurals": [kind.names.plural for kind in catalog],
+        "namedInSpec": kinds_named_in_spec(catalog),
+        "name": {"pattern": naming.NAME_PATTERN.pattern, "rule": naming.NAME_RULE},
+        "tag": {"pattern": naming.TAG_PATTERN.pattern, "rule": naming.TAG_RULE},
+        "impossible": warning_rules(catalog),
+    }
+
+
+def kube_state_metrics(catalog: Iterable[Kind]) -> Raw:
+    """Returns the configuration of kube-state-metrics for `aruba_object_*`.
+
+    `phase` is 1 for the current phase of an object and 0 for the others, so its sum counts the objects in a phase.
+    """
+    return {
+        "kind": "CustomResourceStateMetrics",
+        "spec": {"resources": [_resource_metrics(kind.names.kind, kind.names.plural) for kind in catalog]},
+    }
+
+
+def _resource_metrics(kind: str, plural: str) -> Raw:
+    phases = {"labelName": "phase", "path": ["status", "phase"], "list": [phase.value for phase in Phase]}
+    return {
+        "groupVersionKind": {"group": GROUP, "version": VERSION, "kind": kind},
+        "resourcePlural": plural,
+        "metricNamePrefix": "aruba",
+        "labelsFromPath": {"namespace": ["metadata", "namespace"], "name": ["metadata", "name"]},
+        "metrics": [
+            {
+                "name": "object_phase",
+                "help": "Phase of the object",
+                "each": {"type": "StateSet", "stateSet": phases},
+            },
+            *map(_condition_metric, ("Ready", "Suspended")),
+        ],
+    }
+
+
+def _condition_metric(name: str) -> Raw:
+    gauge = {"path": ["status", "conditions", f"[type={name}]", "status"], "nilIsZero": True}
+    return {
+        "name": f"object_{name.lower()}",
+        "help": f"1 if the condition {name} is True",
+        "each": {"type": "Gauge", "gauge": gauge},
+    }

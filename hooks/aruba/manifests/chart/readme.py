@@ -1,0 +1,40 @@
+"""The handwritten text of the chart's README, before and after its table of values. Used by `files`."""
+
+from __future__ import annotations
+
+README_HEAD = """# Helm chart of the Aruba Cloud operator
+
+This chart installs the webhooks, the CRDs, the RBAC objects, and the CompositeControllers that make Metacontroller
+call the webhooks. Install it only once per cluster, because the names of the controllers are fixed: finalizers contain
+them. [Install in a cluster](../../docs/how-to/install.md) describes all steps.
+
+You need Kubernetes 1.30 or later, and
+[Metacontroller](https://metacontroller.github.io/metacontroller/) 4.17.2 or later. Two things have no default, so you
+must set them: the image, which you build with `make image`, and how the webhooks authenticate their callers.
+
+```sh
+helm install aruba ./helm/aruba-cloud-operator --namespace aruba-system --create-namespace \\
+  --set image.repository=registry.example/team/aruba-cloud-operator \\
+  --set config.existingSecret=aruba-operator-secret \\
+  --set hookAuth.token.existingSecret=aruba-hook-token
+```
+"""
+
+README_TAIL = """## Good to know
+
+- The chart generates no secrets. The same values always give the same manifests.
+- `helm uninstall` keeps the CRDs, the objects and the cloud resources. Changes to the objects have no effect until the
+  operator is installed again. To remove the operator for good, first delete the objects, or release them with
+  `aruba-hooks release`.
+- The running operator reads most settings again when they change. Only `rate-limit`, `body-limit`, `in-flight`,
+  `log-level`, the number of replicas and `hookAuth.mode` are environment variables of the Deployment, so a change
+  replaces the Pods.
+- The chart installs Metacontroller only with `metacontroller.enabled`. It never installs Vault.
+
+## Values of the Go operator's chart
+
+`crds`, `config`, `controller`, `kubernetesClusterDomain` and `serviceAccount` have the same names and the same meaning
+as in the Go operator's chart. The chart rejects values that would mean something else here, and the error says what to
+set instead: the Go operator's image and arguments, `metricsService.ports`, `config.auth.multi.setup: auto` and the
+bundled Vault. The identity provider has another default: `https://login.aruba.it/auth`.
+"""

@@ -1,0 +1,248 @@
+"""A copy of the cloud's resources in memory, to which writes are applied at once.
+
+It reads each collection or resource from the real cloud when the engine first needs it.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from copy import deepcopy
+from datetime import datetime
+from types import MappingProxyType
+from typing import Any, Protocol
+
+from hooks.aruba.model.asker import Requester
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.states import States
+from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+
+_CollectionKey = tuple[str, str]
+"""Tenant and path, because each account has its own list of projects."""
+PROJECTS = "/projects"
+_PLATFORM_VALUES: Mapping[str, Raw] = MappingProxyType(
+    {"subnets": {"network": {"address": "172.31.255.248/29"}}, "elasticIps": {"address": "192.0.2.1"}}
+)
+"""Stands for values that the platform chooses, so that a rule or route that needs one does not wait for ever."""
+
+
+class CloudReader(Protocol):
+    """Reads the real cloud."""
+
+    async def list_resources(self, path: str) -> Listing | Failure: ...
+
+    async def get_resource(self, path: str, resource_id: str) -> Reading | Failure: ...
+
+
+class TimeSource(Protocol):
+    def now(self) -> datetime: ...
+
+    def monotonic(self) -> float: ...
+
+
+class _IndexedRows(dict[str, Live]):
+    """The resources of a collection by ID in lower case. `put` also records the words that find one."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._index: dict[str, set[str]] = defaultdict(set)
+        self._positions: dict[str, int] = {}
+
+    def put(self, live: Live) -> Live:
+        self[key := live.id.lower()] = live
+        self._positions.setdefault(key, len(self._positions))
+        for term in live.identifiers:
+            self._index[term].add(key)
+        return live
+
+    def find(self, terms: set[str]) -> list[Live]:
+        keys = {key for term in terms for key in self._index.get(term, ()) if key in self}
+        return [self[key] for key in sorted(keys, key=self._positions.__getitem__)]
+
+
+class ShadowCloud:
+    """The `CloudPort` of the simulated engine; `reader` returns the reader of a tenant. `sent` collects the writes."""
+
+    def __init__(self, catalog: Catalog, reader: Callable[[str], CloudReader], clock: TimeSource) -> None:
+        self._kinds = {kind.collection.name: kind for kind in catalog}
+        self._catalog = catalog
+        self._deleted: set[str] = set()
+        self._reader = reader
+        self._clock = clock
+        self._rows: dict[_CollectionKey, _IndexedRows] = {}
+        self._listed_in: dict[str, list[_CollectionKey]] = defaultdict(list)
+        """The collections that list an ID."""
+        self._failed: dict[_CollectionKey, Failure] = {}
+        self._items: dict[tuple[str, str, str], Live | Failure | None] = {}
+        self._created_count = 0
+        self.sent: list[Call] = []
+        self.last_change: tuple[Live, Live] | None = None
+        """The resource before and after the last write, if that changed one."""
+
+    def read_failures(self) -> list[Failure]:
+        """Returns the failed reads that say nothing about an object, so that no plan is possible."""
+        causes = {*AFFECT_ALL_REQUESTS, Cause.TECHNICAL, Cause.TRANSIENT}
+        results = (*self._failed.values(), *self._items.values())
+        return [result for result in results if isinstance(result, Failure) and result.cause in causes]
+
+    def begin_pass(self, requester: Requester) -> None:
+        """Does nothing: passes do not compete here."""
+
+    async def admit_write(self, tenant: str, deadline: Deadline) -> Failure | None:
+        return None
+
+    async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
+        return None
+
+    async def account(self, tenant: str, deadline: Deadline) -> str | Failure:
+        return ""
+
+    async def list_resources(
+        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
+    ) -> Listing | Failure:
+        rows = await self._load_collection(tenant, path)
+        if isinstance(rows, Failure):
+            return rows
+        return Listing(tuple(rows.values()), True, self._clock.now(), finder=rows.find)
+
+    async def get_resource(
+        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
+    ) -> Reading | Failure:
+        rows = await self._load_collection(tenant, path)
+        if isinstance(rows, Failure):
+            return rows
+        live = rows.get(resource_id.lower())
+        if live is None and (kind := self._kinds.get(path.rpartition("/")[2])) and kind.collection.by_name:
+            named = (row for row in rows.find({resource_id}) if row.name == resource_id)
+            return Reading(next(named, None), self._clock.now())
+        if live is None and not _is_planned(path) and not _is_planned(resource_id):
+            found = await self._load_item(tenant, path, resource_id)
+            if isinstance(found, Failure):
+                return found
+            live = found
+        return Reading(live, self._clock.now())
+
+    async def project_visibility(
+        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
+    ) -> ProjectVisibility | Failure:
+        projects = await self._load_collection(tenant, PROJECTS)
+        if isinstance(projects, Failure):
+            return projects
+        project_id = path.split("/")[2].lower() if path.startswith(f"{PROJECTS}/") else ""
+        if project_id in projects:
+            return ProjectVisibility.PROJECT_ANSWERS
+        if all(project == resource_id.lower() for project in projects):
+            return ProjectVisibility.NOTHING_VISIBLE
+        return ProjectVisibility.PROJECT_GONE if project_id else ProjectVisibility.PROJECT_ANSWERS
+
+    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
+        self.sent.append(call)
+        self.last_change = None
+        if call.method == "POST" and call.path.rpartition("/")[2] in self._kinds:
+            return await self._create(tenant, call)
+        path, _, name = call.path.rpartition("/")
+        if call.method == "POST" or call.effect:
+            path, _, name = path.rpartition("/")
+        rows = await self._load_collection(tenant, path)
+        if isinstance(rows, Failure) or name.lower() not in rows:
+            return Failure(Cause.GONE, f"{call.path} does not exist", 404)
+        if call.method == "DELETE":
+            return await self._delete(tenant, self._kinds[path.rpartition("/")[2]], path, name.lower())
+        self.last_change = _apply_change(rows[name.lower()], call)
+        return rows.put(self.last_change[1])
+
+    async def _delete(self, tenant: str, kind: Kind, path: str, resource_id: str) -> Live | Failure:
+        """Refuses as the cloud does while the resource contains others."""
+        for name in (
+            [kind.inventory] if kind.inventory else [child.collection.name for child in self._catalog.children(kind)]
+        ):
+            contents = await self._load_collection(tenant, f"{path}/{self._rows[tenant, path][resource_id].id}/{name}")
+            rows = () if isinstance(contents, Failure) else contents.values()
+            if any(not row.unremovable and row.state.lower() not in ("deleting", "deleted") for row in rows):
+                self.sent.pop()
+                return Failure(Cause.SEMANTIC, "the cloud would refuse, because it is not empty", 400, sent=False)
+        self._items[tenant, path, resource_id] = None
+        gone = self._rows[tenant, path][resource_id]
+        for deleted_id in (resource_id, *kind.part_ids(gone)):
+            self._deleted.add(deleted_id)
+            for key in (*self._listed_in.pop(deleted_id, ()), (tenant, path)):  # an inventory has it too
+                self._rows[key].pop(deleted_id, None)
+        return gone
+
+    async def _create(self, tenant: str, call: Call) -> Live | Failure:
+        rows = await self._load_collection(tenant, call.path)
+        if isinstance(rows, Failure):
+            return rows
+        kind = self._kinds[call.path.rpartition("/")[2]]
+        if kind.collection.by_name:
+            live = kind.collection.by_name.live(call.path, call.body or {})
+            return rows.get(live.id.lower()) or rows.put(live)
+        self._created_count += 1
+        new = f"new-{kind.names.singular}-{self._created_count}"
+        if shape := kind.collection.tag_in_name:
+            return rows.put(shape.live(call.path, {**(call.body or {}), shape.id: new, "status": "Active"}))
+        metadata = {**(call.body or {}).get("metadata", {}), "id": new}
+        if call.path.startswith(f"{PROJECTS}/"):
+            metadata["project"] = {"id": call.path.split("/")[2]}
+        state = {} if kind.states is States.EXISTS else {"state": "Active"}
+        properties = {
+            **_PLATFORM_VALUES.get(kind.collection.name, {}),
+            **_to_response((call.body or {}).get("properties", {})),
+        }
+        return rows.put(Live({"metadata": metadata, "status": state, "properties": properties}))
+
+    async def _load_collection(self, tenant: str, path: str) -> _IndexedRows | Failure:
+        """Returns the resources of a collection. A collection inside a planned resource is empty at first."""
+        key = (tenant, path)
+        if key not in self._rows and key not in self._failed:
+            empty = Listing((), True, self._clock.now())
+            found = empty if _is_planned(path) else await self._reader(tenant).list_resources(path)
+            if isinstance(found, Failure):
+                self._failed[key] = found
+            else:
+                self._rows[key] = _IndexedRows()
+                for row in (row for row in found.rows if row.id.lower() not in self._deleted):
+                    self._rows[key].put(row)
+                    self._listed_in[row.id.lower()].append(key)
+        return self._failed.get(key) or self._rows[key]
+
+    async def _load_item(self, tenant: str, path: str, resource_id: str) -> Live | Failure | None:
+        key = (tenant, path, resource_id.lower())
+        if key not in self._items:
+            found = await self._reader(tenant).get_resource(path, resource_id)
+            self._items[key] = found if isinstance(found, Failure) else found.live
+        return self._items[key]
+
+
+def _is_planned(text: str) -> bool:
+    return "/new-" in f"/{text}"
+
+
+def _to_response(sent: Raw) -> Raw:
+    """Converts the properties of a request to those of a response, which has links (api §4.4, §8.9)."""
+    links = [
+        link for value in sent.values() for link in (value if isinstance(value, list) else [value]) if _has_uri(link)
+    ]
+    nics = [{"subnet": link["uri"]} for link in links if "/subnets/" in link["uri"].lower()]
+    more = {"networkInterfaces": nics} if nics else {}
+    return {**deepcopy(sent), "linkedResources": deepcopy(links), **more}
+
+
+def _has_uri(link: Any) -> bool:
+    return isinstance(link, dict) and isinstance(link.get("uri"), str)
+
+
+def _apply_change(live: Live, call: Call) -> tuple[Live, Live]:
+    """Returns the resource before and after a PUT or an action."""
+    if call.effect is not None:
+        name, old, new = call.effect
+        return live._replace(known={**live.known, name: old}), live._replace(known={**live.known, name: new})
+    body = call.body or {}
+    properties = {**(live.body.get("properties") or {}), **body.get("properties", {})}
+    metadata = {**(live.body.get("metadata") or {}), **body.get("metadata", {})}
+    return live, Live({**live.body, "metadata": metadata, "properties": properties})

@@ -1,0 +1,371 @@
+"""A copy of the cluster's objects in memory, which behaves like the Kubernetes API."""
+
+from __future__ import annotations
+
+import json
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from copy import deepcopy
+
+from hooks.aruba.engine.customize import related_rules
+from hooks.aruba.engine.decide.failures import WRITE_RULES
+from hooks.aruba.engine.read.fingerprint import Fingerprint
+from hooks.aruba.engine.read.secrets import rotated_key
+from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.long_form import named_references
+from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.published import repeats_refused_value
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.labels import selector_matches
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.secrets import SecretValue, secret_value_of
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.webhook_api.replies import RelatedRule
+from hooks.common.webhook_api.requests import Parent, Related
+
+ObjectKey = tuple[str, str, str]
+"""Plural, namespace, name."""
+SecretName = tuple[str, str]
+"""Namespace and name."""
+_IndexKey = tuple[str, ...]
+"""What a rule of `customize` selects by: plural, namespace and name; or plural and `label=value`."""
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+_REFUSAL_CAUSES = (Cause.SEMANTIC, Cause.NOT_READY, Cause.TRANSIENT, Cause.CONFLICT, Cause.ACCOUNT, Cause.FORBIDDEN)
+_REFUSAL_REASONS = frozenset(WRITE_RULES[cause].reason for cause in _REFUSAL_CAUSES)
+_IDENTITY_ANNOTATIONS = (RESOURCE_ID, RESOURCE_NAME, ADOPTION_POLICY)
+"""With another value in one of these annotations, the operator sends another request."""
+
+
+class ShadowObjects(KubePort):
+    """The `KubePort` of the simulated engine, with the tasks of Metacontroller. `events` collects the Events."""
+
+    def __init__(self, catalog: Catalog, found: Iterable[Raw], namespaces: Mapping[str, Raw]) -> None:
+        self._catalog = catalog
+        self._plurals = {kind.names.kind: kind.names.plural for kind in catalog}
+        self._items: dict[ObjectKey, Raw] = {}
+        self._index: dict[_IndexKey, dict[ObjectKey, None]] = defaultdict(dict)
+        self._watchers: dict[_IndexKey, dict[ObjectKey, None]] = defaultdict(dict)
+        self._changed: set[_IndexKey] = set()
+        self._unstamped: list[ObjectKey] = []
+        self.names: dict[str, str] = {}
+        """`namespace/name` by the ID of the resource."""
+        self._namespaces = dict(namespaces)
+        self._secrets: dict[SecretName, Raw] = {}
+        self._writes = 0
+        self.events: list[tuple[str, str]] = []
+        self.deleted: dict[ObjectKey, None] = {}
+        """The objects whose deletion this plan asks for, in that order."""
+        self.refused: dict[ObjectKey, int] = {}
+        """The generation that the cloud has refused."""
+        for item in found:
+            self._put(self.key(item), item)
+            status = item.get("status") or {}
+            ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+            if ready.get("reason") in _REFUSAL_REASONS and status.get("nextAttemptTime"):
+                self.refused[self.key(item)] = int(ready.get("observedGeneration") or 0)
+
+    def key(self, item: Raw) -> ObjectKey:
+        meta = item["metadata"]
+        return self._plurals[item["kind"]], str(meta.get("namespace") or "default"), str(meta["name"])
+
+    def get(self, key: ObjectKey) -> Raw | None:
+        return self._items.get(key)
+
+    def apply(self, manifest: Raw, now: str) -> ObjectKey:
+        """Creates or changes an object like `kubectl apply`; `now` is used as the creationTimestamp."""
+        key = self.key(manifest)
+        applied = deepcopy(manifest["metadata"])
+        old = self._items.get(key)
+        if old is None:
+            meta = applied | {"namespace": key[1], "uid": f"planned-{len(self._items)}", "generation": 1}
+            self._write(key, {**deepcopy(manifest), "status": None}, meta | {"creationTimestamp": now})
+        else:
+            meta, before = dict(old["metadata"]), last_applied(old)
+            for part in ("annotations", "labels"):
+                meta[part] = _merge(meta.get(part), applied.get(part), (before.get("metadata") or {}).get(part))
+            spec = _merge(old.get("spec"), deepcopy(manifest.get("spec")), before.get("spec"))
+            if self._is_same_spec(manifest["kind"], spec, old.get("spec")):
+                spec = old.get("spec") or {}
+            else:
+                meta["generation"] = int(meta.get("generation") or 1) + 1
+                if key in self.refused and repeats_refused_value(
+                    spec, old.get("spec") or {}, str(old["status"].get("message"))
+                ):
+                    self.refused[key] = meta["generation"]
+            if any(
+                meta["annotations"].get(name) != (old["metadata"].get("annotations") or {}).get(name)
+                for name in _IDENTITY_ANNOTATIONS
+            ):
+                self.refused.pop(key, None)
+            self._write(key, {**old, "spec": spec}, meta)
+        return key
+
+    def _is_same_spec(self, kind: str, spec: Raw, stored: Raw | None) -> bool:
+        """The API server fills in a default again that a manifest has dropped."""
+        model = self._catalog[kind].spec
+        try:
+            return spec == stored or model.model_validate(spec) == model.model_validate(stored)
+        except ValueError:
+            return False
+
+    def followed_secrets(self, keys: Iterable[ObjectKey] | None = None) -> dict[SecretName, dict[ObjectKey, str]]:
+        """Returns the Secrets that these objects follow, or all objects: each with its followers and their keys."""
+        found: dict[SecretName, dict[ObjectKey, str]] = defaultdict(dict)
+        for key in self._items if keys is None else keys:
+            item = self._items[key]
+            if named := rotated_key(self._catalog[item["kind"]], item.get("spec") or {}):
+                found[key[1], named[1].name][key] = named[1].key
+        return found
+
+    def can_compare(self, followers: Mapping[ObjectKey, str], manifest: Raw) -> bool:
+        """Whether a manifest alone tells what these objects send. A status of an earlier release lacks the digest."""
+        records = (Fingerprint.from_status(self._items[key].get("status") or {}) for key in followers)
+        comparable = all(record.digest or not record.version for record in records)
+        return comparable and set(followers.values()) <= set(manifest["data"])
+
+    def add_secret(self, name: SecretName, secret: Raw, followers: Mapping[ObjectKey, str]) -> None:
+        """Adds a Secret to the plan. The cloud may accept its value even if it has refused an earlier one."""
+        self._secrets[name] = secret
+        for key, member in followers.items():
+            found, status = (
+                secret_value_of(secret, member, secret.get("type", "")),
+                self._items[key].get("status") or {},
+            )
+            if found and status.get("seenSecret") != f"{found.version}/{member}":
+                self.refused.pop(key, None)
+
+    def stays_refused(self, key: ObjectKey) -> bool:
+        """Whether the object would repeat a request that the real cloud has refused. Its copy would accept it."""
+        meta = self._items[key]["metadata"]
+        return key in self.refused and key not in self.deleted and self.refused[key] == meta.get("generation")
+
+    def prune_candidates(self, manifests: Sequence[Raw], selector: str = "") -> list[Raw]:
+        """Returns the other objects in the Namespaces of these manifests, which a prune with this selector deletes."""
+        keys = set(map(self.key, manifests))
+        namespaces = {namespace for _, namespace, _ in keys}
+        others = (item for key, item in self._items.items() if key not in keys and key[1] in namespaces)
+        return [item for item in others if selector_matches(selector, item)]
+
+    def delete_all(self, manifests: Iterable[Raw], namespaces: Collection[str]) -> list[ObjectKey]:
+        """Asks for deletions like `kubectl delete`. Dependents that are being deleted already take part."""
+        keys = dict.fromkeys(key for key in map(self.key, manifests) if key in self._items)
+        keys |= dict.fromkeys(key for key in self._items if key[1] in namespaces)
+        for key in self.with_referrers(keys):
+            if key in keys or self._items[key]["metadata"].get("deletionTimestamp"):
+                self._request_deletion(key)
+        return list(self.deleted)
+
+    def _request_deletion(self, key: ObjectKey) -> None:
+        if key not in self.deleted:
+            self.deleted[key] = None
+            self._unstamped.append(key)
+
+    def stamp_deletions(self, now: str) -> list[ObjectKey]:
+        """Sets the deletionTimestamps that were asked for. Returns the objects that got one."""
+        requested, self._unstamped = self._unstamped, []
+        fresh = [
+            key for key in requested if key in self._items and "deletionTimestamp" not in self._items[key]["metadata"]
+        ]
+        for key in fresh:
+            self._write(key, self._items[key], {"deletionTimestamp": now})
+        return fresh
+
+    def remove(self, key: ObjectKey) -> None:
+        item = self._items.pop(key)
+        self.names.pop(_resource_id(item), None)
+        for entry in _index_keys(key, item):
+            del self._index[entry][key]
+            self._changed.add(entry)
+
+    def with_referrers(self, applied: Iterable[ObjectKey]) -> list[ObjectKey]:
+        """Returns the applied objects and all that refer to one of them, directly or indirectly."""
+        found = dict.fromkeys(applied)
+        waiting = {key: set(self._referenced_keys(key)) for key in self._items if key not in found}
+        while more := [
+            key for key, named in waiting.items() if key not in found and not found.keys().isdisjoint(named)
+        ]:
+            found.update(dict.fromkeys(more))
+        return list(found)
+
+    def _referenced_keys(self, key: ObjectKey) -> Iterator[ObjectKey]:
+        item = self._items[key]
+        kind = self._catalog[item["kind"]]
+        for field, ref in named_references(kind, item.get("spec") or {}, key[1], item.get("status")):
+            if field.to is not None:
+                yield self._plurals[field.to.kind], ref.namespace, ref.name
+
+    def watch_related(self, key: ObjectKey, parent: Parent) -> Related:
+        """Returns the related objects that Metacontroller would send with this one, and watches them for it."""
+        groups: Related = {}
+        for rule in related_rules(self._catalog[self._items[key]["kind"]], self._catalog, parent):
+            if rule.resource == "namespaces":
+                groups["Namespace.v1"] = {
+                    name: self._namespaces[name] for name in rule.names or () if name in self._namespaces
+                }
+                continue
+            for entry in _rule_index_keys(rule):
+                self._watchers[entry][key] = None
+                for other in self._index.get(entry, ()):
+                    item = self._items[other]
+                    groups.setdefault(f"{item['kind']}.{API_VERSION}", {})[f"{other[1]}/{other[2]}"] = item
+        return groups
+
+    def pop_triggered(self) -> set[ObjectKey]:
+        """Returns the objects with a related one that has changed since their last pass."""
+        changed, self._changed = self._changed, set()
+        return {key for entry in changed for key in self._watchers.pop(entry, ())}
+
+    def write_status(self, key: ObjectKey, status: Raw) -> bool:
+        """Writes the status. Returns whether it has changed."""
+        item = self._items[key]
+        if item.get("status") == status:
+            return False
+        self._write(key, {**item, "status": status}, {})
+        return True
+
+    def _write(self, key: ObjectKey, item: Raw, metadata: Raw) -> None:
+        self._writes += 1
+        version = {"resourceVersion": f"planned-{self._writes}"}
+        self._put(key, {**item, "metadata": item["metadata"] | metadata | version})
+
+    def _put(self, key: ObjectKey, item: Raw) -> None:
+        """Stores an object, which nobody may change afterwards."""
+        before, entries = self._items.get(key), _index_keys(key, item)
+        for entry in _index_keys(key, before) - entries if before else ():
+            del self._index[entry][key]
+            self._changed.add(entry)
+        for entry in entries:
+            self._index[entry][key] = None
+        self._changed |= entries
+        self._items[key] = item
+        self.names.pop(_resource_id(before or {}), None)
+        if resource_id := _resource_id(item):
+            self.names[resource_id] = f"{key[1]}/{key[2]}"
+
+    # The methods of `KubePort`
+
+    async def patch_metadata(
+        self,
+        plural: str,
+        namespace: str,
+        name: str,
+        *,
+        uid: str,
+        resource_version: str,
+        annotations: Mapping[str, str | None],
+        labels: Mapping[str, str | None],
+        deadline: Deadline,
+    ) -> Patched | Stale | KubeFailure:
+        item = self._items.get((plural, namespace, name))
+        if item is None or item["metadata"].get("resourceVersion") != resource_version:
+            return Stale("the object has changed since")
+        meta = dict(item["metadata"])
+        for part, changes in (("annotations", annotations), ("labels", labels)):
+            kept = {**(meta.get(part) or {}), **changes}
+            meta[part] = {key: value for key, value in kept.items() if value is not None}
+        self._write((plural, namespace, name), item, meta)
+        return Patched(self._items[plural, namespace, name])
+
+    async def set_finalizers(
+        self,
+        plural: str,
+        namespace: str,
+        name: str,
+        *,
+        uid: str,
+        resource_version: str,
+        finalizers: list[str],
+        deadline: Deadline,
+    ) -> Patched | Stale | KubeFailure:
+        return Patched(self._items[plural, namespace, name])
+
+    async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        return self._items.get((plural, namespace, name))
+
+    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Raw | KubeFailure | None:
+        return self._namespaces.get(name)
+
+    async def secret_value(
+        self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
+    ) -> SecretValue | KubeFailure | None:
+        secret = self._secrets.get((namespace, name))
+        return secret_value_of(secret, key, secret_type) if secret else SecretValue(b"unknown", "")
+
+    async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
+        return ""
+
+    async def is_crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
+        return False
+
+    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
+        label, is_set, values = selector.partition(" in (")
+        labels = [f"{label}={value}" for value in values.removesuffix(")").split(",")] if is_set else [selector]
+        return [self._items[key] for term in dict.fromkeys(labels) for key in self._index.get((plural, term), ())]
+
+    async def delete(
+        self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
+    ) -> Stale | KubeFailure | None:
+        self._request_deletion((plural, namespace, name))
+        return None
+
+    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
+        self.events.append((reason, message))
+
+
+def last_applied(item: Raw) -> Raw:
+    """Returns the manifest of the last `kubectl apply`, or an empty one if it is missing or invalid."""
+    try:
+        found = json.loads((item["metadata"].get("annotations") or {}).get(LAST_APPLIED, ""))
+    except ValueError:
+        return {}
+    return found if isinstance(found, dict) else {}
+
+
+def applied_secret(live: Raw | None, manifest: Raw) -> Raw:
+    """Returns a Secret after `kubectl apply`. It keeps its version unless its data or annotations change."""
+    old = live or {"metadata": {"uid": "planned"}}
+    data = _merge(old.get("data"), manifest["data"], last_applied(old).get("data"))
+    before = old["metadata"].get("annotations") or {}
+    annotations = {
+        **before,
+        **{name: str(text) for name, text in (manifest["metadata"].get("annotations") or {}).items()},
+    }
+    if live and (data, annotations) == (live.get("data"), before):
+        return live
+    metadata = {**old["metadata"], "annotations": annotations, "resourceVersion": "planned"}
+    return {"metadata": metadata, "type": old.get("type") or manifest.get("type"), "data": data}
+
+
+def _merge(old: Raw | None, new: Raw | None, before: Raw | None) -> Raw:
+    """Merges the new values into the old ones at all levels. Removes those that only the last manifest had."""
+    kept = {name: value for name, value in (old or {}).items() if name not in (before or {}) or name in (new or {})}
+    merged = {**kept, **(new or {})}
+    for name, value in (new or {}).items():
+        if value is None:
+            del merged[name]
+        elif isinstance(value, dict) and isinstance(kept.get(name), dict):
+            earlier = (before or {}).get(name)
+            merged[name] = _merge(kept[name], value, earlier if isinstance(earlier, dict) else None)
+    return merged
+
+
+def _resource_id(item: Raw) -> str:
+    return str((item.get("status") or {}).get("resourceID") or "").lower()
+
+
+def _index_keys(key: ObjectKey, item: Raw) -> set[_IndexKey]:
+    """Every object has the empty label, as the empty selector selects all."""
+    labels = item["metadata"].get("labels") or {}
+    return {key, (key[0], ""), *((key[0], f"{label}={value}") for label, value in labels.items())}
+
+
+def _rule_index_keys(rule: RelatedRule) -> list[_IndexKey]:
+    """A rule of the engine has names or one label."""
+    if rule.names is not None:
+        return [(rule.resource, rule.namespace or "", name) for name in rule.names]
+    ((label, value),) = (rule.labelSelector or {})["matchLabels"].items()
+    return [(rule.resource, f"{label}={value}")]

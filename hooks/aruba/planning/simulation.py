@@ -1,0 +1,248 @@
+"""Runs passes on the copied objects in simulated time, like Metacontroller, until nothing changes any more."""
+
+from __future__ import annotations
+
+import heapq
+from collections.abc import Callable, Iterable
+from datetime import datetime, timedelta
+from enum import StrEnum
+from functools import partial
+from math import ceil
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.reconcile import reconcile
+from hooks.aruba.engine.report.messages import SETS_SECRET
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import named_references
+from hooks.aruba.model.moves import MOVED
+from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.wire import Call
+from hooks.aruba.planning.shadow_cloud import ShadowCloud
+from hooks.aruba.planning.shadow_cluster import ObjectKey, ShadowObjects
+from hooks.aruba.planning.values import FieldChange, changed_values, created_values
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import format_time
+from hooks.common.webhook_api.replies import FinalizeReply, RetryLater
+from hooks.common.webhook_api.requests import Parent, SyncCall
+
+QUIET_PERIOD = 300
+"""The simulation ends after these seconds without a change."""
+MAX_DURATION = 7200
+RESYNC_PERIOD = QUIET_PERIOD - 60
+TICK = 0.01
+PASS_TIMEOUT = 22.0
+
+
+class ShadowClock:
+    """A clock with simulated time."""
+
+    def __init__(self, start: datetime) -> None:
+        self._start = start
+        self.at = start
+
+    def now(self) -> datetime:
+        return self.at
+
+    def monotonic(self) -> float:
+        return (self.at - self._start).total_seconds()
+
+
+class PlanVerb(StrEnum):
+    ADD = "add"
+    CHANGE = "change"
+    DESTROY = "destroy"
+    ADOPT = "adopt"
+    RELEASE = "release"
+    MOVE = "move"
+
+
+class PlannedAction(NamedTuple):
+    """One action for an object; `call` is None if it needs no request, as for an adoption."""
+
+    kind: str
+    path: str
+    call: Call | None
+    verb: PlanVerb
+    fields: tuple[FieldChange, ...] = ()
+    remark: str = ""
+    irreversible: bool = False
+    """It destroys what no manifest brings back: data, a key or an address."""
+
+
+class FinalStatus(NamedTuple):
+    """The final status of an object. `done`: it has reached its `goal`."""
+
+    kind: str
+    path: str
+    phase: str
+    done: bool
+    message: str
+    goal: str = "Ready"
+
+
+class _WorkQueue:
+    """The next pass of each object. Those that are due at the same time run in the order of their arrival."""
+
+    def __init__(self) -> None:
+        self.positions: dict[ObjectKey, int] = {}
+        self._due: dict[ObjectKey, float] = {}
+        self._heap: list[tuple[float, int, ObjectKey]] = []
+        self._last = 0.0, -1
+
+    def add(self, key: ObjectKey, due: float) -> None:
+        if key not in self._due or due < self._due[key]:
+            self._due[key] = due
+            heapq.heappush(self._heap, (due, self.positions.setdefault(key, len(self.positions)), key))
+
+    def wake(self, key: ObjectKey) -> None:
+        """Gives an object a pass in this round or, if its turn is over, in the next one."""
+        now, position = self._last
+        self.add(key, now if self.positions.get(key, position + 1) > position else now + TICK)
+
+    def pop(self, before: float) -> tuple[float, ObjectKey] | None:
+        while self._heap and self._heap[0][0] < before:
+            due, position, key = heapq.heappop(self._heap)
+            if self._due.get(key) == due:
+                del self._due[key]
+                self._last = due, position
+                return due, key
+        return None
+
+
+class PlanSimulation:
+    """One simulation."""
+
+    def __init__(
+        self,
+        catalog: Catalog,
+        objects: ShadowObjects,
+        resources: ShadowCloud,
+        clock: ShadowClock,
+        settings: EngineSettings,
+    ) -> None:
+        self._catalog = catalog
+        self._kinds = {kind.names.plural: kind for kind in catalog}
+        self._objects = objects
+        self._resources = resources
+        self._clock = clock
+        self._settings = settings
+        self._ports = Ports(resources, objects, clock)
+        self.planned: list[PlannedAction] = []
+
+    async def run(self, keys: list[ObjectKey], on_pass: Callable[[], None]) -> None:
+        """Runs the passes when they are due. A change wakes its object and those that have it as a related one."""
+        queue, start, last = _WorkQueue(), self._clock.at, 0.0
+        for key in (*keys, *self._objects.stamp_deletions(format_time(start))):
+            queue.add(key, 0.0)
+        while found := queue.pop(min(last + QUIET_PERIOD, MAX_DURATION)):
+            now, key = found
+            self._clock.at = start + timedelta(seconds=now)
+            changed, after = await self._run_pass(key)
+            on_pass()
+            # Whole seconds let the timers of many objects end together, so that their owner has one pass for all.
+            queue.add(key, ceil(now + max(after, TICK)))
+            deleted = self._objects.stamp_deletions(format_time(self._clock.at))
+            for other in (*deleted, *self._objects.pop_triggered(), *([key] if changed else ())):
+                queue.wake(other)
+            last = now if changed else last
+
+    async def _run_pass(self, key: ObjectKey) -> tuple[bool, float]:
+        """Runs one pass. Returns whether it changed anything, and the seconds until the next one."""
+        kind, item = self._kinds[key[0]], self._objects.get(key)
+        finalizing = key in self._objects.deleted
+        if (
+            item is None
+            or (item["metadata"].get("deletionTimestamp") and not finalizing)
+            or self._objects.stays_refused(key)
+        ):
+            return False, MAX_DURATION
+        parent = Parent.model_validate(item)
+        call = SyncCall(parent=parent, related=self._objects.watch_related(key, parent), finalizing=finalizing)
+        calls, events = len(self._resources.sent), len(self._objects.events)
+        deadline = Deadline(self._clock.monotonic() + PASS_TIMEOUT)
+        reply = await reconcile(kind, self._catalog, call, self._ports, self._settings, deadline)
+        self._record_actions(key, self._resources.sent[calls:], self._objects.events[events:])
+        if isinstance(reply, RetryLater):
+            return self._objects.get(key) != item, float(reply.retry_after)
+        if isinstance(reply, FinalizeReply) and reply.finalized:
+            self._objects.remove(key)
+            return True, MAX_DURATION
+        changed = self._objects.write_status(key, {**reply.status, "observedGeneration": parent.metadata.generation})
+        # Metacontroller's resync shows a waiting object what has changed elsewhere, such as a name that became free.
+        after = reply.resyncAfterSeconds or MAX_DURATION
+        return changed or self._objects.get(key) != item, after if _is_ready(reply.status) else min(
+            after, RESYNC_PERIOD
+        )
+
+    def _record_actions(self, key: ObjectKey, calls: list[Call], events: list[tuple[str, str]]) -> None:
+        kind, item, messages = self._kinds[key[0]], self._objects.get(key) or {}, dict(events)
+        action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
+        for call in calls:
+            if call.method == "DELETE":
+                # The cloud deletes only an empty project, and only the record of a restore.
+                lost = not (kind.recreate or kind.inventory or kind.overwrites)
+                self.planned.append(
+                    action(call, PlanVerb.DESTROY, remark=call.path.rpartition("/")[2], irreversible=lost)
+                )
+            elif self._resources.last_change is not None:
+                fields = tuple(changed_values(kind, *self._resources.last_change, self._objects.names))
+                if kind.rotation and any(SETS_SECRET in message for message in messages.values()):
+                    fields += (FieldChange(kind.rotation.field, "(hidden)", "(the value of the Secret)"),)
+                remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""
+                self.planned.append(action(call, PlanVerb.CHANGE, fields, remark))
+            else:
+                values, remark = tuple(created_values(item.get("spec") or {})), _describe_overwrite(kind, item)
+                self.planned.append(action(call, PlanVerb.ADD, values, remark, irreversible=bool(remark)))
+        if "Adopted" in messages:
+            remark = messages["Adopted"].partition(";")[0].replace("Adopted", "adopts")
+            self.planned.append(action(None, PlanVerb.ADOPT, remark=remark))
+        if MOVED in messages:
+            remark = messages[MOVED].partition(";")[0].replace("Took", "takes")
+            self.planned.append(action(None, PlanVerb.MOVE, remark=remark))
+        if "Released" in messages:
+            self.planned.append(action(None, PlanVerb.RELEASE, remark=messages["Released"].partition("; ")[2]))
+
+
+async def simulate(
+    catalog: Catalog,
+    objects: ShadowObjects,
+    resources: ShadowCloud,
+    clock: ShadowClock,
+    settings: EngineSettings,
+    keys: Iterable[ObjectKey],
+    on_pass: Callable[[], None] = lambda: None,
+) -> tuple[list[PlannedAction], list[FinalStatus]]:
+    """Returns the actions for these objects in order, and the final status of each. Calls `on_pass` after each pass."""
+    applied = list(keys)
+    simulation = PlanSimulation(catalog, objects, resources, clock, settings)
+    await simulation.run(applied, on_pass)
+    kinds = {kind.names.plural: kind.names.kind for kind in catalog}
+    reported = dict.fromkeys((*(key for key in applied if not _has_moved(objects.get(key))), *objects.deleted))
+    return simulation.planned, [_final_status(kinds[key[0]], key, objects) for key in reported]
+
+
+def _has_moved(item: Raw | None) -> bool:
+    """Whether this is the old object of a rename, which has no goal but to be pruned."""
+    return bool(condition_of((item or {}).get("status"), "Ready").get("reason") == MOVED)
+
+
+def _describe_overwrite(kind: Kind, item: Raw) -> str:
+    named = named_references(kind, item.get("spec") or {}, item["metadata"].get("namespace"))
+    targets = (f"{field.to.kind} {ref.namespace}/{ref.name}" for field, ref in named if field.overwrites and field.to)
+    return next((f"overwrites all data of {target}" for target in targets), "")
+
+
+def _is_ready(status: Raw) -> bool:
+    return any(c["type"] == "Ready" and c["status"] == "True" for c in status.get("conditions") or ())
+
+
+def _final_status(kind: str, key: ObjectKey, objects: ShadowObjects) -> FinalStatus:
+    item = objects.get(key) or {}
+    status = item.get("status") or {}
+    message = str(status.get("message") or "")
+    done, goal = (not item, "gone") if key in objects.deleted else (_is_ready(status), "Ready")
+    return FinalStatus(kind, f"{key[1]}/{key[2]}", str(status.get("phase") or ""), done, message, goal)

@@ -1,0 +1,86 @@
+"""The files of a folder on this machine."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+from hooks.cli.deploy.bundle import too_large_message
+from hooks.common.parsing.text import find_bad_encoding
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import as_bytes, as_text
+
+MAX_READ_BYTES = 64 << 20
+"""More is not even read."""
+
+
+class FolderReader:
+    """Names files by their path below `root`. Follows links, as Helm and kubectl do, but never into `.git`."""
+
+    def __init__(self, root: Path) -> None:
+        self.root = root
+        self._bytes_left = MAX_READ_BYTES
+
+    def walk(self, folder: str = "", parents: tuple[str, ...] = ()) -> Iterator[str]:
+        """Yields a folder that cannot be listed with a slash at its end. That is a fault only if it is needed."""
+        real = os.path.realpath(self.path(folder))
+        try:
+            entries = None if real in parents else sorted(self.path(folder).iterdir())
+        except OSError:
+            entries = None
+        if entries is None:
+            yield f"{folder}/"
+        for entry in entries or ():
+            name = f"{folder}/{as_text(os.fsencode(entry.name))}".removeprefix("/")
+            if self.is_in_git(name):
+                continue
+            if os.path.isdir(entry):  # noqa: PTH112 - Path.is_dir raises without the right to look
+                yield from self.walk(name, (*parents, real))
+            else:
+                yield name
+
+    def path(self, name: str) -> Path:
+        """Names are UTF-8, whatever the locale is."""
+        return self.root / os.fsdecode(as_bytes(name))
+
+    def display_path(self, name: str) -> str:
+        return os.path.relpath(self.path(name))
+
+    def is_in_git(self, name: str) -> bool:
+        real = Path(os.path.relpath(os.path.realpath(self.path(name)), self.root))
+        return ".git" in (*real.parts, *name.split("/"))
+
+    def has_file(self, name: str) -> bool:
+        """A broken link counts, so that it is reported and not taken for a file that was removed."""
+        path = self.path(name)
+        return os.path.lexists(path) and not os.path.isdir(path) and not self.is_in_git(name)  # noqa: PTH112 - as above
+
+    def read(self, names: Iterable[str]) -> dict[str, bytes]:
+        """Raises BadInput with all files that cannot be read. Without them, the operator would delete their objects."""
+        files, problems = {}, []
+        for name in names:
+            try:
+                files[name] = self._read_file(name)
+            except OSError as error:
+                problems.append(
+                    f"cannot read {self.display_path(name)}: {error.strerror}. Mend that, or put it in an ignore file"
+                )
+        if problems:
+            raise BadInput(*problems)
+        return files
+
+    def _read_file(self, name: str) -> bytes:
+        path = self.path(name)
+        size = path.stat().st_size
+        if name.endswith("/"):
+            next(path.iterdir(), None)
+            raise OSError(0, "it is a link to a folder that contains it")
+        if not path.is_file():
+            raise OSError(0, "it is a pipe, a socket or a device")
+        if find_bad_encoding(name):
+            raise OSError(0, "its name is not UTF-8")
+        self._bytes_left -= size
+        if self._bytes_left < 0:
+            raise BadInput(too_large_message(f"more than {MAX_READ_BYTES >> 20} MiB", self.display_path(name)))
+        return path.read_bytes()

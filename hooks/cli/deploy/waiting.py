@@ -1,0 +1,135 @@
+"""Prints the objects of a Component as they change, until it is Ready or has failed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import timedelta
+
+from hooks.cli.deploy.apply import API_PATH
+from hooks.cli.deploy.verdict import has_failed, ready_condition
+from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import one_line
+from hooks.common.times import format_duration
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key, OperationStage, Phase, Reason, State
+from hooks.kube.transport import path_of
+
+POLL_INTERVAL = 0.5
+"""Seconds between two reads."""
+SILENCE_LIMIT = 10.0
+"""Seconds without news after which the reason for the wait is printed."""
+EXIT_FAILED, EXIT_TIMED_OUT = 1, 3
+_PENDING_PHASES = (None, Phase.SCHEDULED_FOR_APPLICATION, Phase.SCHEDULED_FOR_COMPLETION, Phase.SCHEDULED_FOR_DELETION)
+
+InventoryRows = dict[Key, tuple[str, str, str]]
+"""The wave, the phase and the version of each object."""
+
+
+class _ProgressPrinter:
+    """Prints what is new. Times are those of the monotonic clock."""
+
+    def __init__(self, applied: Raw, now: float) -> None:
+        self._rows, self._remediation, self._in_error, self._last_message = (
+            _inventory_rows(applied),
+            _describe_remediation(applied),
+            False,
+            "",
+        )
+        self._printed_at = self.changed_at = now
+
+    def print_changes(self, live: Raw, now: float) -> None:
+        rows, remediation = _inventory_rows(live), _describe_remediation(live)
+        error = (
+            dig(live, "status", "state") == State.ERROR and ready_condition(live).get("reason") != Reason.ROLLED_BACK
+        )
+        if (rows, remediation, error) != (self._rows, self._remediation, self._in_error):
+            self.changed_at = now
+        if remediation and remediation != self._remediation:
+            self._print(remediation, now)
+        for line in _describe_changes(self._rows, rows):
+            self._print(line, now)
+        if error and not self._in_error and not has_failed(live, timedelta(0)):
+            self._last_message = ready_condition(live).get("message", "")
+            self._print(f"error, but the operator goes on: {one_line(self._last_message, 4096)}", now)
+        self._rows, self._remediation, self._in_error = rows, remediation, error
+
+    def print_waiting(self, reason: str, now: float) -> None:
+        if reason != self._last_message and now >= self._printed_at + SILENCE_LIMIT:
+            self._last_message = reason
+            self._print(f"waiting: {one_line(reason, 4096)}", now)
+
+    def _print(self, line: str, now: float) -> None:
+        self._printed_at = now
+        print(f"  {line}", flush=True)
+
+
+async def wait_for_component(applied: Raw, cluster: ApiClient, timeout: timedelta) -> tuple[int, str]:
+    """Returns the exit code and a last sentence. `applied` is the Component as it was written."""
+    meta, clock = applied["metadata"], cluster.clock
+    path = path_of(API_PATH, COMPONENT.plural, meta["namespace"], meta["name"])
+    deadline, progress = clock.monotonic() + timeout.total_seconds(), _ProgressPrinter(applied, clock.monotonic())
+    while True:
+        live, state = await cluster.get(path), None
+        now = clock.monotonic()
+        if isinstance(live, KubeFailure):
+            message = live.text
+        elif live is None or dig(live, "metadata", "deletionTimestamp") or live["metadata"]["uid"] != meta["uid"]:
+            return EXIT_FAILED, "somebody has deleted the Component"
+        elif any(dig(live, "spec", field) != dig(applied, "spec", field) for field in ("digest", "values")):
+            return EXIT_FAILED, "somebody else has changed the files or values of the Component"
+        elif not _is_current(live):
+            message = "the operator has not reported on this version. To check it, run: aruba-hooks doctor"
+        else:
+            state, message = dig(live, "status", "state"), ready_condition(live).get("message", "")
+            progress.print_changes(live, now)
+            if state == State.READY or has_failed(live, timedelta(seconds=now - progress.changed_at)):
+                return 0 if state == State.READY else EXIT_FAILED, f"{state}: {message}"
+        if now >= deadline:
+            text = f"not Ready within {format_duration(timeout)}, but the operator goes on: {message}"
+            return EXIT_FAILED if state == State.ERROR else EXIT_TIMED_OUT, text
+        progress.print_waiting(message, now)
+        await clock.sleep(POLL_INTERVAL)
+
+
+def _is_current(live: Raw) -> bool:
+    """An earlier Ready or Error says nothing about this version."""
+    return bool(dig(live, "status", "observedGeneration") == live["metadata"]["generation"])
+
+
+def _describe_remediation(live: Raw) -> str:
+    """Reads the operation, because the messages about a retry and a rollback may last only for a moment."""
+    operation = dig(live, "status", "operation") or {}
+    if revision := dig(operation, "rollback", "to"):
+        return f"rolling back to revision {revision}"
+    retries = operation.get("retries") if operation.get("stage") != OperationStage.DONE else 0
+    return f"trying again ({retries} of {dig(live, 'spec', 'rollback', 'retries')})" if retries else ""
+
+
+def _inventory_rows(live: Raw) -> InventoryRows:
+    """In the order in which the operator works: hooks before and after the waves, and deletions last."""
+    rows = []
+    for item in dig(live, "status", "inventory") or ():
+        key, hook = Key(*(item.get(part, "") for part in Key._fields)), item.get("hook")
+        wave, phase = f"wave {item.get('applyOrder', 0)}", item.get("phase")
+        rank = (2 if phase == Phase.DELETING else 1, item.get("applyOrder", 0))
+        if hook:
+            wave, phase = (
+                hook.get("event") or "hook",
+                hook.get("result") or ("" if phase in _PENDING_PHASES else "Running"),
+            )
+            rank = (0 if wave.startswith("pre-") else 3, rank[1])
+        rows.append(
+            (rank, key, (wave, "" if phase in _PENDING_PHASES else phase, dig(hook, "id") or item.get("digest", "")))
+        )
+    return {key: row for _, key, row in sorted(rows)}
+
+
+def _describe_changes(previous: InventoryRows, current: InventoryRows) -> Iterator[str]:
+    changed = [(*row[:2], key) for key, row in current.items() if row[1] and row != previous.get(key)]
+    removed = [
+        (row[0], "Removed", key) for key, row in previous.items() if key not in current and row[0].startswith("wave")
+    ]
+    for wave, phase, key in (*changed, *removed):
+        yield f"{one_line(wave):<13} {one_line(phase):<10} {one_line(str(key))}"

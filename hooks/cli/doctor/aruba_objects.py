@@ -1,0 +1,89 @@
+"""Checks for objects that are stalled, lack credentials, or still carry the Go operator's finalizer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.workloads import Workload, find_go_operators
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.results import KubeFailure
+
+MAX_NAMED = 3
+
+
+class ObjectReport(NamedTuple):
+    """Findings, objects with the Go operator's finalizer (`with_go_finalizer`), and the number of objects of each readable kind."""
+
+    findings: list[Finding]
+    with_go_finalizer: list[str]
+    counts: Mapping[str, int]
+
+
+async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
+    """Lists all objects and reports those that need attention."""
+    findings: list[Finding] = []
+    with_go_finalizer, stalled, refused, counts = [], [], [], {}
+    with cluster.progress.display():
+        listed = await cluster.list_kinds(catalog, slim=True)
+    for kind, items in listed.items():
+        if isinstance(items, KubeFailure):
+            findings.append(not_checked(f"{kind} objects", items))
+        else:
+            counts[kind] = len(items or ())
+        finalizer = f"{catalog[kind].names.singular}.{GROUP}/finalizer"
+        for item in items if isinstance(items, list) else ():
+            name = f"{kind} {path_name(item)}"
+            conditions = conditions_by_type(dig(item, "status", "conditions"))
+            with_go_finalizer += [name] if finalizer in (meta(item).get("finalizers") or ()) else []
+            stalled += [name] if dig(conditions, "Stalled", "status") == "True" else []
+            refused += [name] if dig(conditions, "Ready", "reason") == "CredentialsUnavailable" else []
+    findings += _summarize(sum(counts.values()), stalled, refused)
+    return ObjectReport(findings, with_go_finalizer, counts)
+
+
+def _summarize(count: int, stalled: list[str], refused: list[str]) -> list[Finding]:
+    findings = []
+    if refused:
+        fix = "check client-id, client-secret and realm-api; the objects' status.message quotes the response"
+        findings.append(fail(f"credentials are refused or missing for {_format_names(refused)}", fix))
+    if stalled:
+        findings.append(
+            warn(f"stalled: {_format_names(stalled)}", "kubectl aruba why NAME shows what each object needs")
+        )
+    return findings or [ok(f"objects: {count}, none stalled")]
+
+
+def check_go_operator(
+    workloads: list[Workload] | KubeFailure | None, with_go_finalizer: list[str], base_urls: Iterable[str]
+) -> list[Finding]:
+    """Reports a running Go operator. With two active operators, both create and delete resources."""
+    findings = []
+    running = (
+        [candidate for candidate in find_go_operators(workloads) if candidate.replicas]
+        if isinstance(workloads, list)
+        else []
+    )
+    for workload in running:
+        message = f"the Go operator runs ({workload})"
+        if any(base_urls):
+            message = f"{message}, and this operator is active too: both act on every object"
+            findings.append(fail(message, workload.stop_command))
+        else:
+            findings.append(warn(message, f"before you activate this operator: {workload.stop_command}"))
+    if with_go_finalizer and not running:
+        message = f"the Go operator's finalizer is on {_format_names(with_go_finalizer)}"
+        fix = "make sure that the Go operator is scaled to 0, also outside this cluster, before you activate this one"
+        findings.append(warn(message, fix))
+    if not findings and isinstance(workloads, list):
+        return [ok("no Go operator runs")]
+    return findings or [not_checked("Go operator", workloads if isinstance(workloads, KubeFailure) else None)]
+
+
+def _format_names(names: list[str]) -> str:
+    more = f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else ""
+    return ", ".join(names[:MAX_NAMED]) + more

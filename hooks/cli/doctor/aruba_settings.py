@@ -1,0 +1,84 @@
+"""Checks that the settings are complete and that the addresses in them answer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from hooks.aruba.settings import Settings
+from hooks.cli.doctor.finding import Finding, fail, ok, warn
+from hooks.cli.doctor.readiness import fetch_url
+from hooks.cli.doctor.settings_sources import SettingsSources, read_sources
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.workloads import Workload
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.results import KubeFailure
+
+REQUIRED_KEYS = ("api-gateway", "keycloak-url", "realm-api")
+"""Keys that the Go operator requires. This operator has defaults for them."""
+_DEFAULTS = Settings()
+
+
+async def check_aruba_settings(
+    cluster: ApiClient, direct: AsyncClient, namespace: str, workload: Workload | None, peers: Mapping[str, str]
+) -> list[Finding]:
+    """Reports missing and invalid keys, and addresses that do not answer. `peers` are the hooks' connection states."""
+    sources, findings = await read_sources(cluster, namespace, workload)
+    if sources is None:
+        return findings
+    return [*findings, *_check_keys(sources), *await _check_addresses(direct, sources, peers)]
+
+
+def _check_keys(sources: SettingsSources) -> Iterator[Finding]:
+    loaded = Settings.load(sources.config, sources.secret, sources.environ)
+    errors = [error for error in loaded.faults if error.partition(":")[0] not in sources.unreadable]
+    yield from (
+        fail(f"settings of {sources.origin}: {error}", "correct it, then restart the hooks") for error in errors
+    )
+    yield from (
+        warn(f"settings of {sources.origin}: {text}", "remove it or correct its name") for text in loaded.warnings
+    )
+    for key in REQUIRED_KEYS:
+        if not sources.value(key) and key not in sources.unreadable:
+            message = f"settings of {sources.origin}: {key} is not set, the default {_default_value(key)} applies"
+            yield warn(message, "set it if the default is wrong; the Go operator does not start without it")
+    if not sources.value("cluster-name") and "cluster-name" not in sources.unreadable:
+        yield ok(
+            "cluster-name is not set, so a complete copy of this cluster (a restored etcd snapshot) looks like this "
+            "installation: give the operator there a cluster-name before it starts"
+        )
+    if sources.value("reference-policy") in ("", "any") and "reference-policy" not in sources.unreadable:
+        yield ok(
+            "reference-policy is any, so anyone with permission to create objects in one Namespace can use the objects "
+            "of all others without consent: tunnel into their subnets, peer with their VPCs, open ports in their "
+            "SecurityGroups, and read their Snapshots and Backups through new volumes. For several teams, set "
+            "reference-policy: granted (docs/how-to/lock-down-tenants.md)"
+        )
+    if not errors:
+        yield ok(f"settings: {sources.origin} are complete")
+
+
+async def _check_addresses(direct: AsyncClient, sources: SettingsSources, peers: Mapping[str, str]) -> list[Finding]:
+    gateway, keycloak, realm = (sources.value(key) or _default_value(key) for key in REQUIRED_KEYS)
+    issuer = f"{keycloak.rstrip('/')}/realms/{realm}/.well-known/openid-configuration"
+    addresses = [("keycloak-url", issuer, "token endpoint"), ("api-gateway", gateway, "cloud")]
+    if sources.value("vault-enabled") == "true" and sources.value("vault-address"):
+        addresses.append(("vault-address", f"{sources.value('vault-address').rstrip('/')}/v1/sys/health", "vault"))
+    return [
+        await _check_address(direct, key, url, peers.get(peer, ""))
+        for key, url, peer in addresses
+        if key not in sources.unreadable
+    ]
+
+
+async def _check_address(direct: AsyncClient, key: str, url: str, peer_state: str) -> Finding:
+    """Accepts a response with any status. An address may be open to the hooks and closed to this machine."""
+    response = await fetch_url(direct, url)
+    if not isinstance(response, KubeFailure):
+        return ok(f"{key} is reachable: {url} answered {response.status_code}")
+    if peer_state == "ok":
+        return warn(f"{key} is not reachable from this machine: {response.text}", "nothing to do: the hooks reach it")
+    return fail(f"{key} is not reachable: {response.text}", f"correct {key}, or allow connections to it")
+
+
+def _default_value(key: str) -> str:
+    return str(getattr(_DEFAULTS, key.replace("-", "_")))

@@ -1,0 +1,84 @@
+"""Checks whether an older version could read the objects, by the schemas of its CRDs."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Iterator, Sequence
+from typing import Any
+
+from hooks.cli.doctor.downgrade_hooks import check_repeated_hooks, runs_hooks_as_waves
+from hooks.cli.doctor.finding import Finding, fail, not_checked, ok
+from hooks.cli.shared.cluster import ApiClient, dig, path_name
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+
+
+def has_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
+    """Says whether the older files have any CRD of this operator."""
+    return any(crd["metadata"]["name"] in _crds_by_name(older) for crd in crds)
+
+
+async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequence[Raw]) -> AsyncIterator[Finding]:
+    """Yields a failure for each object that the older version does not know or would misread."""
+    older_by_name = _crds_by_name(older)
+    if not has_crd(crds, older):
+        yield fail("--back-to has no CRD of this operator", "name the checkout of the older version")
+        return
+    findings = []
+    for crd in crds:
+        spec, old = crd["spec"], older_by_name.get(crd["metadata"]["name"])
+        kind = spec["names"]["kind"]
+        path = f"/apis/{spec['group']}/{spec['versions'][0]['name']}/{spec['names']['plural']}"
+        with cluster.progress.display():
+            items = await cluster.list_items(path)
+        if isinstance(items, KubeFailure):
+            findings.append(not_checked(f"{kind} objects", items))
+            continue
+        for item in items or ():
+            name = f"{kind} {path_name(item)}"
+            if old is None:
+                fix = "release or delete it first: the older version neither manages nor protects it"
+                findings.append(fail(f"the older version does not know {name}", fix))
+            elif problems := list(
+                _find_incompatibilities(item.get("spec"), _spec_schema(crd), _spec_schema(old), "spec")
+            ):
+                findings.append(
+                    fail(f"{name}: in the older version, {'; '.join(problems)}", "rewrite the object first")
+                )
+        if old and runs_hooks_as_waves(old):
+            findings += [finding async for finding in check_repeated_hooks(cluster, items or ())]
+    for finding in findings or [ok("the older version can read all objects")]:
+        yield finding
+
+
+def _crds_by_name(files: Sequence[Raw]) -> dict[str, Raw]:
+    return {dig(crd, "metadata", "name"): crd for crd in files if crd.get("kind") == "CustomResourceDefinition"}
+
+
+def _spec_schema(crd: Raw) -> Any:
+    return dig(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", "spec")
+
+
+def _find_incompatibilities(value: Any, schema: Any, old: Any, path: str) -> Iterator[str]:
+    """A new field with its default value is no fault, because nobody has asked for it."""
+    if isinstance(value, list):
+        for index, child in enumerate(value):
+            yield from _find_incompatibilities(child, dig(schema, "items"), dig(old, "items"), f"{path}[{index}]")
+    elif isinstance(value, dict):
+        old_fields = dig(old, "properties") or {}
+        missing = (
+            name
+            for name in dig(old, "required") or ()
+            if name not in value and dig(old_fields, name, "default") is None
+        )
+        yield from (f"{path}.{name} is required" for name in missing)
+        for name, child in value.items() if old_fields else ():
+            if name in old_fields:
+                yield from _find_incompatibilities(
+                    child, dig(schema, "properties", name), old_fields[name], f"{path}.{name}"
+                )
+            elif child != dig(schema, "properties", name, "default"):
+                yield f"{path}.{name} is unknown"
+    elif dig(old, "type") == "string" and not isinstance(value, str):
+        yield f"{path} must be a text"
+    elif value not in (dig(old, "enum") or [value]):
+        yield f"{path} cannot be {value!r}"

@@ -1,0 +1,75 @@
+"""Checks that CRDs, CompositeControllers and the setting `kind-groups` agree on the groups of kinds."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+
+from hooks.aruba.manifests.secrets import POLICY
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.groups import parse_groups
+from hooks.aruba.model.marks import SECRETS_ROLE
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.doctor.installation import InstalledOperator
+from hooks.cli.doctor.settings_sources import read_sources
+from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, dig
+from hooks.common.kube_types.results import KubeFailure
+
+ENABLE_HINT = "see docs/how-to/install.md#groups-of-kinds"
+SECRET_ACCESS_OBJECTS = (
+    ("ClusterRole", "rbac.authorization.k8s.io/v1/clusterroles", SECRETS_ROLE),
+    ("admission policy", "admissionregistration.k8s.io/v1/validatingadmissionpolicies", POLICY),
+    ("admission policy binding", "admissionregistration.k8s.io/v1/validatingadmissionpolicybindings", POLICY),
+)
+
+
+async def find_enabled_kinds(cluster: ApiClient, catalog: Catalog) -> Catalog:
+    """Returns the kinds of the groups that have a CompositeController or, if none can be listed, a CRD."""
+    found = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
+    if not isinstance(found, list):
+        return await cluster.served_kinds(catalog)
+    controller_names = {dig(item, "metadata", "name") for item in found}
+    return catalog.only({kind.group for kind in catalog if f"{kind.names.plural}.{GROUP}" in controller_names})
+
+
+async def check_kind_groups(
+    cluster: ApiClient, catalog: Catalog, enabled_groups: tuple[str, ...], installed: InstalledOperator
+) -> AsyncIterator[Finding]:
+    """Reports on the groups that are enabled in only some places. `enabled_groups` are those with CompositeControllers."""
+    setting = await _read_groups_setting(cluster, installed)
+    disabled_kinds = [
+        kind for kind in await cluster.served_kinds(catalog) if kind.group and kind.group not in enabled_groups
+    ]
+    used = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled_kinds)).items() if dig(items, 0)}
+    for group in catalog.groups:
+        if group in enabled_groups and setting is not None and group not in setting:
+            text = f"the group {group} has CompositeControllers, but the hooks do not serve it"
+            yield fail(text, f"add it to the setting kind-groups, and restart the hooks: {ENABLE_HINT}")
+        elif group not in enabled_groups and group in (setting or ()):
+            text = f"the setting kind-groups names {group}, but the group has no CompositeControllers"
+            yield fail(text, f"install its CRDs, rights and controllers, or remove it from the setting: {ENABLE_HINT}")
+        elif group in used:
+            yield fail(f"the group {group} is off, so its objects are not reconciled", f"enable it: {ENABLE_HINT}")
+        elif group in enabled_groups:
+            yield ok(f"the group {group} is on")
+    for text, path, name in SECRET_ACCESS_OBJECTS if enabled_groups and installed.workload is not None else ():
+        live = await cluster.get(f"/apis/{path}/{name}")
+        if isinstance(live, KubeFailure):
+            yield not_checked(f"{text} {name}", live)
+        elif live is None:
+            yield warn(
+                f"the {text} {name} for connection Secrets is missing", "kubectl apply -k metacontroller/secrets"
+            )
+
+
+async def _read_groups_setting(cluster: ApiClient, installed: InstalledOperator) -> tuple[str, ...] | None:
+    """Returns None if the setting is unknown. The check of the settings says why."""
+    if installed.workload is None:
+        return None
+    sources, unread = await read_sources(cluster, installed.namespace, installed.workload)
+    if sources is None or "kind-groups" in sources.unreadable or (unread and not sources.value("kind-groups")):
+        return None
+    try:
+        return parse_groups(sources.value("kind-groups"))
+    except ValueError:
+        return None

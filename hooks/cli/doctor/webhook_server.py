@@ -1,0 +1,155 @@
+"""Checks that the hooks answer at the URLs in the CompositeControllers.
+
+Services are called through the API server's proxy, so that the check works outside the cluster. Other URLs are called
+directly.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from types import MappingProxyType
+from typing import NamedTuple
+
+from hooks.cli.doctor.finding import Finding, Level, fail, not_checked, ok, warn
+from hooks.cli.doctor.readiness import check_readyz, fetch_url
+from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.workloads import Workload
+from hooks.common.http import URL, AsyncClient, InvalidURL
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube.responses import json_body
+
+_SERVICE_HOST = re.compile(r"([a-z0-9][-a-z0-9]*)\.([a-z0-9][-a-z0-9]*)\.svc(\.[-a-z0-9.]+)?")
+
+
+class ServiceAddress(NamedTuple):
+    """The Service in a hook's URL."""
+
+    namespace: str
+    name: str
+    port: int
+    scheme: str
+
+    @property
+    def path(self) -> str:
+        return f"{self.namespace}/{self.name}"
+
+    @property
+    def proxy_path(self) -> str:
+        """Path of the Service in the API server's proxy."""
+        scheme = "https:" if self.scheme == "https" else ""
+        return f"/api/v1/namespaces/{self.namespace}/services/{scheme}{self.name}:{self.port}/proxy"
+
+
+class ServerReport(NamedTuple):
+    """Findings, the workload and Service behind a base URL, and the hooks' connection states."""
+
+    findings: list[Finding]
+    workload: Workload | None = None
+    service: ServiceAddress | None = None
+    peers: Mapping[str, str] = MappingProxyType({})
+
+
+def parse_service_url(base_url: str) -> ServiceAddress | None:
+    """Returns the Service that a base URL names, or None for any other host."""
+    try:
+        url = URL(base_url)
+    except InvalidURL:
+        return None
+    match = _SERVICE_HOST.fullmatch(url.host)
+    if match is None:
+        return None
+    return ServiceAddress(match[2], match[1], url.port or (443 if url.scheme == "https" else 80), url.scheme)
+
+
+async def check_server(
+    cluster: ApiClient, direct: AsyncClient, base_url: str, workloads: list[Workload]
+) -> ServerReport:
+    """Checks the Service behind a base URL, its workload, and `/readyz`."""
+    service = parse_service_url(base_url)
+    if service is None:
+        response = await fetch_url(direct, f"{base_url}/readyz")
+        findings, peers = check_readyz(
+            base_url, response, "check that the URL in the CompositeControllers leads to the hooks"
+        )
+        return ServerReport(findings, peers=peers)
+    raw = await cluster.get(f"/api/v1/namespaces/{service.namespace}/services/{service.name}")
+    if not isinstance(raw, dict):
+        return ServerReport([_report_missing_service(service, raw)], service=service)
+    workload = _find_workload(raw, service, workloads)
+    findings = [
+        *_check_port(raw, service),
+        *await _check_endpoints(cluster, service),
+        *_check_replicas(workload, service),
+    ]
+    probed = await _find_metrics_service(cluster, service) or service
+    response = await cluster.request("GET", f"{probed.proxy_path}/readyz")
+    unreached = isinstance(response, KubeFailure) or (response.is_server_error and "ready" not in json_body(response))
+    if unreached and probed != service and all(finding.level is Level.OK for finding in findings):
+        message = f"/readyz not checked: the Pods are ready, but the API server does not reach Service {probed.path}"
+        fix = "allow the API server in the NetworkPolicy (networkPolicy.metricsFrom), or use kubectl port-forward"
+        return ServerReport([*findings, warn(message, fix)], workload, service)
+    fix = f"kubectl -n {service.namespace} get pods,endpointslices"
+    health, peers = check_readyz(f"Service {probed.path}", response, fix)
+    return ServerReport([*findings, *health], workload, service, peers)
+
+
+async def _find_metrics_service(cluster: ApiClient, service: ServiceAddress) -> ServiceAddress | None:
+    """Returns the Service for metrics, or None. It serves `/readyz` too, to any client: the port of the hooks may
+    require a client certificate or accept only Metacontroller.
+    """
+    name = f"{service.name}-metrics"
+    raw = await cluster.get(f"/api/v1/namespaces/{service.namespace}/services/{name}")
+    port = dig(raw, "spec", "ports", 0, "port")
+    return ServiceAddress(service.namespace, name, port, "http") if isinstance(port, int) else None
+
+
+def _report_missing_service(service: ServiceAddress, failure: KubeFailure | None) -> Finding:
+    if failure is not None:
+        return not_checked(f"Service {service.path}", failure)
+    return fail(
+        f"Service {service.path}, which the CompositeControllers call, does not exist",
+        "install the hooks there, or correct the URLs in the CompositeControllers",
+    )
+
+
+def _find_workload(raw: Raw, service: ServiceAddress, workloads: list[Workload]) -> Workload | None:
+    """Returns the workload whose pods the Service selects."""
+    selector = dig(raw, "spec", "selector")
+    if not isinstance(selector, dict) or not selector:
+        return None
+    candidates = (workload for workload in workloads if workload.namespace == service.namespace)
+    return next((workload for workload in candidates if selector.items() <= workload.labels.items()), None)
+
+
+def _check_port(raw: Raw, service: ServiceAddress) -> Iterator[Finding]:
+    ports = [dig(port, "port") for port in dig(raw, "spec", "ports") or ()]
+    if service.port not in ports:
+        message = f"Service {service.path} has no port {service.port}, which the CompositeControllers call"
+        yield fail(f"{message}; it has {', '.join(map(str, ports)) or 'none'}", "add the port to the Service")
+
+
+async def _check_endpoints(cluster: ApiClient, service: ServiceAddress) -> list[Finding]:
+    path = f"/apis/discovery.k8s.io/v1/namespaces/{service.namespace}/endpointslices"
+    slices = await cluster.list_items(path, f"kubernetes.io/service-name={service.name}")
+    if not isinstance(slices, list):
+        return [not_checked(f"endpoints of Service {service.path}", slices)]
+    endpoints = [endpoint for item in slices for endpoint in dig(item, "endpoints") or ()]
+    ready = sum(dig(endpoint, "conditions", "ready") is not False for endpoint in endpoints)
+    if ready:
+        return [ok(f"Service {service.path} has {ready} ready endpoint{'s' * (ready > 1)}")]
+    reason = f"{len(endpoints)} not ready" if endpoints else "it selects no pod"
+    return [fail(f"Service {service.path} has no ready endpoint: {reason}", f"kubectl -n {service.namespace} get pods")]
+
+
+def _check_replicas(workload: Workload | None, service: ServiceAddress) -> list[Finding]:
+    if workload is None:
+        return [warn(f"no Deployment found behind Service {service.path}", "nothing to do if its endpoints are ready")]
+    state = f"{workload}, {', '.join(workload.images)}, {workload.ready_replicas} of {workload.replicas} ready"
+    if workload.replicas == 0:
+        return [fail(f"the hooks are scaled to 0: {state}", f"{workload.scale_command}1")]
+    if workload.ready_replicas < workload.replicas:
+        fix = f"kubectl -n {workload.namespace} logs {workload.kind.lower()}/{workload.name}"
+        return [(warn if workload.ready_replicas else fail)(f"the hooks are not all ready: {state}", fix)]
+    return [ok(f"the hooks run: {state}")]

@@ -1,0 +1,104 @@
+"""Lists the steps that make imported manifests Ready: the commands to run, and what to know about Secrets."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS
+from hooks.aruba.importing import ImportResult
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import named_references
+from hooks.aruba.model.marks import PASSWORD, SECRETS_ROLE
+from hooks.aruba.settings import Settings
+from hooks.cli.shared.cluster import dig
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
+
+Namespaces = Mapping[str, Raw | None]
+"""Namespaces of the cluster by name; None for one that does not exist. One that could not be read is left out."""
+
+
+class Grant(NamedTuple):
+    """An entry that the list in an annotation of a Namespace must have."""
+
+    namespace: str
+    annotation: str
+    entry: str
+
+
+def needed_grants(result: ImportResult, project: str, settings: Settings) -> list[Grant]:
+    """Returns what the Namespaces must allow, so that the objects may adopt and may refer to existing objects."""
+    grants = []
+    for adopted in result.adopted:
+        kind, namespace = adopted.found.kind, adopted.manifest["metadata"]["namespace"]
+        if kind.privileged or settings.adoption_scope == "namespace":
+            grants.append(Grant(namespace, ADOPTION_GRANTS, project.lower()))
+        if kind.privileged or settings.reference_policy == "granted":
+            others = (ref.namespace for _, ref in named_references(kind, adopted.manifest["spec"], namespace))
+            grants += [Grant(other, REFERENCE_GRANTS, namespace) for other in others if other != namespace]
+    return list(dict.fromkeys(grants))
+
+
+def format_commands(
+    result: ImportResult, namespace: str, grants: list[Grant], namespaces: Namespaces, files: str
+) -> Iterator[str]:
+    """Yields the lines of a shell script that ends when the objects are Ready. Comments begin with `#`."""
+    groups = sorted({adopted.found.kind.group for adopted in result.adopted} - {""})
+    if groups and namespace not in namespaces:
+        switches = ",".join(f"enableGroups.{group}=true" for group in groups)
+        yield f"# The operator needs groups of kinds. If they are off, upgrade its chart with --set {switches}"
+    if namespace not in namespaces and namespace != "default":
+        yield "# Skip the next command if the Namespace exists."
+    if namespaces.get(namespace) is None and namespace != "default":
+        yield f"kubectl create namespace {namespace}"
+    for grant in grants:
+        yield from _annotate_commands(grant, namespaces)
+    yield f"kubectl apply -f {shlex.quote(files)}"
+    yield f"kubectl wait --for=condition=Ready --timeout=5m -f {shlex.quote(files)}"
+
+
+def _annotate_commands(grant: Grant, namespaces: Namespaces) -> Iterator[str]:
+    """Keeps the entries that the annotation has. If they are unknown, kubectl refuses to replace them."""
+    present = str(dig(namespaces.get(grant.namespace), "metadata", "annotations", grant.annotation) or "")
+    entries = [entry for part in present.split(",") if (entry := part.strip())]
+    if "*" in entries or grant.entry in map(str.lower, entries):
+        return
+    if grant.namespace not in namespaces:
+        yield f"# If the Namespace has this annotation already, add ,{grant.entry} to its value instead."
+    value = shlex.quote(f"{grant.annotation}={','.join([*entries, grant.entry])}")
+    yield f"kubectl annotate namespace {grant.namespace} {value}{' --overwrite' if present else ''}"
+
+
+def secret_notes(result: ImportResult) -> Iterator[str]:
+    """Yields what the manifests lack because the cloud does not return it, and how to add it later."""
+    names: dict[str, list[str]] = {}
+    kinds: dict[str, Kind] = {}
+    for adopted in result.adopted:
+        kind = adopted.found.kind
+        if kind.rotation or kind.output:
+            kinds[str(kind)] = kind
+            names.setdefault(str(kind), []).append(adopted.manifest["metadata"]["name"])
+    if kinds:
+        yield "The manifests name no Secrets, so they need none to become Ready. To use Secrets later:"
+    for name, kind in kinds.items():
+        yield f"- {name} {list_first(names[name])}: {_secret_note(kind)}"
+    if kinds:
+        yield f"- The Namespace needs a RoleBinding to {SECRETS_ROLE}: see docs/how-to/databases.md#1-enable-the-kinds"
+
+
+def _secret_note(kind: Kind) -> str:
+    if kind.rotation is None:
+        return "add spec.connectionSecret, and the operator writes that Secret."
+    field = kind.rotation.field.removesuffix(".secretKeyRef")
+    if kind.rotation.name:
+        return (
+            f"the password stays as it is, and connection Secrets lack it. Create a Secret of the type {PASSWORD} and "
+            f"name it in spec.{field}. The operator then sets that password in the cloud, so use the present one if "
+            "applications still log in with it."
+        )
+    return (
+        "the key stays as it is, but every change must send it again. Before an edit, put the present key into a "
+        f"Secret of the type {PASSWORD} and name it in spec.{field}: see docs/how-to/connect-networks.md"
+    )

@@ -1,0 +1,100 @@
+"""Local mode of the Aruba operator: `hooks.cli.local.stack` with a simulated Aruba Cloud."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Mapping
+from contextlib import AsyncExitStack, asynccontextmanager
+from functools import partial
+from typing import Any
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
+from hooks.aruba.manifests.admission import admission_warnings, warning_rules
+from hooks.aruba.model.annotations import DELETE_POLICY
+from hooks.aruba.model.groups import GROUPS
+from hooks.aruba.model.phases import GROUP
+from hooks.aruba.names import operator_names
+from hooks.aruba.operator import METRICS_PREFIX, assemble
+from hooks.aruba.settings import Settings
+from hooks.cli.local.stack import (
+    LocalOptions,
+    install_operator,
+    kaas_kubeconfig,
+    load_settings,
+    open_cluster,
+    serve_app,
+)
+from hooks.common.clock import SystemClock, seeded_random
+from hooks.fakes.aruba_cloud import ADMIN_PATH, Simulator, load_timings, token_path
+from hooks.server import _stack
+
+ADMIN_VARIABLE = "SIMULATOR_ADMIN"
+NO_ORPHANS = (
+    "--cascade=orphan would not keep what belongs to it: to keep all cloud resources, set "
+    f"{DELETE_POLICY}=orphan on it, and delete it without --cascade=orphan"
+)
+
+
+@asynccontextmanager
+async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
+    """Runs the cloud, Kubernetes, Metacontroller and the operator; yields their endpoints when all are ready.
+
+    Raises ValueError for invalid settings or timings, `Unusable` for an invalid kubeconfig, `ForeignClusterError` for a cluster
+    with other objects of the operator, and OSError if a directory or port is not available.
+    """
+    clock = SystemClock()
+    async with AsyncExitStack() as resources:
+        simulator = Simulator(clock, seed=options.seed, timings=load_timings(options.timings))
+        simulator.world.kubeconfig = await kaas_kubeconfig(resources, options, clock)
+        cloud = await serve_app(resources, simulator.app)
+        cluster = await open_cluster(
+            resources,
+            options,
+            clock,
+            name="aruba-hooks-local",
+            group=GROUP,
+            no_orphans=NO_ORPHANS,
+            warn=partial(admission_warnings, warning_rules(discover())),
+        )
+        variables = _without_earlier_session(environ)
+        settings = load_settings(
+            Settings, variables, _default_variables(cloud) | {"ARUBA_KIND_GROUPS": ",".join(GROUPS)}
+        )
+        catalog = discover(settings.kind_groups)
+        operator = assemble(
+            settings,
+            kube=cluster.kube,
+            http=await resources.enter_async_context(_stack.outbound_client()),
+            clock=clock,
+            chance=seeded_random(0),
+            telemetry=_stack.start_telemetry(settings, clock, METRICS_PREFIX),
+        )
+        others = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN_PATH}
+        yield await install_operator(
+            resources, cluster, operator, crds(catalog), partial(operator_names, catalog), options, **others
+        )
+        await operator.limiter.drain(2.0)
+
+
+def shell_exports(admin: str, environ: Mapping[str, str]) -> dict[str, str]:
+    """Returns the variables that lead commands to the simulated cloud. The user's own values are not among them."""
+    variables = _without_earlier_session(environ)
+    defaults = _default_variables(admin.removesuffix(ADMIN_PATH))
+    return {name: value for name, value in defaults.items() if variables.get(name) in (None, "", value)} | {
+        ADMIN_VARIABLE: admin
+    }
+
+
+def _without_earlier_session(environ: Mapping[str, str]) -> Mapping[str, str]:
+    """Drops the `shell_exports` of an earlier session, because they lead to another cloud."""
+    earlier = _default_variables(environ[ADMIN_VARIABLE].removesuffix(ADMIN_PATH)) if ADMIN_VARIABLE in environ else {}
+    return {name: value for name, value in environ.items() if earlier.get(name) != value}
+
+
+def _default_variables(cloud: str) -> dict[str, str]:
+    return {
+        "ARUBA_API_GATEWAY": cloud,
+        "ARUBA_KEYCLOAK_URL": cloud + token_path().split("/realms/")[0],
+        "ARUBA_CLIENT_ID": "aruba-local",
+        "ARUBA_CLIENT_SECRET": "aruba-local-secret",
+    }

@@ -1,0 +1,41 @@
+"""Local mode of the Component operator."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Mapping
+from contextlib import AsyncExitStack, asynccontextmanager
+from typing import Any
+
+from hooks.cli.local.stack import LocalOptions, install_operator, load_settings, open_cluster
+from hooks.common.clock import SystemClock, seeded_random
+from hooks.component.manifests import crds, names
+from hooks.component.model.names import GROUP
+from hooks.component.operator import METRICS, assemble, worker_pool
+from hooks.component.settings import Settings
+from hooks.server import _stack
+
+
+@asynccontextmanager
+async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
+    """Runs Kubernetes, Metacontroller and the operator; yields their endpoints when all are ready.
+
+    Raises ValueError for invalid settings, `Unusable` for an invalid kubeconfig, `ForeignClusterError` for a cluster with other
+    objects of the operator, and OSError if a directory or port is not available.
+    """
+    clock = SystemClock()
+    async with AsyncExitStack() as resources:
+        cluster = await open_cluster(resources, options, clock, name="component-hooks-local", group=GROUP)
+        settings = load_settings(Settings, environ, {})
+        workers = worker_pool(settings)
+        resources.push_async_callback(workers.aclose)
+        operator = assemble(
+            settings,
+            kube=cluster.kube,
+            http=await resources.enter_async_context(_stack.outbound_client()),
+            clock=clock,
+            chance=seeded_random(0),
+            telemetry=_stack.start_telemetry(settings, clock, METRICS),
+            workers=workers,
+        )
+        yield await install_operator(resources, cluster, operator, crds(), names, options)
+        await operator.limiter.drain(2.0)

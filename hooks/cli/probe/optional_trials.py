@@ -1,0 +1,247 @@
+"""What `--trial` does in the probe's project. Each trial is chosen alone, because each has its own price."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Awaitable, Callable
+from datetime import UTC, timedelta
+from types import MappingProxyType
+from typing import NamedTuple
+
+from hooks.aruba.engine.act.requests import delete_request
+from hooks.aruba.engine.observe.values import actual_values, desired_values, differs
+from hooks.aruba.importing import FoundResource
+from hooks.aruba.kinds.containerregistry import password_state
+from hooks.aruba.kinds.ipsec import CLIENT
+from hooks.aruba.kinds.kmip import read_pem
+from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.fields import set_at
+from hooks.aruba.model.wire import Call
+from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
+from hooks.cli.probe.databases import DBAAS_SPEC, PROBE_NAME
+from hooks.cli.probe.read_only import probe_project
+from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession
+from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork, rejection_of, retag
+from hooks.common.times import format_time, parse_time
+
+PSK_PATH = f"{CLIENT}.psk.secret"
+UNUSED_PEER = "203.0.113.1"
+"""Reserved for documentation (RFC 5737), so the tunnel calls no real peer."""
+JOB_DELAY, JOB_TIMEOUT = timedelta(minutes=5), 900.0
+BACKUP_POLL = 60.0
+
+
+async def _probe_peering(session: ProbeSession, net: TrialNetwork) -> None:
+    other = await session.create("VPC", "probe-other", {}, net.project)
+    await session.create("Subnet", "probe-far", {"cidr": "10.30.1.0/24"}, other, net.project)
+    by_field = {"remoteVpcReference": other}
+    peering = or_raise(
+        await session.try_create("VPCPeering", "probe-peering", {}, net.vpc, net.project, by_field=by_field)
+    )
+    ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "10.30.1.0/24"}
+    route = await session.create("VPCPeeringRoute", "probe-route", ranges, peering, net.vpc, net.project)
+    path = peering.found.kind.collection.at(other.found.ids)
+    mirrors = [
+        FoundResource(peering.found.kind, path, row)
+        for row in or_raise(await session.account.cloud.list_resources(path)).rows
+    ]
+    session.findings.record("mirror", "" if mirrors else "no mirror")
+    for mirror in mirrors:
+        session.findings.record_response("mirror", mirror)
+        session.findings.record("mirror", "" if mirror.live.is_mirror else "not marked")
+        session.findings.record("mirror-tags", "tags" if mirror.live.tags else "")
+    await _compare_with_spec(session, net, peering, route)
+    await retag(session, peering, route)
+    await session.delete(route)
+    await session.delete(peering)
+    for mirror in mirrors:
+        await _record_deletion(session, "mirror-goes", mirror)
+
+
+async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
+    address, key = await session.create("ElasticIP", "probe-vpn", {}, net.project), secrets.token_hex(16)
+    spec = {"cidr": "10.20.255.0/24", "peerAddress": UNUSED_PEER, "psk": {"cloudSite": "cloud", "onPremSite": "office"}}
+    parents = net.vpc, address, net.project
+    tunnel = or_raise(
+        await session.try_create("VPNTunnel", "probe-tunnel", spec, *parents, secret={PSK_PATH: key.encode()})
+    )
+    session.findings.record("tunnel-key", "shown" if key in str(tunnel.found.live.body) else "")
+    ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "192.168.129.0/24"}
+    route = await session.create("VPNRoute", "probe-office", ranges, tunnel, net.project)
+    await _compare_with_spec(session, net, tunnel, route)
+    await retag(session, route)
+    body = await session.build_put(tunnel, {"ike": {"lifetime": 28800}}, "ike.lifetime")
+    set_at(body["properties"], PSK_PATH, secrets.token_hex(16))
+    lifetime_path = f"{CLIENT}.ike.lifetime"
+    session.findings.record(
+        "tunnel-put", await session.try_put(tunnel, body, lambda live: live.get(lifetime_path) == 28800)
+    )
+    subnets = or_raise(await session.account.cloud.list_resources(net.subnet.found.path)).rows
+    own_subnets = [row for row in subnets if row.id.lower() in tunnel.found.kind.part_ids(tunnel.found.live)]
+    session.findings.record("tunnel-subnet", "" if own_subnets else "not named")
+    await session.delete(route)
+    await session.delete(tunnel)
+    for row in own_subnets:
+        await _record_deletion(session, "tunnel-subnet", net.subnet.found._replace(live=row))
+
+
+async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
+    record, clock = session.findings.record, session.account.clock
+    boot = await session.create("BlockStorage", "probe-system", {"bootable": True, "image": "LU24-001"}, net.project)
+    server = await session.create("CloudServer", "probe-night", {"flavorName": "CSO1A2"}, *net, boot)
+    spec = {"action": "PowerOn", "cron": "0 20 * * *", "until": format_time(clock.now() + timedelta(days=2))}
+    daily = await session.create("ScheduledJob", "probe-daily", spec, server, net.project)
+    if (due := parse_time(daily.found.live.get("nextExecution"))) is not None:
+        record("job-zone", "" if due.astimezone(UTC).hour == 20 else f"{due.astimezone(UTC):%H:%M} UTC for 20:00")
+    await _compare_with_spec(session, net, daily)
+    record(
+        "job-pause",
+        await session.try_change(daily, {"enabled": False}, "enabled", lambda state: state.get("enabled") is False),
+    )
+    spec = {"action": "PowerOff", "at": format_time(clock.now() + JOB_DELAY)}
+    await session.create("ScheduledJob", "probe-once", spec, server, net.project)
+    found = await session.wait_ready(
+        server.found, lambda live: live.state != "Active", round(JOB_TIMEOUT / POLL_INTERVAL)
+    )
+    record("job-runs", "the server did not stop" if found.live.state == "Active" else "")
+    or_raise(await session.send(delete_request(daily.found.kind, daily.found.item_path)))
+    await _record_deletion(session, "job-goes", daily.found, states=())
+
+
+async def _probe_restore(session: ProbeSession, net: TrialNetwork) -> None:
+    volume = await session.create("BlockStorage", "probe-scratch", {}, net.project)
+    backup = await session.create("Backup", "probe-copy", {}, volume, net.project)
+    restore = await session.create("VolumeRestore", "probe-restore", {}, backup, volume, net.project)
+    await _compare_with_spec(session, net, restore)
+    await retag(session, restore)
+    await session.delete(restore)
+    session.findings.record(
+        "restore-record", "the volume went" if await session.is_gone(volume.found, DELETION_STATES) else ""
+    )
+
+
+async def _probe_keys(session: ProbeSession, net: TrialNetwork) -> None:
+    record = session.findings.record
+    service = await session.create("KMS", "probe-kms", {}, net.project)
+    key = await session.create("KMSKey", "probe-key", {"algorithm": "Aes"}, service, net.project)
+    access = await session.create("KMIP", "probe-kmip", {}, service, net.project)
+    record("key-name", "" if key.found.owner_tags and access.found.owner_tags else "another name")
+    await _compare_with_spec(session, net, service, key, access)
+    await retag(session, service)
+    result = await session.account.cloud.download(f"{access.found.item_path}/download")
+    if isinstance(result, Failure):
+        record("kmip-form", _error_status(result))
+    else:
+        record("kmip-form", next((f"no PEM in {name}" for name in ("cert", "key") if not read_pem(name, result)), ""))
+    record("kmip-delete", _error_status(await session.send(delete_request(access.found.kind, access.found.item_path))))
+    while not await session.is_gone(access.found):  # otherwise it could be the reason for the refusal
+        await session.account.clock.sleep(POLL_INTERVAL)
+    refused = rejection_of(
+        await session.account.cloud.write(delete_request(service.found.kind, service.found.item_path))
+    )
+    record("keys-hold", "" if refused else "accepted")
+
+
+async def _probe_registry(session: ProbeSession, net: TrialNetwork) -> None:
+    """Its group lets no address of the internet in."""
+    rule = {"protocol": "TCP", "port": "443", "direction": "Ingress", "target": {"type": "Ip", "value": "10.20.0.0/16"}}
+    await session.create("SecurityRule", "probe-https", rule, *net)
+    egress = {"protocol": "ALL", "direction": "Egress", "target": {"type": "Ip", "value": "0.0.0.0/0"}}
+    await session.create("SecurityRule", "probe-out", egress, *net)
+    address = await session.create("ElasticIP", "probe-registry", {}, net.project)
+    volume = await session.create("BlockStorage", "probe-images", {}, net.project)
+    registry = await session.try_create(
+        "ContainerRegistry", "probe-registry", {"adminUsername": PROBE_NAME}, *net, address, volume
+    )
+    if isinstance(registry, Failure):
+        if rejection_of(registry) and "password" in registry.text.lower():
+            return session.findings.record("registry-create", rejection_of(registry))
+        raise ProbeError(registry.text)
+    session.findings.record("registry-create")
+    await _compare_with_spec(session, net, registry)
+    await retag(session, registry)
+    return await _probe_password_reset(session, registry)
+
+
+async def _probe_password_reset(session: ProbeSession, registry: CreatedResource) -> None:
+    """The published request has only metadata. The report shows whether the response has a member for a password."""
+    metadata = (await session.build_put(registry, {}, "tags"))["metadata"]
+    result = await session.send(Call("PUT", f"{registry.found.item_path}/resetAdminPassword", {"metadata": metadata}))
+    if isinstance(result, Failure):
+        return session.findings.record("registry-reset", _error_status(result))
+    session.findings.record_response("reset", registry.found._replace(live=result))
+    found = await session.wait_ready(registry.found, lambda live: password_state(live) == "Set", MAX_ATTEMPTS)
+    return session.findings.record("registry-reset", "" if password_state(found.live) == "Set" else "no password")
+
+
+async def _probe_monthly_kms(session: ProbeSession, net: TrialNetwork) -> None:
+    service = await session.try_create("KMS", "probe-monthly", {"billingPeriod": "Month"}, net.project)
+    if isinstance(service, Failure):
+        session.findings.record("kms-month", rejection_of(service))
+    else:
+        session.findings.record(
+            "kms-month", "" if service.found.live.get("billingPeriod") == "Month" else "another period"
+        )
+
+
+async def _probe_database_backup(session: ProbeSession, net: TrialNetwork) -> None:
+    service = await session.create("DBaaS", "probe-dbaas", DBAAS_SPEC, *net)
+    database = await session.create("DBaaSDatabase", PROBE_NAME, {"name": PROBE_NAME}, service, net.project)
+    clock, (too_early,) = session.account.clock, session.account.catalog["DBaaSBackup"].refusals
+    start, parents = clock.now(), (database, service, net.project)
+    while True:
+        waited = clock.now() - start
+        backup = await session.try_create("DBaaSBackup", "probe-dump", {"zone": "ITBG-1"}, *parents)
+        if waited > too_early.early or not rejection_of(backup):
+            break
+        await clock.sleep(BACKUP_POLL)
+    lag = f"after {waited.total_seconds():.0f} s" if waited.total_seconds() >= BACKUP_POLL else ""
+    session.findings.record("database-lag", "later, or never" if rejection_of(backup) else lag)
+    session.findings.record("database-backup-tags", "" if or_raise(backup).found.owner_tags else "no tags")
+    await _compare_with_spec(session, net, or_raise(backup))
+
+
+async def _compare_with_spec(session: ProbeSession, net: TrialNetwork, *resources: CreatedResource) -> None:
+    """Compares as the operator does, which would report each difference as drift for ever."""
+    await probe_project(session.account, net.project.found, session.findings)
+    for created in resources:
+        kind = created.found.kind
+        desired, actual = desired_values(kind, created.subject.references), actual_values(kind, created.found.live)
+        drifted = (name for name in desired if differs(kind, kind.by_name[name], desired[name], actual[name]))
+        session.findings.record("as-sent", next((f"another {name} in a {kind}" for name in drifted), ""))
+
+
+async def _record_deletion(
+    session: ProbeSession, key: str, found: FoundResource, states: tuple[str, ...] = DELETION_STATES
+) -> None:
+    for _ in range(5 * MAX_ATTEMPTS):
+        if await session.is_gone(found, states):
+            return session.findings.record(key)
+        await session.account.clock.sleep(POLL_INTERVAL)
+    return session.findings.record(key, "it stays")
+
+
+def _error_status(result: object) -> str:
+    """A failure without a response says nothing about the cloud."""
+    if isinstance(result, Failure) and not result.status:
+        raise ProbeError(result.text)
+    return f"HTTP {result.status}" if isinstance(result, Failure) else ""
+
+
+class Trial(NamedTuple):
+    creates: str
+    run: Callable[[ProbeSession, TrialNetwork], Awaitable[None]]
+
+
+TRIALS = MappingProxyType(
+    {
+        "peering": Trial("a second VPC with a subnet, a peering and its route", _probe_peering),
+        "vpn": Trial("an address, a VPN tunnel and its route", _probe_vpn),
+        "job": Trial("a CSO1A2 server with its volume, and two scheduled jobs", _probe_job),
+        "restore": Trial("a volume, its backup and a restore", _probe_restore),
+        "keys": Trial("a KMS with a key and a KMIP", _probe_keys),
+        "kms-month": Trial("a KMS with the billing period of a WHOLE MONTH", _probe_monthly_kms),
+        "registry": Trial("an address, a volume and a registry (undeletable if it fails)", _probe_registry),
+        "database-backup": Trial("a DBO1A2 database server, a database and its backup", _probe_database_backup),
+    }
+)

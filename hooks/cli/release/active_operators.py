@@ -1,0 +1,61 @@
+"""Finds the operators that would manage an object again after its release. Used by `release`."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
+from hooks.cli.shared.cluster_guard import SESSION_ANNOTATION
+from hooks.cli.shared.workloads import find_go_operators, list_workloads
+from hooks.common.kube_types.results import KubeFailure
+
+
+class ActiveOperator(NamedTuple):
+    """An active operator, and how to stop it."""
+
+    name: str
+    stop_hint: str
+
+
+async def find_active_operators(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:
+    """Returns the operators that act on objects of this kind. A lookup that fails counts as an active operator."""
+    return [
+        *await _find_controllers(cluster, kind),
+        *await _find_local_mode(cluster, kind),
+        *await _find_go_operators(cluster),
+    ]
+
+
+async def _find_controllers(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:
+    found = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
+    if isinstance(found, KubeFailure):
+        unknown = f"a possible CompositeController (lookup failed: {found.text})"
+        return [ActiveOperator(unknown, "make sure that none exists for this kind")]
+    matching = [item for item in found or () if _is_parent_kind(kind, dig(item, "spec", "parentResource"))]
+    names = [str(meta(item).get("name", "")) for item in matching]
+    return [
+        ActiveOperator(f"CompositeController {name}", f"kubectl delete compositecontroller {name}") for name in names
+    ]
+
+
+def _is_parent_kind(kind: Kind, parent: Any) -> bool:
+    group = str(dig(parent, "apiVersion") or "").partition("/")[0]
+    return group == GROUP and dig(parent, "resource") == kind.names.plural
+
+
+async def _find_local_mode(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:
+    """Finds local mode's built-in Metacontroller, which runs without CompositeControllers."""
+    crd = await cluster.get(f"{CRD_API}/customresourcedefinitions/{kind.names.plural}.{GROUP}")
+    if not isinstance(crd, dict) or SESSION_ANNOTATION not in (meta(crd).get("annotations") or {}):
+        return []
+    return [ActiveOperator("local mode's Metacontroller", "in local mode, release only objects that are being deleted")]
+
+
+async def _find_go_operators(cluster: ApiClient) -> list[ActiveOperator]:
+    found = await list_workloads(cluster)
+    if isinstance(found, KubeFailure):
+        return [ActiveOperator(f"a possible Go operator (lookup failed: {found.text})", "make sure that none runs")]
+    running = [workload for workload in find_go_operators(found or []) if workload.replicas]
+    return [ActiveOperator(f"the Go operator ({workload})", workload.stop_command) for workload in running]

@@ -1,0 +1,43 @@
+"""Fits the state of objects to the terminal."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import textwrap
+
+from hooks.cli.shared.views import ObjectView
+from hooks.common.text import one_line
+
+_PREAMBLE = re.compile(
+    r"^validation failed: |^Waiting: |\[[A-Z]\w+\] |^(?:Create|Change|Delete) failed: (?:.*?Validation: )?"
+    r"|^\w+ took longer than \S+ without progress\. |^Not finished within \S+\. |^Cannot render the manifests: "
+    r"|^condition \w+ is \w+ \("
+)
+"""What the operators put before the field and the cause. The reason says the same."""
+
+
+def terminal_width() -> int:
+    return shutil.get_terminal_size((120, 24)).columns
+
+
+def shorten_message(message: str, max_width: int) -> str:
+    """Fits a message into one cell. One that is too long starts at its field and its cause."""
+    text, before = one_line(message, 4096), ""
+    while len(text) > max_width and text != before:
+        text, before = _PREAMBLE.sub("", text), text
+    return one_line(text, max_width)
+
+
+def format_state(obj: ObjectView) -> str:
+    """Returns for example `VPC shop/main is Pending (WaitingForReferences)`."""
+    reason = "" if obj.reason == obj.phase else f" ({obj.reason or 'no status yet'})"
+    return one_line(f"{obj.key} is {obj.phase}{reason}")
+
+
+def wrap_message(text: str, indent: str = "  ") -> list[str]:
+    """Breaks a message into lines. A command at its end stays on one line, so that it can be copied."""
+    prose, found, command = one_line(text, 4096).partition(": kubectl ")
+    max_width = max(40, terminal_width() - len(indent))
+    lines = textwrap.wrap(prose + found[:1], max_width, break_long_words=False, break_on_hyphens=False)
+    return [indent + line for line in (*lines, *([f"  kubectl {command}"] if found else []))]

@@ -1,0 +1,46 @@
+"""Finds the objects of both operators that a command line names."""
+
+from __future__ import annotations
+
+from argparse import Namespace
+
+from hooks.cli.shared.arguments import find_by_name, is_component_plugin, parse_object_names
+from hooks.cli.shared.cached_reader import CachedReader, ObjectListing
+from hooks.cli.shared.components import find_component
+from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.object_tree import sort_owners_first
+from hooks.cli.shared.views import ObjectView, parse_component
+from hooks.component.model.resources import COMPONENT
+
+
+async def find_named_objects(
+    reader: CachedReader, namespace: str, args: Namespace, *, unique: bool = False
+) -> list[ObjectView]:
+    """Returns the objects of `args.names`. `unique`: refuses a name that may mean several objects."""
+    selected: list[ObjectView] = []
+    default = COMPONENT.kind if is_component_plugin(args) else ""
+    for kind, name in parse_object_names(reader.objects.catalog, args.names, default):
+        if kind == COMPONENT.kind and namespace:
+            selected.append(parse_component(await find_component(reader.objects.cluster, [name], namespace)))
+            continue
+        survey = await list_installed(reader, namespace)
+        matches = [obj for obj in survey.by_key.values() if obj.key.name == name and kind in ("", obj.key.kind)]
+        uncertain = (
+            kind in survey.failures if kind else survey.failures and (not matches or (unique and survey.incomplete))
+        )
+        if uncertain:
+            problem = f"{kind}: {survey.failures[kind].text}" if kind else survey.problems[0]
+            raise CommandError(f"cannot look for {name!r}, because it cannot list {problem}")
+        if unique:  # a Component with the name of a cloud object must not change what a script does
+            matches = sort_owners_first(obj for obj in matches if not obj.key.is_component) or matches
+        selected += find_by_name(matches or survey.by_key.values(), kind, name, namespace, unique=unique)
+    return list({obj.key: obj for obj in selected}.values())
+
+
+async def list_installed(reader: CachedReader, namespace: str) -> ObjectListing:
+    """Returns the objects of both operators, of which one must be installed."""
+    survey = await reader.list_all(namespace)
+    if not survey.installed:
+        server = reader.objects.cluster.server
+        raise CommandError(f"{server} has the CRDs of neither operator: install one, or pass --context")
+    return survey

@@ -1,0 +1,133 @@
+"""Reads, patches and awaits the objects of both operators. A failed request ends the command."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+
+from hooks.aruba.model.annotations import RECONCILE_AT
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig
+from hooks.cli.shared.views import ObjectKey, ObjectView, OwnerIndex, parse_object
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.times import format_precise
+from hooks.component.model import names
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Reason, State
+from hooks.kube.transport import path_of
+
+FIELD_MANAGER = "kubectl-aruba"
+POLL_INTERVAL = 0.25
+MAX_ATTEMPTS = 10
+
+
+class CommandError(Exception):
+    """Ends a command with this text and the exit code 1."""
+
+
+class ObjectClient:
+    """The objects of one cluster. `timeout`: the seconds after which one wait for the operator fails."""
+
+    def __init__(self, cluster: ApiClient, catalog: Catalog, timeout: float) -> None:
+        self.cluster = cluster
+        self.catalog = catalog
+        self.timeout = timeout
+
+    def supports(self, key: ObjectKey) -> bool:
+        """Says whether the object is one of our operators', in this cluster."""
+        return key.is_component or (key.group == GROUP and not key.cluster and self.catalog.get(key.kind) is not None)
+
+    def path(self, key: ObjectKey) -> str:
+        """Returns the path of an object or, for an empty name, of its collection."""
+        if key.is_component:
+            return path_of(f"/apis/{COMPONENT.api_version}", COMPONENT.plural, key.namespace, key.name or None)
+        return path_of(ARUBA_API, self.catalog[key.kind].names.plural, key.namespace, key.name or None)
+
+    async def list_cloud_objects(self, namespace: str, *, slim: bool = False) -> OwnerIndex:
+        """Lists the cloud objects of one namespace, or of all."""
+        listed = await self.cluster.list_kinds(self.catalog, namespace, slim=slim)
+        if all(items is None for items in listed.values()):
+            raise CommandError(f"{self.cluster.server} has no CRDs of this operator: install it, or pass --context")
+        found: list[Raw] = []
+        for kind, items in listed.items():
+            if isinstance(items, KubeFailure):
+                raise CommandError(f"cannot list the kind {kind}: {items.text}")
+            found += [{**item, "kind": kind} for item in items or ()]
+        return OwnerIndex(self.catalog, found)
+
+    async def get(self, key: ObjectKey) -> ObjectView | None:
+        try:
+            path = self.path(key)
+        except ValueError:  # a reference with a name that no object can have
+            return None
+        raw = await self.cluster.get(path)
+        if isinstance(raw, KubeFailure):
+            raise CommandError(f"cannot read {key}: {raw.text}")
+        return None if raw is None else parse_object(self.catalog, key, raw)
+
+    async def patch_metadata(self, obj: ObjectView, metadata: Callable[[ObjectView], Raw]) -> None:
+        await self.patch(obj, lambda live: {"metadata": desired} if (desired := metadata(live)) else {}, FIELD_MANAGER)
+
+    async def patch(self, obj: ObjectView, change: Callable[[ObjectView], Raw], manager: str) -> None:
+        """Merges what `change` returns for the live object into that very version, unless the object is gone."""
+        for _ in range(MAX_ATTEMPTS):
+            live = await self.get(obj.key)
+            if live is None or live.uid != obj.uid or not (desired := change(live)):
+                return
+            preconditions = {"uid": obj.uid, "resourceVersion": live.raw["metadata"]["resourceVersion"]}
+            response = await self.cluster.patch(
+                self.path(obj.key), desired | {"metadata": desired["metadata"] | preconditions}, manager
+            )
+            if isinstance(response, KubeFailure):
+                raise CommandError(f"cannot change {obj.key}: {response.text}")
+            if isinstance(response, Patched):
+                return
+        raise CommandError(f"another program keeps changing {obj.key}: run the command again")
+
+    async def annotate(self, obj: ObjectView, annotations: Mapping[str, str | None]) -> None:
+        await self.patch_metadata(obj, lambda _: {"annotations": dict(annotations)})
+
+    def reconcile_annotation(self, key: ObjectKey) -> dict[str, str]:
+        """Returns the annotation that asks for a new reading of the cloud, or to apply a Component's objects again."""
+        return {_reconcile_annotation_key(key): format_precise(self.cluster.clock.now())}
+
+    async def wait_until(self, key: ObjectKey, is_done: Callable[[ObjectView], bool]) -> ObjectView | None:
+        """Returns the object as soon as `is_done` holds for it, or None if it is gone."""
+        clock = self.cluster.clock
+        deadline = clock.monotonic() + self.timeout
+        while (live := await self.get(key)) is not None and not is_done(live):
+            if clock.monotonic() >= deadline:
+                hint = _timeout_hint(live)
+                raise CommandError(f"the operator did not confirm {key} within {self.timeout:g}s. {hint}")
+            await clock.sleep(POLL_INTERVAL)
+        return live
+
+
+def is_reconciled(obj: ObjectView) -> bool:
+    """Whether the status is from the pass that `reconcile_annotation` asked for, or from a later one.
+
+    A Component takes several passes: it is through when it is no longer Processing, or only waits for its objects.
+    """
+    if not _is_request_handled(obj):
+        return False
+    busy = obj.key.is_component and obj.phase == State.PROCESSING
+    return not busy or (obj.reason != Reason.RESTARTING and bool(dig(obj.raw, "status", "processingSince")))
+
+
+def _is_request_handled(obj: ObjectView) -> bool:
+    handled = dig(obj.raw, "status", "lastHandledReconcileAt") or ""
+    return handled == obj.annotations.get(_reconcile_annotation_key(obj.key), "") and not (
+        obj.key.is_component and obj.is_outdated
+    )
+
+
+def _reconcile_annotation_key(key: ObjectKey) -> str:
+    return names.RECONCILE_AT if key.is_component else RECONCILE_AT
+
+
+def _timeout_hint(obj: ObjectView) -> str:
+    """A Component always has a message, but an old one says nothing about the delay."""
+    if obj.key.is_component and not _is_request_handled(obj):
+        return "Run: kubectl component doctor"
+    return f"Its status says: {obj.message}" if obj.message else "Run: kubectl aruba doctor"

@@ -1,0 +1,88 @@
+"""Arranges the objects of both operators as trees: a Component has its objects below it. No I/O."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from typing import NamedTuple
+
+from hooks.cli.shared.inventory import InventoryEntry, inventory_of
+from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.component.model.names import OWNER_ID
+
+
+class TreeNode(NamedTuple):
+    item: ObjectView | InventoryEntry
+    parent: ObjectKey | None
+    is_last: tuple[bool, ...]
+    """For each level below the root, whether the way here takes the last branch."""
+
+    @property
+    def depth(self) -> int:
+        return len(self.is_last)
+
+
+class ObjectTree:
+    """Shows each member once. An object of a Component that is no member is shown as its record."""
+
+    def __init__(
+        self, objects: Iterable[ObjectView], inventory: Callable[[ObjectView], list[InventoryEntry]] = inventory_of
+    ) -> None:
+        self._objects = {obj.key: obj for obj in sorted(objects, key=_sort_key)}
+        inventories = {key: inventory(obj) for key, obj in self._objects.items() if key.is_component}
+        components = self._find_components(inventories)
+        self._children: dict[ObjectKey | None, list[ObjectView | InventoryEntry]] = defaultdict(list)
+        for key, obj in self._objects.items():
+            component = components.get(key)
+            below_owner = obj.owner in self._objects and (component is None or components.get(obj.owner) == component)
+            self._children[obj.owner if below_owner else component].append(obj)
+        for key, entries in inventories.items():
+            self._children[key] += (record for record in entries if key not in (record.key, components.get(record.key)))
+            self._children[key].sort(key=lambda obj: obj.key)
+
+    def _find_components(self, inventories: dict[ObjectKey, list[InventoryEntry]]) -> dict[ObjectKey, ObjectKey]:
+        """Returns the Component of each member. If two list it, its own annotation decides."""
+        components: dict[ObjectKey, ObjectKey] = {}
+        for key, entries in inventories.items():
+            for obj in (
+                self._objects[entry.key] for entry in entries if entry.key in self._objects and entry.key != key
+            ):
+                if obj.key not in components or obj.annotations.get(OWNER_ID, "").endswith(
+                    f"/{key.namespace}/{key.name}"
+                ):
+                    components[obj.key] = key
+        return components
+
+    def walk(self, roots: Iterable[ObjectView] | None = None) -> Iterator[TreeNode]:
+        """Yields these objects, or all, each followed by what is below it."""
+        if roots is None:
+            top_level = [obj for obj in self._children[None] if isinstance(obj, ObjectView)]
+            roots = (*top_level, *self._objects.values())  # Components that contain each other have no top
+        else:  # one that is below another one is shown there
+            positions = {
+                node.item.key: position
+                for position, node in enumerate(self.walk())
+                if isinstance(node.item, ObjectView)
+            }
+            roots = sorted(roots, key=lambda obj: positions.get(obj.key, 0))
+        visited: set[ObjectKey] = set()
+        for root in roots:
+            stack = [] if root.key in visited else [TreeNode(root, None, ())]
+            while stack:
+                yield (node := stack.pop())
+                if isinstance(node.item, ObjectView):
+                    visited.add(key := node.item.key)
+                    children = [
+                        obj
+                        for obj in self._children.get(key, ())
+                        if isinstance(obj, InventoryEntry) or obj.key not in visited
+                    ]
+                    stack += (TreeNode(obj, key, (*node.is_last, obj is children[-1])) for obj in reversed(children))
+
+
+def sort_owners_first(objects: Iterable[ObjectView]) -> list[ObjectView]:
+    return [node.item for node in ObjectTree(objects).walk() if isinstance(node.item, ObjectView)]
+
+
+def _sort_key(obj: ObjectView) -> tuple[bool, ObjectKey]:
+    return not obj.key.is_component, obj.key

@@ -1,0 +1,83 @@
+"""Asks the operators for something with a patch, and waits for their answer in the status."""
+
+from __future__ import annotations
+
+import sys
+from argparse import ArgumentParser, Namespace
+from collections.abc import Callable
+
+from hooks.aruba.model.annotations import SUSPEND
+from hooks.cli.shared.arguments import NAME_FORMS, add_scope, add_timeout, describe_scope, is_component_plugin
+from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.formatting import format_state, wrap_message
+from hooks.cli.shared.lookup import find_named_objects, list_installed
+from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.shared.object_tree import sort_owners_first
+from hooks.cli.shared.views import ObjectView
+from hooks.common.kube_types.objects import Raw
+from hooks.component.model.resources import COMPONENT
+
+FIELD_MANAGER = "aruba-hooks"
+"""A Component removes what `kubectl` has added to its objects. With that name, a suspension would not last."""
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    selection = parser.add_mutually_exclusive_group(required=True)
+    selection.add_argument("names", nargs="*", default=[], metavar="OBJECT", help=NAME_FORMS)
+    help_text = "all cloud objects of the namespace; with `kubectl component`, all Components"
+    selection.add_argument("--all", action="store_true", help=help_text)
+    parser.add_argument("--no-wait", action="store_true", help="do not wait for the operator")
+    add_timeout(parser)
+    add_scope(parser)
+
+
+async def select_objects(objects: ObjectClient, namespace: str, args: Namespace) -> list[ObjectView]:
+    """Returns the objects that the arguments name."""
+    reader, components = CachedReader(objects), is_component_plugin(args)
+    if not args.all:
+        return await find_named_objects(reader, namespace, args, unique=True)
+    survey = await list_installed(reader, namespace)
+    for kind, failure in survey.failures.items():
+        if (kind == COMPONENT.kind) == components:
+            raise CommandError(f"cannot list the kind {kind}: {failure.text}")
+    selected = [obj for obj in survey.by_key.values() if obj.key.is_component == components]
+    if not components and len(selected) < len(survey.by_key):
+        print("--all leaves out the Components. For those, use: kubectl component", file=sys.stderr)
+    if not selected:
+        raise CommandError(
+            f"there are no {'Components' if components else 'cloud objects'} {describe_scope(namespace)}"
+        )
+    return sort_owners_first(selected)
+
+
+def build_patch(objects: ObjectClient, obj: ObjectView, *, suspend: bool | None) -> Raw:
+    """Returns the patch that suspends an object, resumes it with a new pass, or for None only asks for that pass."""
+    # The end of a pause must not start an upgrade again that has failed and was rolled back.
+    skip_pass = suspend or (suspend is False and dig(obj.raw, "status", "operation", "rollback", "failure"))
+    annotations: Raw = {} if skip_pass else dict(objects.reconcile_annotation(obj.key))
+    if suspend is not None and obj.key.is_component:
+        return {"metadata": {"annotations": annotations}, "spec": {"suspend": suspend or None}}
+    if suspend is not None:
+        annotations[SUSPEND] = "true" if suspend else None
+    return {"metadata": {"annotations": annotations}}
+
+
+async def patch_and_wait(
+    objects: ObjectClient,
+    selected: list[ObjectView],
+    is_done: Callable[[ObjectView], bool] | None,
+    *,
+    suspend: bool | None = None,
+) -> int:
+    """Patches all objects, and prints the state of each as soon as `is_done` holds. Returns the exit code."""
+    for obj in selected:
+        await objects.patch(obj, lambda live: build_patch(objects, live, suspend=suspend), FIELD_MANAGER)
+    for obj in selected:
+        if is_done is None:
+            print(f"{obj.key} {'patched' if obj.key.is_component else 'annotated'}")
+        elif live := await objects.wait_until(obj.key, is_done):
+            print(format_state(live), *wrap_message("" if live.suspended else live.message), sep="\n", flush=True)
+        else:
+            print(f"{obj.key} is gone")
+    return 0

@@ -1,0 +1,176 @@
+"""Reads the state of the operators' objects, and arranges cloud objects below their owners. No I/O."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import named_references
+from hooks.aruba.model.phases import GROUP, Phase, Reason
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import State
+
+
+class ObjectKey(NamedTuple):
+    """Identifies an object. As text, it has the form that the operators' messages use."""
+
+    kind: str
+    namespace: str
+    name: str
+    group: str = GROUP
+    cluster: str = ""
+    """Set for an object that a Component has in another cluster."""
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
+
+    @property
+    def is_component(self) -> bool:
+        return (self.group, self.kind, self.cluster) == (COMPONENT.group, COMPONENT.kind, "")
+
+    @property
+    def arguments(self) -> str:
+        """The words that name the object in a command."""
+        return f"{self.kind.lower()}/{self.name} -n {self.namespace}"
+
+    def command(self, name: str) -> str:
+        """Returns one of our commands for this object."""
+        if self.is_component:
+            return f"kubectl component {name} {self.name} -n {self.namespace}"
+        return f"kubectl aruba {name} {self.arguments}"
+
+    def as_json(self) -> Raw:
+        return {part: getattr(self, part) for part in ("group", "kind", "namespace", "name", "cluster")}
+
+
+def component_key(namespace: str, name: str) -> ObjectKey:
+    return ObjectKey(COMPONENT.kind, namespace, name, COMPONENT.group)
+
+
+class ObjectView(NamedTuple):
+    """One object: its state, and the objects that its spec names. Those may not exist."""
+
+    key: ObjectKey
+    phase: str
+    ready: bool
+    reason: str
+    """The reason of the condition Ready, or Suspended. Empty until the operator has written a status."""
+    message: str
+    owner: ObjectKey | None
+    references: tuple[tuple[str, ObjectKey], ...]
+    """Each reference with its field, the owner included."""
+    raw: Raw
+
+    @property
+    def deleting(self) -> bool:
+        return bool(self.raw["metadata"].get("deletionTimestamp"))
+
+    @property
+    def deletion_sent(self) -> bool:
+        """Whether a DELETE may have reached the cloud, as far as the status tells."""
+        status = _mapping(self.raw.get("status"))
+        sent = (
+            conditions_by_type(status.get("conditions")).get(Phase.DELETING, {}).get("reason") == Reason.SYNCHRONIZING
+        )
+        cloud_state = classify_state(States.SHOWN, str(status.get("cloudState") or ""))
+        return sent or self.phase == Phase.DELETED or cloud_state in (StateClass.DELETING, StateClass.GONE)
+
+    @property
+    def suspended(self) -> bool:
+        return self.reason == "Suspended"
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the status describes an older generation of the spec."""
+        observed = _mapping(self.raw.get("status")).get("observedGeneration")
+        return bool(observed != self.raw["metadata"].get("generation"))
+
+    @property
+    def is_healthy(self) -> bool:
+        return self.ready and not (self.suspended or self.deleting or self.is_outdated)
+
+    @property
+    def uid(self) -> str:
+        return str(self.raw["metadata"].get("uid", ""))
+
+    @property
+    def annotations(self) -> dict[str, str]:
+        return _mapping(self.raw["metadata"].get("annotations"))
+
+    @property
+    def resource_id(self) -> str:
+        return str(_mapping(self.raw.get("status")).get("resourceID") or "")
+
+
+class OwnerIndex:
+    """Objects by key. One whose owner is not among them is a root. Objects of unknown kinds are skipped."""
+
+    def __init__(self, catalog: Catalog, objects: Iterable[Raw]) -> None:
+        found = [parse_cloud_object(kind, raw) for raw in objects if (kind := catalog.get(str(raw.get("kind"))))]
+        self.by_key = {obj.key: obj for obj in sorted(found, key=lambda obj: obj.key)}
+        self._children: dict[ObjectKey | None, list[ObjectView]] = defaultdict(list)
+        for obj in self.by_key.values():
+            self._children[obj.owner if obj.owner in self.by_key else None].append(obj)
+
+    def children(self, key: ObjectKey | None = None) -> list[ObjectView]:
+        """Returns the objects that this one owns; without a key, the roots."""
+        return self._children.get(key, [])
+
+    def owners(self, key: ObjectKey) -> Iterator[ObjectKey]:
+        """Yields the owner of an object, the owner's owner, and so on."""
+        while key in self.by_key and (owner := self.by_key[key].owner) is not None:
+            yield (key := owner)
+
+    def users(self, key: ObjectKey) -> list[ObjectView]:
+        """Returns the objects that refer to this one, those that it owns included."""
+        return [obj for obj in self.by_key.values() if any(key == target for _, target in obj.references)]
+
+
+def parse_cloud_object(kind: Kind, raw: Raw) -> ObjectView:
+    """Reads a cloud object."""
+    data, spec, status = (_mapping(raw.get(part)) for part in ("metadata", "spec", "status"))
+    key = ObjectKey(kind.names.kind, str(data.get("namespace", "")), str(data.get("name", "")))
+    references = tuple(
+        (field.name, ObjectKey(field.to.kind, ref.namespace, ref.name))
+        for field, ref in named_references(kind, spec, key.namespace, status)
+        if field.to is not None
+    )
+    conditions = conditions_by_type(status.get("conditions"))
+    ready = conditions.get("Ready", {})
+    suspended = conditions.get("Suspended", {}).get("status") == "True"
+    return ObjectView(
+        key=key,
+        phase=str(status.get("phase") or Phase.PENDING),
+        ready=ready.get("status") == "True",
+        reason="Suspended" if suspended else str(ready.get("reason") or ""),
+        message=str(status.get("message") or ""),
+        owner=dict(references).get(kind.owner.name) if kind.owner is not None else None,
+        references=references,
+        raw=raw,
+    )
+
+
+def parse_component(raw: Raw) -> ObjectView:
+    data, status = raw["metadata"], _mapping(raw.get("status"))
+    ready, state = (
+        conditions_by_type(status.get("conditions")).get("Ready", {}),
+        str(status.get("state") or State.PENDING),
+    )
+    reason, message = (str(ready.get(part) or "") for part in ("reason", "message"))
+    key = component_key(data["namespace"], data["name"])
+    return ObjectView(key, state, state == State.READY, reason, message, None, (), raw)
+
+
+def parse_object(catalog: Catalog, key: ObjectKey, raw: Raw) -> ObjectView:
+    """Reads an object of either operator."""
+    return parse_component(raw) if key.is_component else parse_cloud_object(catalog[key.kind], raw)
+
+
+def _mapping(value: object) -> Raw:
+    return value if isinstance(value, dict) else {}

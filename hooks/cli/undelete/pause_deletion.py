@@ -1,0 +1,112 @@
+"""Puts deletions on hold, and finds out whether that was in time (docs/how-to/daily.md).
+
+The hold is `mode: observe`, together with the request for a new pass. Passes over one object do not overlap, and this
+one reads the cloud. So its status shows any DELETE that left before the hold, and no other can follow. `suspend` would
+not do: it reads nothing, and its status replaces the record of a DELETE.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from types import MappingProxyType
+
+from hooks.aruba.model.annotations import DELETE_POLICY, MODE, SUSPEND, UNDELETE
+from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
+from hooks.cli.shared.views import ObjectKey, ObjectView, OwnerIndex
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+
+HOLD_ANNOTATIONS = MappingProxyType({MODE: "observe", SUSPEND: "false"})
+
+
+async def list_visible_objects(objects: ObjectClient, namespace: str) -> OwnerIndex:
+    """Lists all namespaces, or only this one if the user may not see more."""
+    path = objects.path(ObjectKey("Project", "", ""))
+    response = await objects.cluster.request("GET", path, query={"limit": "1"})
+    forbidden = not isinstance(response, KubeFailure) and response.status_code == 403
+    return await objects.list_cloud_objects(namespace if forbidden else "")
+
+
+async def check_possible(objects: ObjectClient, target: ObjectView) -> None:
+    """Refuses what is certain to fail, before anything is changed."""
+    if target.deletion_sent and UNDELETE not in target.annotations:
+        raise CommandError(too_late_message(target.key))
+    if target.annotations.get(DELETE_POLICY, "delete") != "delete":
+        raise CommandError(
+            f"{target.key} has {DELETE_POLICY}: orphan, so its resource stays and its deletion cannot be held. "
+            "When it is gone, adopt the resource with: kubectl aruba import"
+        )
+    topmost = obj = target
+    while obj.owner is not None and (owner := await objects.get(obj.owner)) is not None:
+        obj, topmost = owner, owner if owner.deleting else topmost
+    if topmost is not target:
+        raise CommandError(
+            f"{topmost.key} would delete {target.key} again. Run: kubectl aruba undelete {topmost.key.arguments}"
+        )
+
+
+def too_late_message(key: ObjectKey) -> str:
+    return f"too late for {key}: the DELETE was sent to the cloud. Apply its manifest again for a new resource"
+
+
+async def hold_deletions(objects: ObjectClient, target: ObjectView) -> tuple[list[ObjectView], list[ObjectKey]]:
+    """Returns the objects on hold, owners first, and those whose deletion continues because it was too late."""
+    held: dict[ObjectKey, ObjectView] = {}
+    lost: list[ObjectKey] = []
+    while True:  # an owner deletes more children until it has seen its hold
+        index = await list_visible_objects(objects, target.key.namespace)
+        affected = {target.key: target} | {obj.key: obj for obj in _find_terminating(index, target.key, set())}
+        new = [obj for key, obj in affected.items() if key not in held and key not in lost]
+        if not new:
+            return sorted(held.values(), key=lambda obj: len(list(index.owners(obj.key)))), lost
+        held |= await try_hold(objects, new)
+        lost += [obj.key for obj in new if obj.key not in held]
+
+
+async def try_hold(objects: ObjectClient, deleting: list[ObjectView]) -> dict[ObjectKey, ObjectView]:
+    """Puts these on hold, and returns those for which no DELETE was sent. The others continue."""
+    for obj in deleting:
+        await objects.patch_metadata(obj, lambda live: _hold_metadata(live, objects.reconcile_annotation(live.key)))
+    held: dict[ObjectKey, ObjectView] = {}
+    for obj in deleting:
+        live = await objects.wait_until(obj.key, is_reconciled)
+        if live is not None and live.uid == obj.uid and not live.deletion_sent:
+            held[obj.key] = live
+        else:
+            await objects.patch_metadata(obj, lambda live: {"annotations": annotations_before_hold(live)})
+    return held
+
+
+def _find_terminating(index: OwnerIndex, key: ObjectKey, visited: set[ObjectKey]) -> Iterator[ObjectView]:
+    """Yields what is being deleted of this object, its dependents, and what they refer to.
+
+    A volume that only waits for its server would be deleted in the moment in which the server's object is replaced.
+    """
+    if key in visited or key not in index.by_key:
+        return
+    visited.add(key)
+    obj = index.by_key[key]
+    if obj.deleting:
+        yield obj
+    needed = [
+        target_key
+        for _, target_key in obj.references
+        if target_key in index.by_key and index.by_key[target_key].deleting
+    ]
+    for other in (*(child.key for child in index.children(key)), *needed):
+        yield from _find_terminating(index, other, visited)
+
+
+def _hold_metadata(obj: ObjectView, request: dict[str, str]) -> Raw:
+    before = obj.annotations.get(UNDELETE) or json.dumps({name: obj.annotations.get(name) for name in HOLD_ANNOTATIONS})
+    return {"annotations": {**HOLD_ANNOTATIONS, **request, UNDELETE: before}}
+
+
+def annotations_before_hold(obj: ObjectView) -> dict[str, str | None]:
+    """Returns the annotations that restore the policies from before the hold."""
+    try:
+        before = dict(json.loads(obj.annotations.get(UNDELETE, "")))
+    except (ValueError, TypeError):  # edited by hand: the hold stays, which is the safe choice
+        return {UNDELETE: None}
+    return {UNDELETE: None, **{name: before.get(name) for name in HOLD_ANNOTATIONS}}

@@ -1,0 +1,122 @@
+"""Replaces an object whose deletion is on hold by a new one that has the same cloud resource.
+
+Kubernetes cannot remove a deletionTimestamp. The operator's records on an object count only with its UID, which is not
+known before it exists. So the new object starts suspended, and gets the records in a second step. Each step can be
+repeated.
+"""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.read.status import CREATED
+from hooks.aruba.model import annotations as names
+from hooks.aruba.model.phases import API_VERSION
+from hooks.cli.release.metadata import read_metadata
+from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.object_client import FIELD_MANAGER, MAX_ATTEMPTS, CommandError, ObjectClient
+from hooks.cli.shared.views import ObjectView, parse_cloud_object
+from hooks.cli.undelete.pause_deletion import HOLD_ANNOTATIONS, annotations_before_hold
+from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube.responses import json_body, to_failure
+from hooks.kube.transport import JSON
+
+COPIED_STATUS_FIELDS = frozenset({"origin", "account", "installation", "appliedSpec", "defaultedFields"})
+COPIED_STATUS_SUFFIXES = ("ID", "IDs", "Reference")
+
+
+async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
+    """Makes sure that the old object can go, and that rights, schema and admission allow the new one."""
+    if others := read_metadata(objects.catalog[old.key.kind], old.raw).foreign_finalizers:
+        raise CommandError(f"{old.key} has finalizers of other programs: remove {', '.join(others)} first")
+    await _create(objects, old, dryRun="All")
+
+
+async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
+    """Removes the old object, and hands its resource to a new one, even if a GitOps tool creates that first."""
+    await objects.patch_metadata(old, _without_finalizers)
+    new = await _create(objects, old) or await objects.get(old.key)
+    if new is None or new.uid == old.uid:
+        raise CommandError(f"{old.key} changed while it was being replaced")
+    if old.resource_id and names.UNDELETE in new.annotations and not new.deleting:
+        await _copy_status(objects, old, new)
+    await objects.patch_metadata(new, lambda live: _inherited_metadata(old, live))
+
+
+async def _copy_status(objects: ObjectClient, old: ObjectView, new: ObjectView) -> None:
+    """Copies what only the status knows, if the user may. Without it, the operator acts as after a lost status."""
+    status = {
+        name: value
+        for name, value in old.raw["status"].items()
+        if name in COPIED_STATUS_FIELDS or name.endswith(COPIED_STATUS_SUFFIXES)
+    }
+    for _ in range(MAX_ATTEMPTS):
+        live = await objects.wait_until(new.key, lambda obj: obj.suspended)
+        if live is None or live.uid != new.uid or live.resource_id:
+            return
+        precondition = {"resourceVersion": live.raw["metadata"]["resourceVersion"]}
+        response = await objects.cluster.patch(
+            f"{objects.path(new.key)}/status", {"metadata": precondition, "status": status}, FIELD_MANAGER
+        )
+        if isinstance(response, KubeFailure) and response.permanent:
+            return
+        await objects.cluster.clock.sleep(1)  # the reply of a pass that is still running can replace the status
+    raise CommandError(f"cannot write the status of {new.key}")
+
+
+def _without_finalizers(live: ObjectView) -> Raw:
+    if live.deletion_sent or live.annotations.get(names.MODE) != HOLD_ANNOTATIONS[names.MODE]:
+        raise CommandError(f"somebody removed {names.MODE} from {live.key}, so its deletion continues")
+    return {"finalizers": []}
+
+
+async def _create(objects: ObjectClient, old: ObjectView, **query: str) -> ObjectView | None:
+    """Returns the new object, or None if the name is taken. The API server checks the name last.
+
+    Kubernetes' own owner references are left out: if such an owner is gone, the new object would be deleted at once.
+    """
+    data = old.raw["metadata"]
+    metadata = {name: data[name] for name in ("name", "namespace", "labels", "finalizers") if name in data}
+    metadata["annotations"] = {**old.annotations, names.SUSPEND: "true"}
+    content = {"apiVersion": API_VERSION, "kind": old.key.kind, "metadata": metadata, "spec": old.raw.get("spec")}
+    path, query = objects.path(old.key._replace(name="")), {"fieldManager": FIELD_MANAGER, **query}
+    response = await objects.cluster.request("POST", path, query=query, content=content, media=JSON)
+    if not isinstance(response, KubeFailure):
+        if response.status_code == 409:
+            return None
+        if response.is_success:
+            return parse_cloud_object(objects.catalog[old.key.kind], json_body(response))
+        response = to_failure(response)
+    raise CommandError(f"cannot create {old.key} again: {response.text}")
+
+
+def _inherited_metadata(old: ObjectView, new: ObjectView) -> Raw:
+    """Returns the metadata that makes the new object the owner of the resource; nothing if it has another one."""
+    before, after = (ObjectMeta.model_validate(obj.raw["metadata"]) for obj in (old, new))
+    if names.create_attempt(after).at or names.created_id(after) or new.resource_id not in ("", old.resource_id):
+        return {}
+    values = {
+        name: value for name in names.OPERATOR_ANNOTATIONS if (value := names.recorded_value(before, name)) is not None
+    }
+    if old.resource_id and dig(old.raw, "status", "origin") == CREATED:
+        values.setdefault(names.CREATED_ID, old.resource_id)
+    if names.CREATED_ID in values or names.create_attempt(before).at:
+        values[names.OWNER_TAG] = names.tag_of(before)
+    records = {name: f"{value} {new.uid}" for name, value in values.items()}
+    if old.resource_id and names.CREATED_ID not in values:
+        records[names.RESOURCE_ID] = old.resource_id
+    if names.UNDELETE not in new.annotations or new.deleting:
+        return {"annotations": records}
+    # With the earlier field managers, the next server-side apply has no conflict with this command.
+    managers = [entry for entry in old.raw["metadata"].get("managedFields") or () if not entry.get("subresource")]
+    return {"annotations": {**records, **annotations_before_hold(old)}, "managedFields": managers}
+
+
+async def relabel_user(objects: ObjectClient, user: ObjectView, old: ObjectView, new: ObjectView) -> None:
+    """Points the labels of a dependent to the new object, whose next deletion finds it only by them."""
+    owner, uses = f"{names.OWNER_LABEL}{old.key.kind.lower()}", names.user_label(old.uid)
+    current = user.raw["metadata"].get("labels") or {}
+    labels: Raw = {owner: new.uid} if current.get(owner) == old.uid else {}
+    if uses in current:
+        labels |= {uses: None, names.user_label(new.uid): current[uses]}
+    if labels:
+        await objects.patch_metadata(user, lambda _: {"labels": labels})

@@ -1,0 +1,62 @@
+"""`metav1.Condition` and the rule for its `lastTransitionTime`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from hooks.common.text import one_line
+
+MAX_CONDITION_MESSAGE = 1024
+"""Characters of a condition's message. `status.message` has the full text."""
+
+
+class Condition(NamedTuple):
+    """A condition without its time, which `with_transition_time` adds."""
+
+    type: str
+    status: str
+    reason: str
+    message: str
+    observedGeneration: int = 0
+
+
+def with_transition_time(condition: Condition, before: Mapping[str, Any] | None, now: str) -> dict[str, Any]:
+    """Returns the condition for the status. `lastTransitionTime` changes only if the condition's status changes."""
+    same = before is not None and before.get("status") == condition.status and before.get("lastTransitionTime")
+    since = before["lastTransitionTime"] if same and before is not None else now
+    return {
+        "type": str(condition.type),  # members of an enum take much longer to encode
+        "status": condition.status,
+        "reason": str(condition.reason),
+        "message": _clean_message(condition.message),
+        "observedGeneration": condition.observedGeneration,
+        "lastTransitionTime": since,
+    }
+
+
+def _clean_message(message: str) -> str:
+    """Returns short printable text unchanged, with its repeated spaces."""
+    return (
+        message
+        if len(message) <= MAX_CONDITION_MESSAGE and message.isprintable()
+        else one_line(message, MAX_CONDITION_MESSAGE)
+    )
+
+
+def conditions_by_type(conditions: Any) -> dict[str, dict[str, Any]]:
+    """Returns the conditions of a status by type, without malformed items."""
+    found = {}
+    for item in conditions if isinstance(conditions, list) else ():
+        if isinstance(item, dict) and isinstance(item.get("type"), str):
+            found[item["type"]] = item
+    return found
+
+
+def condition_of(status: dict[str, Any] | None, name: object) -> dict[str, Any]:
+    """Returns one condition of a status as `conditions_by_type` would, or an empty one."""
+    conditions = status.get("conditions") if status and name else None
+    for item in reversed(conditions) if isinstance(conditions, list) else ():
+        if isinstance(item, dict) and item.get("type") == name:
+            return item
+    return {}

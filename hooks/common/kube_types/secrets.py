@@ -1,0 +1,26 @@
+"""One value of a Secret, with what tells it from earlier ones."""
+
+from __future__ import annotations
+
+from base64 import b64decode
+from collections.abc import Mapping
+from types import MappingProxyType
+from typing import NamedTuple
+
+from hooks.common.kube_types.objects import Raw
+
+
+class SecretValue(NamedTuple):
+    value: bytes
+    version: str
+    """UID and resourceVersion of the Secret."""
+    annotations: Mapping[str, str] = MappingProxyType({})
+
+
+def secret_value_of(secret: Raw, key: str, secret_type: str) -> SecretValue | None:
+    """Returns None unless the Secret has this type and key."""
+    encoded, meta = (secret.get("data") or {}).get(key), secret["metadata"]
+    if encoded is None or secret.get("type") != secret_type:
+        return None
+    version = "/".join(meta.get(part, "") for part in ("uid", "resourceVersion"))
+    return SecretValue(b64decode(encoded), version, meta.get("annotations") or {})

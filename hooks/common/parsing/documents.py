@@ -1,0 +1,196 @@
+"""Reads Kubernetes objects, maps and values from YAML and JSON files with any number of documents."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Iterator, Mapping
+from functools import reduce
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from hooks.common.json_depth import parse_any_depth
+from hooks.common.parsing.errors import IS_LIST, IS_SCALAR, REQUIRED, InvalidFileError, Parse, ParseFault
+from hooks.common.parsing.hints import explain_syntax_error
+from hooks.common.parsing.missing_separator import find_missing_separator
+from hooks.common.parsing.splitting import json_documents, split_documents
+from hooks.common.parsing.text import NOT_UTF8, WRONG_ENCODING, find_bad_encoding, find_nul, normalize_text
+
+if TYPE_CHECKING:
+    from hooks.common.kube_types.objects import Raw  # pydantic would double the start time of a render worker
+
+Content = bytes | str | InvalidFileError
+_UNDECODABLE = "\ue002"
+
+
+class ParsedFiles(NamedTuple):
+    objects: list[tuple[str, Raw]]
+    """Each with the name of its file."""
+    faults: list[str]
+
+
+def _parse(text: str) -> Raw | ParseFault:
+    from hooks.common.parsing.parser import parse  # noqa: PLC0415 - a render worker needs no PyYAML
+
+    return parse(text)
+
+
+def read_objects(
+    files: Mapping[str, Content], note: Callable[[str], None] | None = None, parse: Parse = _parse
+) -> list[tuple[str, Raw]]:
+    """Returns the objects in their order, each with the name of its file. Raises the faults of all files at once."""
+    objects, faults = find_objects(files, note, parse)
+    if faults:
+        raise InvalidFileError(*faults)
+    return objects
+
+
+def find_objects(
+    files: Mapping[str, Content], note: Callable[[str], None] | None = None, parse: Parse = _parse
+) -> ParsedFiles:
+    """Opens Lists. With `note`, it reports but accepts the files of other tools, and objects that run together."""
+    result = ParsedFiles([], [])
+    for name, content in files.items():
+        try:
+            documents = split_documents(_decode(name, content))
+        except InvalidFileError as fault:
+            result.faults.extend(fault.args)
+            continue
+        for number, (line, document) in enumerate(documents, 1):
+            where = f"{name}, document {number}"
+            if joined := find_missing_separator(NOT_UTF8.sub(_UNDECODABLE, document), parse):
+                (note or result.faults.append)(f"{where}{_line_suffix(joined, line)}: {joined.text}")
+            found = {} if joined and not note else _parse_document(document, parse)
+            if note and (reason := _non_object_reason(found)):
+                note(f"{where} is left out, because {reason}")
+            elif isinstance(found, ParseFault):
+                result.faults.append(f"{where}{_line_suffix(found, line)}: {found.text}")
+            elif found:
+                items = list(_flatten_lists(found))
+                result.objects.extend((name, item) for item in items if isinstance(item, dict))
+                result.faults.extend(f"{where}: {item}" for item in items if isinstance(item, str))
+    return result
+
+
+def read_map(name: str, content: Content, parse: Parse = _parse) -> Raw:
+    """Reads a file with one map. As in a kubeconfig or a Chart.yaml, further documents do not count."""
+    text = _decode(name, content)
+    line, document = documents[0] if len(documents := json_documents(text)) == 1 else (1, text)
+    if isinstance(found := _parse_document(document, parse), ParseFault):
+        raise InvalidFileError(f"{name}{_line_suffix(found, line)}: {found.text}")
+    return found
+
+
+def read_json(name: str, content: Content) -> Any:
+    """Reads a file that must be JSON, of any type."""
+    text = _decode(name, content)
+    try:
+        if bad_encoding := find_bad_encoding(text):
+            raise InvalidFileError(f"{name}, line {bad_encoding.line}: {bad_encoding.text}")
+        return parse_any_depth(json.loads, text.encode())
+    except json.JSONDecodeError as error:
+        raise InvalidFileError(f"{name}, line {error.lineno}: this is no valid JSON: {error.msg}") from None
+
+
+def read_values(files: Mapping[str, Content], parse: Parse = _parse, *, secret: bool = False) -> Raw:
+    """Merges values files as `helm -f` does: first the documents of each file, then the files."""
+    values: Raw = {}
+    faults: list[str] = []
+    for name, content in files.items():
+        try:
+            values = merge_values(values, reduce(merge_values, _read_maps(name, content, parse, secret), {}))
+        except InvalidFileError as fault:
+            faults += fault.args
+    if faults:
+        raise InvalidFileError(*faults)
+    return values
+
+
+def merge_values(base: Raw, override: Raw) -> Raw:
+    """Merges maps at all levels. Any other value in `override` replaces that in `base`, also a list."""
+    both = {key for key, value in override.items() if isinstance(value, dict) and isinstance(base.get(key), dict)}
+    return base | override | {key: merge_values(base[key], override[key]) for key in both}
+
+
+def check_separated(name: str, content: bytes, parse: Parse = _parse) -> None:
+    """Raises `InvalidFileError` if two objects run together in a file that another program will read."""
+    text = normalize_text(content)
+    for line, document in () if find_nul(text) else split_documents(NOT_UTF8.sub(_UNDECODABLE, text)):
+        if fault := find_missing_separator(document, parse):
+            raise InvalidFileError(f"{name}{_line_suffix(fault, line)}: {fault.text}")
+
+
+def _read_maps(name: str, content: Content, parse: Parse, secret: bool) -> list[Raw]:
+    """Reads a map from each document. A parser's own words may quote a value, so they are not shown for a `secret`."""
+    found = [
+        (line, _parse_document(document, parse, secret)) for line, document in split_documents(_decode(name, content))
+    ]
+    if faults := [
+        f"{name}{_line_suffix(result, line)}: {result.text}" for line, result in found if isinstance(result, ParseFault)
+    ]:
+        raise InvalidFileError(*faults)
+    return [result for _, result in found if isinstance(result, dict)]
+
+
+def _decode(name: str, content: Content) -> str:
+    if isinstance(content, InvalidFileError):
+        raise content
+    text = normalize_text(content)
+    if fault := find_nul(text):  # a parser in C would stop there
+        raise InvalidFileError(f"{name}, line {fault.line}: {fault.text}")
+    return text
+
+
+def _parse_document(document: str, parse: Parse, secret: bool = False) -> Raw | ParseFault:
+    """Accepts another encoding in comments. In a value, kubectl would damage the text without a word."""
+    bad_encoding = find_bad_encoding(document)
+    found = parse(NOT_UTF8.sub(_UNDECODABLE, document) if bad_encoding else document)
+    if isinstance(found, ParseFault):
+        return explain_syntax_error(found, document) or (
+            found._replace(text="this is no valid YAML object") if secret else found
+        )
+    if bad_encoding and _UNDECODABLE in json.dumps(found, ensure_ascii=False):
+        return find_bad_encoding(re.sub(r"(?m)(^|[ \t])#.*", "", document)) or ParseFault(
+            WRONG_ENCODING, bad_encoding.line
+        )
+    return found
+
+
+def _non_object_reason(found: Raw | ParseFault) -> str:
+    """Says why a document is not meant as an object. A Chart.yaml has an apiVersion, but one without a group."""
+    if isinstance(found, ParseFault):
+        return "it is no object" if found.text in (IS_LIST, IS_SCALAR) else ""
+    if not found or found.get("kind") == "List" or "/" in str(found.get("apiVersion")):
+        return ""
+    return " and ".join(f"it has no {key}" for key in ("apiVersion", "kind") if key not in found)
+
+
+def _line_suffix(fault: ParseFault, first_line: int) -> str:
+    return f", near line {first_line + fault.line - 1}" if fault.line else ""
+
+
+def _flatten_lists(found: Any, outer: Raw | None = None) -> Iterator[Raw | str]:
+    """Yields the object, or those in it if it is a list, and a text for each that is no Kubernetes object."""
+    if not isinstance(found, dict):
+        yield "an item of the list is no object"
+        return
+    if found.get("kind") == "List":
+        found = {"apiVersion": "v1", **found}
+    elif outer and outer["kind"] != "List":  # the items of a ConfigMapList need not say that they are ConfigMaps
+        found = {"apiVersion": outer["apiVersion"], "kind": outer["kind"].removesuffix("List"), **found}
+    if missing := [key for key in ("apiVersion", "kind") if not _is_name(found.get(key))]:
+        yield f"{' and '.join(missing)} {REQUIRED}"
+    elif found["kind"] == "List" and "items" not in found:
+        yield "the List has no field items: restore the rest of the file"
+    elif found["kind"].endswith("List") and "items" in found:
+        items = found.get("items") or []
+        if not isinstance(items, list):
+            yield f"items of the {found['kind']} must be a list"
+            return
+        for item in items:
+            yield from _flatten_lists(item, found)
+    else:
+        yield found
+
+
+def _is_name(value: Any) -> bool:
+    return isinstance(value, str) and value != ""

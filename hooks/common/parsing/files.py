@@ -1,0 +1,31 @@
+"""Reads files from the disk and from the standard input."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable
+from pathlib import Path
+
+from hooks.common.parsing.errors import InvalidFileError
+
+STDIN = "-"
+
+
+def read_file(name: str | Path) -> bytes:
+    """The text `-` is the standard input."""
+    try:
+        return sys.stdin.buffer.read() if name == STDIN else Path(name).read_bytes()
+    except OSError as error:
+        raise InvalidFileError(f"cannot read {name}: {error.strerror}") from None
+
+
+def read_files(names: Iterable[str | Path]) -> dict[str, bytes | InvalidFileError]:
+    """Returns a fault in place of a content, so that `documents` reports it together with those of other files."""
+    found: dict[str, bytes | InvalidFileError] = {}
+    for name in names:
+        try:
+            # A file that is named twice counts at its last place. A pipe can be read only once.
+            found[str(name)] = found.pop(str(name)) if str(name) in found else read_file(name)
+        except InvalidFileError as error:
+            found[str(name)] = error
+    return found

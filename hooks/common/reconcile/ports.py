@@ -1,0 +1,98 @@
+"""The Kubernetes API and the clock, as an operator's pass uses them."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Iterable, Mapping
+from datetime import datetime
+from typing import Protocol, TypeVar
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.secrets import SecretValue
+
+Result = TypeVar("Result")
+
+
+class KubePort(Protocol):
+    """The calls to the Kubernetes API that a pass makes. Failures are values, never exceptions."""
+
+    async def patch_metadata(
+        self,
+        plural: str,
+        namespace: str,
+        name: str,
+        *,
+        uid: str,
+        resource_version: str,
+        annotations: Mapping[str, str | None],
+        labels: Mapping[str, str | None],
+        deadline: Deadline,
+    ) -> Patched | Stale | KubeFailure:
+        """Merges annotations and labels; None removes a key. Fenced by UID and resourceVersion (protocol §4.3)."""
+
+    async def patch_if_equal(
+        self, plural: str, expected_object: Raw, metadata: Raw, deadline: Deadline
+    ) -> Patched | KubeFailure | None:
+        """Sets fields of the metadata if the live object has all values of `expected_object`, where None stands for no value.
+
+        Returns None if it changed nothing: the object differs, or the API server cannot compare it in this way.
+        """
+        return None
+
+    async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Reads the live object; None if it does not exist."""
+
+    async def get_shared(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Reads a live object that other passes may ask for too; they can share the request."""
+        return await self.get_object(plural, namespace, name, deadline)
+
+    async def gather(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
+        """Makes calls that do not depend on each other, side by side if that is quicker."""
+        return [await call for call in calls]
+
+    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
+        """Lists the live objects of a kind in all namespaces that match a label selector; maybe as summaries."""
+
+    async def delete(
+        self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
+    ) -> Stale | KubeFailure | None:
+        """Deletes an object if it still has this UID. An object that is already gone is no failure."""
+
+    async def set_finalizers(
+        self,
+        plural: str,
+        namespace: str,
+        name: str,
+        *,
+        uid: str,
+        resource_version: str,
+        finalizers: list[str],
+        deadline: Deadline,
+    ) -> Patched | Stale | KubeFailure:
+        """Replaces the finalizers of an object, fenced by UID and resourceVersion."""
+
+    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Raw | KubeFailure | None:
+        """Reads the live Namespace; None if it does not exist. A recent read counts if it showed this `version`."""
+
+    async def secret_value(
+        self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
+    ) -> SecretValue | KubeFailure | None:
+        """Reads one value of a Secret, with UID and version; None unless a Secret has this type and key."""
+
+    async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
+        """Returns an ID of the cluster; empty if it has none. Only the first call needs a request."""
+
+    async def is_crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
+        """Whether the CustomResourceDefinition of these objects is itself being deleted."""
+
+    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
+        """Records an Event in the background: it never delays or fails a pass. Each `occasion` gets its own."""
+
+
+class PassClock(Protocol):
+    """The time of a pass. `now` follows the API server's clock, so that replicas agree."""
+
+    def now(self) -> datetime: ...
+
+    def monotonic(self) -> float: ...

@@ -1,0 +1,9 @@
+"""Loads typed settings from files and environment variables, and reports all errors at once.
+
+Each operator has its own settings class.
+"""
+
+from hooks.common.settings.base import CommonSettings, LoadResult
+from hooks.common.settings.watcher import SettingsWatcher
+
+__all__ = ["CommonSettings", "LoadResult", "SettingsWatcher"]

@@ -1,0 +1,54 @@
+"""Requests of Metacontroller (mc §2.3)."""
+
+from __future__ import annotations
+
+from pydantic import BaseModel, ConfigDict, Field
+
+from hooks.common.kube_types.objects import ObjectMeta, Raw
+
+Related = dict[str, dict[str, Raw]]
+"""Objects by `<Kind>.<group>/<version>` (core group: `<Kind>.<version>`) and `<namespace>/<name>`."""
+
+
+class Parent(BaseModel):
+    """The custom resource that a call is about."""
+
+    model_config = ConfigDict(frozen=True, extra="ignore")
+
+    apiVersion: str = Field(min_length=1)
+    kind: str = Field(min_length=1)
+    metadata: ObjectMeta
+    spec: Raw = Field(default_factory=dict)
+    status: Raw | None = None
+
+
+class _Call(BaseModel):
+    model_config = ConfigDict(frozen=True, extra="ignore")
+
+    controller: Raw = Field(default_factory=dict)
+    parent: Parent
+
+    @property
+    def versions(self) -> set[str]:
+        """Returns the hook versions that the CompositeController declares. The default is v1 (mc §1.3)."""
+        spec = self.controller.get("spec")
+        hooks = spec.get("hooks") if isinstance(spec, dict) else None
+        declared = hooks.values() if isinstance(hooks, dict) else ()
+        return {str(hook.get("version") or "v1") for hook in declared if isinstance(hook, dict)}
+
+
+class SyncCall(_Call):
+    """The body of `sync` and `finalize`."""
+
+    children: dict[str, dict[str, Raw]] = Field(default_factory=dict)
+    related: Related = Field(default_factory=dict)
+    """Without what `common.kube_types.slim` removes. A very large finalize call shows only Namespaces: absence proves nothing."""
+    finalizing: bool = False
+
+    def with_parent(self, raw: Raw) -> SyncCall:
+        """Returns the same call with the live object as its parent."""
+        return self.model_copy(update={"parent": Parent.model_validate(raw)})
+
+
+class CustomizeCall(_Call):
+    """The body of `customize`."""

@@ -1,0 +1,89 @@
+"""Remembers temporary failures of the Kubernetes API, here or in another cluster: their duration and the next attempt.
+
+Each replica knows only its own passes. This memory only saves requests and status writes: without it, a failure appears
+in the status later, and the next attempt can be earlier. The waits of sources are in `hooks.component.sources.throttles`.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from math import ceil
+from typing import NamedTuple
+
+from cachetools import LRUCache
+
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import PassClock
+from hooks.common.reconcile.requeue import retry_kubernetes
+from hooks.common.times import format_time
+from hooks.common.webhook_api.replies import RetryLater
+from hooks.common.webhook_api.requests import Parent
+from hooks.component.engine.read.digest import digest
+from hooks.component.engine.report.outcome import RETRY_DELAY, Outcome, Result, deletion_pending, failed, retrying
+
+REPORT_AFTER = 30.0
+"""Seconds after which a temporary failure appears in the status. A longer wait appears at once."""
+FORGET_AFTER = 120.0
+"""Seconds after the due attempt. If none has failed here by then, another replica has probably succeeded."""
+CACHE_SIZE = 10_000
+
+
+class _Backoff(NamedTuple):
+    since: float
+    due: float
+    throttled_request: str | None
+    """After a 429: the digest of what the user had asked for at that time."""
+
+
+class BackoffTracker:
+    def __init__(self, clock: PassClock) -> None:
+        self._clock = clock
+        self._backoffs: LRUCache[str, _Backoff] = LRUCache(CACHE_SIZE)
+
+    def remaining_throttle(self, parent: Parent) -> RetryLater | None:
+        """Returns the rest of the wait after a 429, unless the user has edited or deleted the Component since.
+
+        Any event makes Metacontroller call before the end of the wait.
+        """
+        backoff, now = self._backoffs.get(parent.metadata.uid), self._clock.monotonic()
+        if backoff and now < backoff.due and backoff.throttled_request == _request_digest(parent):
+            return RetryLater(ceil(backoff.due - now), "a server has asked to wait")
+        return None
+
+    def record_failure(self, parent: Parent, failure: KubeFailure) -> RetryLater:
+        """Notes a temporary failure, and returns the reply that leaves the status as it is."""
+        reply, now = retry_kubernetes(parent, failure, self._clock.now()), self._clock.monotonic()
+        backoff = self._backoffs.get(parent.metadata.uid)
+        since = backoff.since if backoff and now < backoff.due + FORGET_AFTER else now
+        request = _request_digest(parent) if failure.throttled else None
+        self._backoffs[parent.metadata.uid] = _Backoff(since, now + reply.retry_after, request)
+        return reply
+
+    def to_outcome(self, parent: Parent, result: Result) -> Outcome | RetryLater:
+        """Returns what the status shows of a pass. That is nothing after a temporary failure, unless it lasts."""
+        result = failed(result.text) if isinstance(result, KubeFailure) and result.permanent else result
+        if isinstance(result, Outcome):
+            if not result.throttled:
+                self._backoffs.pop(parent.metadata.uid, None)
+                return result
+            wait: float = self.record_failure(parent, result.throttled).retry_after
+            message = self._with_next_attempt(result.message, wait) if wait > REPORT_AFTER else result.message
+            return result._replace(message=message, requeue_after=wait)
+        reply = self.record_failure(parent, result)
+        lasted = self._clock.monotonic() - self._backoffs[parent.metadata.uid].since
+        if lasted < REPORT_AFTER and reply.retry_after <= REPORT_AFTER:
+            return reply
+        pending = deletion_pending if parent.metadata.deleting else retrying
+        wait = reply.retry_after if result.retry_after else RETRY_DELAY
+        return pending(self._with_next_attempt(result.text, wait), wait)
+
+    def _with_next_attempt(self, text: str, wait: float) -> str:
+        """Names the time only for a long wait, because each new time costs a status write."""
+        when = f" at {format_time(self._clock.now() + timedelta(seconds=wait))}" if wait > REPORT_AFTER else ""
+        return f"{text.rstrip('.')}. The operator tries again{when}"
+
+
+def _request_digest(parent: Parent) -> str:
+    """Returns a digest that changes with the spec, the annotations and the start of the deletion."""
+    meta = parent.metadata
+    return digest([meta.generation, meta.annotations, meta.deleting])

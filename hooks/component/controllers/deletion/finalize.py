@@ -1,0 +1,245 @@
+"""The pass over a Component that is being deleted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.component.clusters.remotes import no_slot_failure
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run, run_delete_hooks
+from hooks.component.controllers.deletion.terminating_namespace import (
+    namespace_is_terminating,
+    remove_result_finalizers,
+)
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
+from hooks.component.engine.act.rollout import Rollout, find_foreign_instance
+from hooks.component.engine.decide.hook_steps import is_settled
+from hooks.component.engine.decide.operation import NO_OPERATION
+from hooks.component.engine.decide.records import mark_unneeded
+from hooks.component.engine.decide.steps import Plan
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.confirmation import Confirmation
+from hooks.component.engine.read.digest import component_digest
+from hooks.component.engine.report.outcome import (
+    DELETED,
+    REQUEUE_NOW,
+    RETRY_DELAY,
+    SKIP_HOOKS_ADVICE,
+    Outcome,
+    Result,
+    check_cluster_change,
+    deletion_blocked,
+    deletion_outcome,
+    deletion_pending,
+    failed,
+    fault_result,
+    hooks_outcome,
+)
+from hooks.component.model.faults import Fault
+from hooks.component.model.kinds import covers_kind
+from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.status import Item, Operation, OperationStage, OperationType, Reason
+
+ORPHAN_ADVICE = "To leave the objects behind instead, remove the finalizer of this Component"
+
+
+async def delete_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
+    """Deletes the objects of the inventory, after the Components that depend on them. The source is not needed."""
+    inventory, operation = component.status.inventory, component.status.operation
+    records, propagation = (*inventory, *component.hooks), Propagation.DELETE
+    if any(item.deletePolicy is not DeletePolicy.ORPHAN for item in records) or (operation and operation.deleteHooksIn):
+        found = await ports.cascade.read_propagation(component, deadline)
+        if isinstance(found, KubeFailure):
+            return await _handle_failure(found, component, ports, deadline)
+        if (propagation := found) is Propagation.ORPHAN:  # stored first, since the proof can go with its Namespace
+            return deletion_pending("all objects stay, as --cascade=orphan asks", REQUEUE_NOW)._replace(
+                inventory=_with_orphan_policy(inventory),
+                hooks=_with_orphan_policy(component.hooks),
+                operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
+            )
+    result = await _delete_inventory(component, propagation, ports, deadline)
+    if result is not DELETED:
+        return result
+    failure = await ports.hook_store.clear(component, deadline) if operation and operation.storedHooks else None
+    if failure is None or failure.permanent:
+        failure = await ports.history.clear(component, deadline)
+    if failure and not failure.permanent:
+        return failure
+    await ports.cascade.delete_lease(component, deadline)
+    return DELETED
+
+
+def _with_orphan_policy(records: Iterable[Item]) -> tuple[Item, ...]:
+    return tuple(item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN}) for item in records)
+
+
+async def _delete_inventory(component: Component, propagation: Propagation, ports: Ports, deadline: Deadline) -> Result:
+    operation = component.status.operation
+    started = any(condition.reason == Reason.DELETION_PROCESSING for condition in component.status.conditions)
+    started |= operation is not None and operation.type is OperationType.DELETE
+    if not started and (waiting := await ports.dependencies.check_deletion(component, deadline)):
+        if isinstance(waiting, KubeFailure):
+            return waiting
+        # So the records settle during this wait, and a chain of Components waits for that only once.
+        now = ports.kube.now()
+        return waiting._replace(inventory=tuple(mark_unneeded(item, now) for item in component.status.inventory))
+    if component.foreign_finalizers:
+        return deletion_blocked(
+            f"the Component has the finalizers {list_first(component.foreign_finalizers)} of somebody else"
+        )
+    if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):
+        return DELETED
+    if operation and operation.storedHooks:
+        await ports.hook_store.set_owner(component, deadline)
+    target = await ports.clusters.resolve(component, deadline)
+    if isinstance(target, KubeFailure):
+        return target
+    if not isinstance(target, TargetCluster):
+        if await ports.clusters.is_gone(component, deadline):
+            return DELETED
+        return deletion_pending(f"{target.text}. {ORPHAN_ADVICE}", RETRY_DELAY)
+    return check_cluster_change(component, target.location) or await _delete_in_cluster(
+        target, component, propagation is Propagation.UNKNOWN and not started, ports, deadline
+    )
+
+
+async def _delete_in_cluster(
+    target: TargetCluster, component: Component, maybe_orphan: bool, ports: Ports, deadline: Deadline
+) -> Result:
+    async with ports.clusters.slot(component, target) as has_slot:
+        if not has_slot:
+            return no_slot_failure(target.location.server)
+        result = await target.run(_run_stages(component, maybe_orphan, target, ports, deadline))
+    if isinstance(result, Fault):
+        return fault_result(result)
+    return await _handle_failure(result, component, ports, deadline) if isinstance(result, KubeFailure) else result
+
+
+async def _handle_failure(failure: KubeFailure, component: Component, ports: Ports, deadline: Deadline) -> Result:
+    """A refusal ends the deletion if Kubernetes deletes all dependents anyway. It has then also deleted the rights."""
+    if not failure.permanent:
+        return failure
+    namespace, remote = component.namespace, (component.raw.get("spec") or {}).get("kubeConfig")
+    records = (*component.status.inventory, *component.hooks)
+    if (
+        not remote
+        and all(item.namespace == namespace for item in records)
+        and await namespace_is_terminating(component, ports, deadline)
+    ):
+        error = await remove_result_finalizers(component, ports, deadline)
+        return error if error and not error.permanent else DELETED
+    return failed(f"{failure.text}. {ORPHAN_ADVICE}")
+
+
+async def _run_stages(
+    component: Component, maybe_orphan: bool, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Result:
+    """Runs the pre-delete hooks, deletes the objects, and runs the post-delete hooks.
+
+    `maybe_orphan` says that the Component may have been deleted with `--cascade=orphan`.
+    """
+    listener = ports.recorder.listener(component, target)
+    rollout = Rollout(target.objects, ports.kube, deadline, component_digest(component.raw, {}), listener)
+    if maybe_orphan and (waiting := await _await_confirmation(component, rollout, ports)):
+        return waiting
+    operation = _delete_operation(component.status.operation)
+    if operation.stage is OperationStage.PRE_HOOKS:
+        plan = await run_delete_hooks(component, operation, rollout, ports)
+        if not isinstance(plan, Plan) or not plan.done:
+            return _with_progress(_hooks_result(plan), operation)
+        component, operation = (
+            _protect_hook_crds(component._replace(hooks=plan.inventory)),
+            operation.with_stage(OperationStage.OBJECTS),
+        )
+    if operation.stage is OperationStage.OBJECTS:
+        result = await _delete_objects(component, rollout)
+        if result is not DELETED:
+            return _with_progress(
+                result,
+                operation if isinstance(result, Outcome) and _has_started(result, component) else None,
+                component,
+            )
+        component, operation = component.with_inventory(()), operation.with_stage(OperationStage.POST_HOOKS)
+    plan = await run_delete_hooks(component, operation, rollout, ports)
+    if not isinstance(plan, Plan) or not plan.done:
+        return _with_progress(_hooks_result(plan), operation, component)
+    if not has_hooks_to_run(component):
+        return DELETED
+    # Stored first: the next pass removes the manifests of the hooks.
+    return DELETED._replace(
+        requeue_after=REQUEUE_NOW,
+        inventory=(),
+        hooks=plan.inventory,
+        operation=operation.with_stage(OperationStage.DONE),
+    )
+
+
+async def _await_confirmation(component: Component, rollout: Rollout, ports: Ports) -> Result | None:
+    """Blocks the whole deletion if it could lose data, so that the application keeps running until the user decides."""
+    confirmation = Confirmation("delete", component.uid)
+    if (
+        not can_lose_data(component)
+        or confirmation.is_given(component)
+        or await namespace_is_terminating(component, ports, rollout.deadline)
+    ):
+        return None
+    data = await rollout.find_data(component)
+    if isinstance(data, KubeFailure):
+        return data
+    effects = [f"delete {list_first(list(map(str, data)))} with the data"] * bool(data)
+    effects += ["run the delete hooks"] * has_hooks_to_run(component)
+    if not effects:
+        return None
+    return deletion_blocked(
+        "the Lease of this Component is missing, so the operator cannot tell whether --cascade=orphan was used. "
+        f"To keep the objects, set spec.deletePolicy to Orphan. Or, to {' and '.join(effects)}, {confirmation.advice}"
+    )
+
+
+async def _delete_objects(component: Component, rollout: Rollout) -> Result:
+    foreign = await find_foreign_instance(component, rollout.objects, rollout.kube, rollout.deadline)
+    if foreign is not None:
+        return foreign if isinstance(foreign, KubeFailure) else deletion_blocked(foreign)
+    plan = await rollout.apply_waves(component, {})
+    return plan if isinstance(plan, KubeFailure) else deletion_outcome(plan)
+
+
+def _delete_operation(last: Operation | None) -> Operation:
+    if last is not None and last.type is OperationType.DELETE:
+        return last
+    return (last or NO_OPERATION).model_copy(update={"type": OperationType.DELETE, "stage": OperationStage.PRE_HOOKS})
+
+
+def _has_started(outcome: Outcome, component: Component) -> bool:
+    """A deletion that is blocked before its first step can still wait for a new Component that depends on this one."""
+    return outcome.reason is not Reason.DELETION_BLOCKED or has_hooks_to_run(component)
+
+
+def _protect_hook_crds(component: Component) -> Component:
+    """The objects of hooks stay. Among the other records, they keep the definitions of their kinds too."""
+    inventory = component.status.inventory
+    types, keys = [managed for item in inventory for managed in item.managedTypes], {item.key for item in inventory}
+    instances = [hook for hook in component.hooks if covers_kind(types, hook.group, hook.version, hook.kind)]
+    added = (hook.model_copy(update={"hook": None}) for hook in instances if hook.key not in keys)
+    hooks = tuple(hook for hook in component.hooks if hook not in instances)
+    return component.with_inventory((*inventory, *added))._replace(hooks=hooks)
+
+
+def _hooks_result(plan: Plan | Fault | KubeFailure) -> Result:
+    if isinstance(plan, Fault):
+        return deletion_blocked(f"{plan.text}. {SKIP_HOOKS_ADVICE}")
+    return plan if isinstance(plan, KubeFailure) else hooks_outcome(plan, deleting=True)
+
+
+def _with_progress(result: Result, operation: Operation | None, component: Component | None = None) -> Result:
+    """Adds what the earlier stages of this pass have changed."""
+    if isinstance(result, KubeFailure) or operation is None:
+        return result
+    if component is not None:
+        inventory = component.status.inventory if result.inventory is None else result.inventory
+        result = result._replace(inventory=inventory, hooks=component.hooks if result.hooks is None else result.hooks)
+    return result._replace(operation=operation)

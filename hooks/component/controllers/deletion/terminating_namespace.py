@@ -1,0 +1,46 @@
+"""What a deletion does when Kubernetes deletes the Component's own Namespace, with the rights and Secrets in it."""
+
+from __future__ import annotations
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.observe.ownership import is_deleting, is_owned_by, owner_id
+from hooks.component.engine.read.component import Component
+from hooks.component.model.kinds import RUN_KINDS
+from hooks.component.model.names import RESULT_FINALIZER
+
+
+async def namespace_is_terminating(component: Component, ports: Ports, deadline: Deadline) -> bool:
+    namespace = await ports.kube.get_namespace(component.namespace, deadline)
+    return isinstance(namespace, dict) and is_deleting(namespace)
+
+
+async def remove_result_finalizers(component: Component, ports: Ports, deadline: Deadline) -> KubeFailure | None:
+    """Removes the finalizer from Jobs and Pods in the operator's own name. It would hold the Namespace for good."""
+    runs = [item for item in (*component.status.inventory, *component.hooks) if item.key[:2] in RUN_KINDS]
+    if not runs:
+        return None
+    cluster, resources = await ports.kube.cluster_id(deadline), await ports.objects.resources(deadline)
+    if isinstance(cluster, KubeFailure):
+        return cluster
+    if isinstance(resources, KubeFailure):
+        return resources
+    owner = owner_id(cluster, component.namespace, component.name)
+    for item in runs:
+        resource = resources.find(item.group, item.kind)
+        live = resource and await ports.objects.get(resource, component.namespace, item.name, deadline)
+        if isinstance(live, KubeFailure):
+            return live
+        if (
+            resource
+            and live
+            and is_owned_by(live, owner)
+            and RESULT_FINALIZER in live["metadata"].get("finalizers", ())
+        ):
+            others = [name for name in live["metadata"]["finalizers"] if name != RESULT_FINALIZER]
+            change = {"metadata": {"finalizers": others, "resourceVersion": live["metadata"]["resourceVersion"]}}
+            result = await ports.objects.patch(resource, live, change, deadline)
+            if not isinstance(result, dict):
+                return KubeFailure(result.text) if isinstance(result, Stale) else result
+    return None

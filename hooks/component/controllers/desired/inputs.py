@@ -1,0 +1,61 @@
+"""Reads what a Component refers to: its source and its Secrets."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.legacy_status import is_only_resumed
+from hooks.component.engine.read.sap_status import effective_digest, keep_sap_source_digest
+from hooks.component.model.faults import Fault, invalid, missing
+from hooks.component.sources.secrets import ReferencedData, read_secrets
+from hooks.component.sources.source import FetchedSource
+
+
+class Inputs(NamedTuple):
+    """What a Component refers to."""
+
+    source: FetchedSource
+    secrets: ReferencedData
+    digest: str
+    """Of the Component and of all that."""
+    only_resumed: bool = False
+    """The last operation goes on, although it has no digest that could prove it."""
+
+
+async def fetch_inputs(
+    component: Component, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Inputs | Fault | KubeFailure:
+    """Reads the source and the Secrets, with the operator's own rights."""
+    assert component.spec is not None, "the caller has checked the spec"
+    sticky = component.sticky_source(ports.clock.now())
+    source = await ports.sources.resolve(
+        component.namespace, component.spec, deadline, sticky, component.status.sourceRef
+    )
+    if not isinstance(source, FetchedSource):
+        return source
+    component.redactor.learn_texts(source.sensitive)
+    secrets = await learn_secrets(component, ports, deadline)
+    if not isinstance(secrets, ReferencedData):
+        return secrets
+    if component.spec.sourceRef.httpRepository:
+        source = source._replace(status=keep_sap_source_digest(component.status, source.status))
+    references = {"source": source.status.digest or "", **secrets.digests, **target.digests}
+    digest = effective_digest(component.raw, component.status, references)
+    if source.stale and source.stale.outdated and digest != component.status.processingDigest:
+        return missing(source.stale.text)  # the change may be meant for the files that are still to come
+    return Inputs(source, secrets, digest, is_only_resumed(component.raw, references))
+
+
+async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) -> ReferencedData | Fault | KubeFailure:
+    """Reads the Secrets that the spec names, and shows them to the filter of messages."""
+    if component.spec is None:
+        return invalid(component.fault)
+    secrets = await read_secrets(component.namespace, component.spec, ports.objects, deadline)
+    if isinstance(secrets, ReferencedData):
+        component.redactor.learn_texts(secrets.sensitive)
+    return secrets

@@ -1,0 +1,145 @@
+"""Answers the questions of templates: about the source, the Component, and clusters."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from contextlib import nullcontext
+from typing import Any, NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.json_depth import KEPT_DEPTH, is_too_deep, truncate_depth
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.clusters.remotes import catch_malformed, no_slot_failure
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.redaction import Redactor
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import select_files, select_path
+from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, Answer, Query, group_down_error
+from hooks.kube.config import KubeconfigError
+from hooks.kube.dynamic import DynamicClient
+
+MAX_LIST_ITEMS = 2000
+"""Largest number of objects in a list for a template."""
+ReadSeed = Callable[[], Awaitable[bytes | KubeFailure]]
+
+
+class QueryResolver(NamedTuple):
+    component: Raw
+    files: Mapping[str, str | bytes]
+    target: TargetCluster
+    ports: Ports
+    deadline: Deadline
+    seed: ReadSeed
+    redactor: Redactor
+    hidden_owner: OwnerId | None = None
+    """If set, the templates do not find the objects of this Component."""
+
+    async def answer(self, query: Query) -> Answer | KubeFailure:
+        """Returns the answer. A refusal is one too, so that the error names the template that asked."""
+        try:
+            value = await self._resolve(query)
+        except (BadInput, KubeconfigError) as fault:
+            return None, str(fault)
+        if isinstance(value, KubeFailure):
+            return (None, value.text) if value.permanent else value
+        value = (
+            truncate_depth(value) if is_too_deep(value, KEPT_DEPTH) else value
+        )  # the worker could not read the answer
+        self.redactor.learn(value)
+        return value, ""
+
+    async def _resolve(self, query: Query) -> Any:
+        objects = self.target.objects
+        match query:
+            case ("files", path):
+                return select_path(self.files, path)
+            case ("named", *paths):
+                return select_files(self.files, paths)
+            case ("component",):
+                return self.component
+            case ("seed",):
+                return await self.seed()
+            case ("version",):
+                return await objects.version(self.deadline)
+            case ("resources",):
+                served = await objects.resources(self.deadline, fresh=True)  # so that all replicas render the same
+                return (
+                    served
+                    if isinstance(served, KubeFailure)
+                    else api_resources(served.all_versions(), served.unavailable)
+                )
+        return self._without_hidden(await self._query_cluster(*query))
+
+    def _without_hidden(self, found: Any) -> Any:
+        if self.hidden_owner is None:
+            return found
+        if isinstance(found, list):
+            return [live for live in found if not is_owned_by(live, self.hidden_owner)]
+        return None if isinstance(found, dict) and is_owned_by(found, self.hidden_owner) else found
+
+    async def _query_cluster(self, *query: str) -> Any:
+        *lookup, kubeconfig = query
+        if kubeconfig in ("", LOCAL_CLUSTER):
+            return await self._look_up(self.target.local if kubeconfig else self.target.objects, *lookup)
+        self.redactor.learn_kubeconfig(kubeconfig)
+        clusters, namespace = self.ports.clusters, self.component["metadata"]["namespace"]
+        remote = await clusters.connect(kubeconfig, namespace)
+        holds_slot = self.target.location.server != LOCAL
+        async with nullcontext(True) if holds_slot else clusters.remotes.slot(remote.server, namespace) as has_slot:
+            if not has_slot:
+                return no_slot_failure(remote.server)
+            check = await remote.cluster_id()
+            found = (
+                check
+                if isinstance(check, KubeFailure)
+                else await catch_malformed(self._look_up(remote.objects(), *lookup))
+            )
+        # The status must show that the other cluster is away: its user can do something about that.
+        return found._replace(permanent=not found.throttled) if isinstance(found, KubeFailure) else found
+
+    async def _look_up(
+        self, objects: DynamicClient, subject: str, api_version: str, kind: str, namespace: str, selector: str
+    ) -> Raw | list[Raw] | KubeFailure | None:
+        """Reads an `object` by name, or a `list` by label selector."""
+        resource = await self._find_resource(objects, api_version, kind)
+        if isinstance(resource, KubeFailure):
+            return resource
+        namespace = namespace if resource.namespaced else ""
+        if subject == "object":
+            lacks_namespace = resource.namespaced and not namespace
+            return None if lacks_namespace else await objects.get(resource, namespace, selector, self.deadline)
+        found = await objects.list(
+            resource, self.deadline, selector=selector, namespace=namespace, limit=MAX_LIST_ITEMS + 1
+        )
+        if isinstance(found, list) and len(found) > MAX_LIST_ITEMS:
+            raise BadInput(
+                f"there are more than {MAX_LIST_ITEMS} objects of the kind {kind}: name a Namespace or a selector"
+            )
+        return found
+
+    async def _find_resource(self, objects: DynamicClient, api_version: str, kind: str) -> ApiResource | KubeFailure:
+        group, _, version = api_version.rpartition("/")
+        for fresh in (False, True):
+            served = await objects.resources(self.deadline, fresh)
+            if isinstance(served, KubeFailure):
+                return served
+            if group not in served.unavailable and (found := served.find(group, kind, version)):
+                return found
+            if group in served.unavailable and fresh:
+                raise group_down_error(group)
+        raise BadInput(f"the cluster does not serve the kind {kind} in {api_version}")
+
+
+def api_resources(served: Iterable[ApiResource], unavailable: Iterable[str] = ()) -> list[Raw]:
+    """Returns the kinds by API version, with the field names of Go's APIResourceList, and the groups that are down."""
+    groups: dict[str, list[Raw]] = {}
+    for kind in sorted(served, key=lambda kind: (kind.api_version, kind.plural)):
+        entry = {"Name": kind.plural, "Kind": kind.kind, "Namespaced": kind.namespaced, "Verbs": sorted(kind.verbs)}
+        groups.setdefault(kind.api_version, []).append(entry)
+    lists = [{"GroupVersion": version, "APIResources": kinds} for version, kinds in groups.items()]
+    return [*lists, *({UNAVAILABLE: group} for group in sorted(unavailable))]

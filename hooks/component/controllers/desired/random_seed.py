@@ -1,0 +1,97 @@
+"""The secret from which the random functions of a Component take their values, and the proof that it is the same.
+
+The seed follows from the operator's key and from a UID: the Component's own, or the one it had before a restore. Its
+fingerprint is that UID and a signature of the Component's name. So no other Component can use it to get the passwords.
+"""
+
+from __future__ import annotations
+
+import hmac
+from base64 import b64decode, b64encode
+from secrets import token_bytes
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.confirmation import Confirmation, confirmed_tokens
+from hooks.component.model.resources import NAMESPACES
+from hooks.component.names import KEY_SECRET
+from hooks.component.render.fault import BadInput
+from hooks.component.sources.secrets import SECRET
+
+KEY_BYTES = 32
+NEW_KEY = "new-key"
+RESTORED_PREFIX = "restored:"
+"""In the annotation, before the fingerprint from a backup."""
+
+
+class RandomSeed:
+    """The seed of one pass. `fingerprint` is set as soon as `read` has returned it."""
+
+    def __init__(self, component: Component, ports: Ports, deadline: Deadline) -> None:
+        self._component = component
+        self._ports = ports
+        self._deadline = deadline
+        self._secret_label = f"the Secret {ports.namespace}/{KEY_SECRET}"
+        self._restored = [
+            token.removeprefix(RESTORED_PREFIX)
+            for token in confirmed_tokens(component)
+            if token.startswith(RESTORED_PREFIX)
+        ]
+        self.expected = component.status.keyFingerprint or next(iter(self._restored), None)
+        """The fingerprint of the seed that made the present values, if it is known."""
+        self.fingerprint: str | None = None
+
+    async def read(self) -> bytes | KubeFailure:
+        """Returns the seed. Raises BadInput if it is not the expected one, unless the user has confirmed that."""
+        confirmation = Confirmation(NEW_KEY, self.expected)
+        must_match = self.expected is not None and not confirmation.is_given(self._component)
+        otherwise = f"Or, to replace all generated passwords and keys, {confirmation.advice}"
+        found = await self._ports.objects.get(SECRET, self._ports.namespace, KEY_SECRET, self._deadline)
+        if found is None and must_match:  # a new key would be in the way of the backup
+            raise BadInput(
+                f"{self._secret_label} with the random key is missing: restore it from a backup. {otherwise}"
+            )
+        found = found or await self._create_key()
+        if isinstance(found, KubeFailure):
+            return found
+        key = b64decode((found.get("data") or {}).get("key", ""))
+        if len(key) < KEY_BYTES:
+            raise BadInput(f"{self._secret_label} needs {KEY_BYTES} random bytes in its key `key`: restore it")
+        # A backup wins over a seed that the Component got before it was annotated.
+        candidates = (*self._restored, self.expected)
+        verified = next((value for value in candidates if value and value == self._sign(key, _uid_of(value))), None)
+        if must_match and not verified and self._ports.knows_key():
+            raise BadInput(
+                f"{self._secret_label} has another random key than the one that made the passwords of this Component "
+                f"(fingerprint {self.expected}): delete that Secret and restore it from a backup. {otherwise}"
+            )
+        uid = _uid_of(verified) if verified else self._component.uid
+        self.fingerprint = self._sign(key, uid)
+        return hmac.digest(key, uid.encode(), "sha256")
+
+    def _sign(self, key: bytes, uid: str) -> str:
+        seed = hmac.digest(key, uid.encode(), "sha256")
+        name = f"fingerprint of {self._component.namespace}/{self._component.name}"
+        return f"{uid}.{hmac.digest(seed, name.encode(), 'sha256').hex()[:32]}"
+
+    async def _create_key(self) -> Raw | KubeFailure:
+        """Creates the key. The first replica that needs it wins."""
+        objects, namespace = self._ports.objects, self._ports.namespace
+        # Hooks outside the cluster have no Namespace yet. If this fails, the next request says why.
+        await objects.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self._deadline)
+        content = {"immutable": True, "data": {"key": b64encode(token_bytes(KEY_BYTES)).decode()}}
+        secret = _manifest(SECRET, name=KEY_SECRET, namespace=namespace) | content
+        result = await objects.create(SECRET, secret, self._deadline)
+        return KubeFailure(result.text) if isinstance(result, Stale) else result
+
+
+def _uid_of(fingerprint: str) -> str:
+    return fingerprint.partition(".")[0]
+
+
+def _manifest(resource: ApiResource, **metadata: str) -> Raw:
+    return {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata}

@@ -1,0 +1,132 @@
+"""Refuses a valid render that would delete or overwrite objects only because something is unknown."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections.abc import Container, Mapping, Sequence
+from typing import Any
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.common.times import parse_time
+from hooks.component.controllers.desired.random_seed import NEW_KEY, RESTORED_PREFIX
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.confirmation import Confirmation
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.faults import Fault, refused
+from hooks.component.model.kinds import CRD
+from hooks.component.model.names import CONFIRM, DIGEST
+from hooks.component.model.status import Item, Key
+from hooks.component.names import KEY_SECRET
+from hooks.component.render.process import RenderResult
+from hooks.kube.dynamic import DynamicClient
+
+
+def check_complete(
+    component: Component, rendered: RenderResult, desired: Mapping[Key, Dependent], hooks: Container[tuple[str, str]]
+) -> Fault | None:
+    """Refuses a source without manifests, and changes that may come from an API group that is down."""
+    needed = [item for item in component.status.inventory if item.since is None]
+    lost = [item for item in needed if item.key not in desired and (item.kind, item.name) not in hooks]
+    # A chart without templates still has its folder crds.
+    if rendered.blank and any(not desired or item.key[:2] != CRD for item in lost):
+        written = sorted((item.key, str(item.lastAppliedAt)) for item in lost)
+        confirmation = Confirmation("empty", [component.uid, component.status.lastAppliedRevision, written])
+        if not confirmation.is_given(component):
+            path = component.spec.path if component.spec else None
+            where = f'spec.path "{path}" of the source' if path else "the source"
+            return refused(
+                f"{where} has no manifest, so {_format_keys(lost)} would be removed: restore the files, or correct "
+                f"spec.path. If this is intended, {confirmation.advice}"
+            )
+    changed = [item for item in needed if item.key in desired and desired[item.key].digest != item.digest]
+    if rendered.unavailable and (lost or changed):
+        return refused(
+            f"the templates read the list of all APIs, which is incomplete while {list_first(rendered.unavailable)} is "
+            f"down, and would remove or change {_format_keys([*lost, *changed])}: repair or delete the APIService"
+        )
+    return None
+
+
+def with_unknown_seed(component: Component, desired: Mapping[Key, Dependent]) -> list[Dependent]:
+    """Returns the dependents that may exist with values of another seed, if the status has no fingerprint.
+
+    That is so after a restore, and if the key was lost before the status had this field.
+    """
+    status, meta = component.status, component.raw["metadata"]
+    created = parse_time(meta.get("creationTimestamp"))
+    records = {item.key: item for item in status.inventory}
+    applied = status.appliedGeneration, status.lastAppliedDigest
+    edited = applied != (meta.get("generation"), status.lastAttemptedDigest)
+
+    def is_explained(dependent: Dependent, item: Item | None) -> bool:
+        """Whether the object stays, or changes because of an edit. SAP's operator makes new values in each pass."""
+        if item is None:
+            return False
+        restored = created and item.lastAppliedAt and item.lastAppliedAt < created
+        return item.digest == dependent.digest or bool(status.releaseService) or (edited and not restored)
+
+    return [dependent for key, dependent in desired.items() if not is_explained(dependent, records.get(key))]
+
+
+async def check_overwrites(
+    component: Component,
+    dependents: Sequence[Dependent],
+    reseeded: Mapping[Key, Dependent],
+    objects: DynamicClient,
+    deadline: Deadline,
+) -> Fault | KubeFailure | None:
+    """Refuses to replace a value of an existing object by a generated one. `reseeded` were made with another seed."""
+    resources = await objects.resources(deadline)
+    if isinstance(resources, KubeFailure):
+        return resources
+    found: dict[Key, Raw] = {}
+    for dependent in dependents:
+        key, body = dependent.key, _with_string_data_encoded(dependent.body)
+        other = _with_string_data_encoded(twin.body) if (twin := reseeded.get(key)) else None
+        if body != other and (resource := resources.find(key.group, key.kind, dependent.version)):
+            live = await objects.get(resource, key.namespace, key.name, deadline)
+            if isinstance(live, KubeFailure):
+                return live
+            if live and _would_overwrite(body, other, live):
+                found[key] = live["metadata"]
+    versions = sorted((meta["uid"], (meta.get("annotations") or {}).get(DIGEST, "")) for meta in found.values())
+    confirmation = Confirmation(NEW_KEY, versions)
+    if not found or confirmation.is_given(component):
+        return None
+    return refused(
+        f"newly generated values would overwrite those in {list_first([str(key) for key in found])}. To keep those of "
+        "a Helm release, pass them to the chart in spec.valuesFrom. To keep them after a "
+        f"restore, restore the Secret {KEY_SECRET} too, and set the annotation {CONFIRM} of the Component to "
+        f"{RESTORED_PREFIX}<status.keyFingerprint in the backup>. Or, to replace them, {confirmation.advice}"
+    )
+
+
+def _with_string_data_encoded(body: Raw) -> Raw:
+    texts, data = body.get("stringData"), body.get("data") or {}
+    if body["kind"] != "Secret" or not isinstance(texts, dict) or not isinstance(data, dict):
+        return body
+    return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}
+
+
+def _would_overwrite(wanted: Any, other: Any, live: Any) -> bool:
+    """Says whether a value that depends on the seed is another one in the live object."""
+    if wanted == other or live is None:
+        return False
+    if not isinstance(wanted, dict | list):
+        return bool(wanted != live)
+    other_fields, live_fields = _children(other), _children(live)
+    return any(
+        _would_overwrite(value, other_fields.get(name), live_fields.get(name))
+        for name, value in _children(wanted).items()
+    )
+
+
+def _children(value: Any) -> dict[Any, Any]:
+    return value if isinstance(value, dict) else dict(enumerate(value)) if isinstance(value, list) else {}
+
+
+def _format_keys(items: Sequence[Item]) -> str:
+    return list_first([str(item.key) for item in items])

@@ -1,0 +1,267 @@
+"""Renders the source of a Component once, and validates the objects and hooks."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from functools import partial
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.times import parse_time
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.created_once import find_created_once, with_created_once
+from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.lookups import QueryResolver, ReadSeed
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.revisions import StoredManifests
+from hooks.component.engine.decide.ignored_fields import ignore_irreversible
+from hooks.component.engine.decide.operation import current_operation, expected_inputs, last_operation, next_operation
+from hooks.component.engine.observe.ownership import OwnerId, owner_id
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.helm_hooks import (
+    DELETE_EVENTS,
+    HooksByEvent,
+    SplitManifests,
+    read_hooks,
+    read_objects,
+    split_hooks,
+)
+from hooks.component.engine.read.legacy_status import is_legacy_hook
+from hooks.component.engine.read.limits import check_status_size
+from hooks.component.engine.read.sap_status import inherit_digests
+from hooks.component.engine.read.validation import DependentDefaults, check_argo_hooks, check_pruning, read_defaults
+from hooks.component.engine.report.outcome import RETRY_DELAY
+from hooks.component.fair_share import NamespaceBusyError
+from hooks.component.model.faults import Fault, invalid
+from hooks.component.model.spec import ComponentSpec, PostBuild
+from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import entry_folder, read_values_files, select_path
+from hooks.component.render.job import RenderJob
+from hooks.component.render.packaged_charts import is_packaged
+from hooks.component.render.process import RenderResult
+from hooks.component.sources.secrets import ReferencedData
+
+MAX_INLINE_OBJECTS = 500
+"""More objects are validated in a thread, so that other passes go on."""
+
+
+class Desired(NamedTuple):
+    """What a Component asks for."""
+
+    rendered: RenderResult
+    operation: Operation
+    objects: dict[Key, Dependent]
+    hooks: HooksByEvent
+    """Those that can still run in this operation, and in a deletion."""
+    hook_names: frozenset[tuple[str, str]]
+    """The kind and the name of each hook in the chart."""
+    from_store: bool
+    """The hooks are those of an earlier render."""
+    fingerprint: str | None = None
+    """Of the seed, if the templates use it."""
+
+
+async def render_and_validate(
+    component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline, seed: ReadSeed
+) -> Desired | Fault | KubeFailure:
+    assert component.spec is not None, "the caller has checked the spec"
+    rendered = await render_source(component, inputs, target, ports, deadline, seed)
+    if not isinstance(rendered, RenderResult):
+        return rendered
+    if found := find_created_once(component, rendered):
+        cluster = await ports.kube.cluster_id(deadline)
+        if isinstance(cluster, KubeFailure):
+            return cluster
+        owner = owner_id(cluster, component.namespace, component.name)
+        fresh_render = await render_source(component, inputs, target, ports, deadline, seed, owner)
+        if isinstance(fresh_render, KubeFailure):
+            return fresh_render
+        rendered = with_created_once(component, rendered, fresh_render, found)
+    operation = current_operation(_status_without_inventory(component.raw["status"]), rendered.inputs)
+    parts = split_hooks(rendered.objects, chart=rendered.crds is not None)
+    stored = await _read_stored_hooks(component, operation, ports, deadline)
+    if isinstance(stored, KubeFailure):
+        return stored
+    events: tuple[str, ...] = (operation.hook_event("pre"), operation.hook_event("post"), *DELETE_EVENTS)
+    if stored is not None and operation.stage is OperationStage.DONE:
+        events = ()
+    elif operation.stage is OperationStage.DONE:
+        events = DELETE_EVENTS
+    hooks = [] if component.spec.skipHooks else parts.hooks if stored is None else stored
+    defaults = read_defaults(component.spec, component.namespace, inputs.digest, component.annotations)
+    if isinstance(defaults, Fault):
+        return defaults
+    validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target, deadline)
+    if isinstance(validated, Fault | KubeFailure):
+        return validated
+    return Desired(rendered, operation, *validated, _kinds_and_names(parts.hooks), from_store=stored is not None)
+
+
+async def validate_stored(
+    component: Component, operation: Operation, stored: StoredManifests, target: TargetCluster, deadline: Deadline
+) -> Desired | Fault | KubeFailure:
+    """Validates the manifests of an earlier revision for a rollback. The policies are those of the present spec."""
+    assert component.spec is not None, "the caller has checked the spec"
+    rendered, parts = (
+        RenderResult(stored.objects, crds=stored.crds),
+        split_hooks(stored.objects, chart=stored.crds is not None),
+    )
+    defaults = read_defaults(component.spec, component.namespace, operation.version, component.annotations)
+    if isinstance(defaults, Fault):
+        return defaults
+    defaults = defaults._replace(namespace=stored.namespace)
+    events = (
+        () if operation.stage is OperationStage.DONE else (operation.hook_event("pre"), operation.hook_event("post"))
+    )
+    active = parts._replace(hooks=[]) if component.spec.skipHooks else parts
+    validated = await _validate(component, active, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
+    if isinstance(validated, Fault | KubeFailure):
+        return validated
+    objects = {key: ignore_irreversible(dependent) for key, dependent in validated[0].items()}
+    return Desired(rendered, operation, objects, validated[1], _kinds_and_names(parts.hooks), from_store=False)
+
+
+def _kinds_and_names(hooks: Sequence[Raw]) -> frozenset[tuple[str, str]]:
+    return frozenset((hook["kind"], str(hook["metadata"].get("name"))) for hook in hooks)
+
+
+async def _read_stored_hooks(
+    component: Component, operation: Operation, ports: Ports, deadline: Deadline
+) -> list[Raw] | KubeFailure | None:
+    """Returns the hooks as they were rendered when the operation began, or when a failed one was last tried again."""
+    retrying = any(
+        item.hook and item.hook.operation == operation.revision and item.failedIn not in (None, operation.version)
+        for item in component.hooks
+    )
+    if not operation.storedHooks or retrying or (component.spec and component.spec.skipHooks):
+        return None
+    stored = await ports.hook_store.read(component, operation.storedHooks, deadline)
+    if isinstance(stored, list):
+        component.redactor.learn(stored)
+    return stored
+
+
+async def probe_seed() -> bytes:
+    """For a render that only shows which values are generated."""
+    return b"another seed"
+
+
+async def render_source(
+    component: Component,
+    inputs: Inputs,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+    seed: ReadSeed,
+    hidden_owner: OwnerId | None = None,
+) -> RenderResult | Fault | KubeFailure:
+    """Returns the objects of the source, as its templates make them if their lookups miss those of `hidden_owner`."""
+    source, secrets = inputs.source, inputs.secrets
+    raw, now = component.raw, ports.clock.now()
+    resolver = QueryResolver(raw, source.files, target, ports, deadline, seed, component.redactor, hidden_owner)
+    # The other renders must not displace the real one from the cache.
+    key = component.uid + "/other" * (seed is probe_seed) + "/hidden" * (hidden_owner is not None)
+    try:
+        job = build_job(raw, source.files, secrets, now)
+        async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
+            result = await ports.renderer.render(key, job, resolver.answer)
+    except BadInput as fault:
+        return invalid(str(fault))
+    except NamespaceBusyError:
+        return KubeFailure(
+            "slow templates of other Components in this Namespace occupy its render workers", RETRY_DELAY / 2
+        )
+    except TimeoutError:
+        return KubeFailure("the render workers are busy with other Components")
+    if isinstance(result, KubeFailure):
+        return result
+    component.redactor.learn(result.objects)
+    component.redactor.learn_texts(result.secrets)
+    return invalid(f"cannot render the manifests: {result.fault}") if result.fault else result
+
+
+async def _validate(
+    component: Component,
+    parts: SplitManifests,
+    events: Sequence[str],
+    rendered: RenderResult,
+    defaults: DependentDefaults,
+    target: TargetCluster,
+    deadline: Deadline,
+) -> tuple[dict[Key, Dependent], HooksByEvent] | Fault | KubeFailure:
+    """Returns the dependents by key, and the hooks of these events."""
+    assert component.spec is not None, "the caller has checked the spec"
+    fault, inventory = invalid(), component.status.inventory
+    for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
+        resources = await target.objects.resources(deadline, fresh)
+        if isinstance(resources, KubeFailure):
+            return resources
+        read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
+        objects = await asyncio.to_thread(read) if len(parts.objects) > MAX_INLINE_OBJECTS else read()
+        hooks = objects if isinstance(objects, Fault) else read_hooks(parts, events, defaults, resources)
+        if isinstance(hooks, Fault) or isinstance(objects, Fault):
+            fault = hooks if isinstance(hooks, Fault) else fault
+            continue
+        hook_names = _kinds_and_names(parts.hooks)
+        others = [item for item in inventory if not (is_legacy_hook(item) and (item.kind, item.name) in hook_names)]
+        hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
+        problem = check_pruning(others, objects, component.namespace)
+        problem = problem or check_argo_hooks(inventory, objects, chart=rendered.crds is not None)
+        problem = problem or check_status_size(
+            component.raw, (*inventory, *component.hooks), (*objects, *hook_objects.values())
+        )
+        return problem or (inherit_digests(objects, inventory, defaults.component_digest), hooks)
+    return fault
+
+
+def _status_without_inventory(status: Raw) -> ComponentStatus:
+    """Reads the fields that decide about operations. The inventory would take much longer."""
+    return ComponentStatus.model_validate({name: value for name, value in status.items() if name != "inventory"})
+
+
+def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: ReferencedData, now: datetime) -> RenderJob:
+    """Returns the job for a Component with a valid spec. Raises BadInput if a path in it is wrong."""
+    meta, status, spec = component["metadata"], component["status"], ComponentSpec.model_validate(component["spec"])
+    folder, post_build = entry_folder(files, spec.path or ""), spec.postBuild or PostBuild()
+    created = parse_time(meta.get("creationTimestamp")) or now
+    changes = post_build.model_dump(mode="json", include={"patches", "images"}, exclude_none=True)
+    parsed = _status_without_inventory(status)
+    last, upcoming = last_operation(parsed), next_operation(parsed)
+    takeover = upcoming.takeover
+    return RenderJob(
+        folder=folder,
+        files=select_path(files, folder),
+        name=spec.name or meta["name"],
+        namespace=spec.namespace or meta["namespace"],
+        revision=status.get("revision") or 1,
+        digest=status["processingDigest"],
+        created=created.timestamp(),
+        revised=(upcoming.startedAt or created).timestamp(),
+        now=now.timestamp(),
+        values_files=read_values_files(files, folder, spec.valuesFiles or ()),
+        values_from=secrets.values,
+        values=spec.values,
+        keys=secrets.keys if spec.decryption else None,
+        variables=secrets.variables | (post_build.substitute or {}),
+        changes={name: entries for name, entries in changes.items() if entries},
+        answers={},
+        flux_syntax=post_build.syntax == "Flux",
+        skip_templates=bool(spec.skipTemplates),
+        rollback_hooks=spec.rollback is not None,
+        packaged=is_packaged(spec.sourceRef, files, folder),
+        service=status.get("releaseService") or "",
+        tenant=meta["namespace"],
+        release=upcoming.release_revision,
+        takeover=None
+        if takeover is None
+        else (takeover.offset, {kept.replaces: (kept.namespace, kept.name, kept.key) for kept in takeover.values}),
+        last_operation=(expected_inputs(last, parsed), last.release_revision, (last.startedAt or created).timestamp())
+        if last
+        else None,
+    )

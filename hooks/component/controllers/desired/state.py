@@ -1,0 +1,147 @@
+"""Finds the render that a pass may apply: for the right operation, complete, and with the passwords that exist."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from functools import partial
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.lookups import ReadSeed
+from hooks.component.controllers.desired.random_seed import RandomSeed
+from hooks.component.controllers.desired.render_guards import check_complete, check_overwrites, with_unknown_seed
+from hooks.component.controllers.desired.rendering import Desired, probe_seed, render_and_validate
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.takeover.helm_release import (
+    find_helm_passwords,
+    find_release,
+    is_installed,
+    takeover_operation,
+)
+from hooks.component.engine.decide.operation import last_operation
+from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.report.outcome import Attempt
+from hooks.component.engine.report.status import attempt_fields
+from hooks.component.model.faults import Fault
+from hooks.component.model.status import Key, Operation, OperationType
+from hooks.component.render.files import files_below, resolve_path
+from hooks.component.render.process import RenderResult
+
+
+async def render_desired(
+    component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Desired | Fault | KubeFailure:
+    """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords."""
+    # Templates see the status with the version that they are rendered for, also in the first pass.
+    before, seed = component.raw["status"], RandomSeed(component, ports, deadline)
+    status = before | attempt_fields(before, Attempt(inputs.digest, inputs.source.status), ports.clock.now())
+
+    async def render(continued: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
+        """`continued` is an operation that goes on, whatever the values and files are."""
+        override = (
+            {"operation": continued.model_dump(mode="json") | {"processingDigest": inputs.digest}} if continued else {}
+        )
+        visible = component._replace(raw=component.raw | {"status": status | override})
+        return await render_and_validate(visible, inputs, target, ports, deadline, seed)
+
+    last = last_operation(component.status)
+    desired = await (
+        _render_first_operation(
+            component, status["revision"], partial(render, seed=seed.read), inputs, target, ports, deadline
+        )
+        if last is None
+        else render(last if inputs.only_resumed else None, seed.read)
+    )
+    if not isinstance(desired, Desired):
+        return desired
+    if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):
+        return fault
+    if not uses_seed(desired.rendered):
+        return desired
+    if seed.expected is None and ports.knows_key() and with_unknown_seed(component, _password_holders(desired)):
+        desired = await _preserve_passwords(component, desired, render, seed, target, deadline)
+    return desired._replace(fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
+
+
+async def _render_first_operation(
+    component: Component,
+    revision: int,
+    render: Callable[[Operation | None], Awaitable[Desired | Fault | KubeFailure]],
+    inputs: Inputs,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+) -> Desired | Fault | KubeFailure:
+    """Renders for an installation, unless the chart is installed already."""
+    spec = component.spec
+    assert spec is not None, "the caller has checked the spec"
+    files = files_below(inputs.source.files, resolve_path("", (spec.path or "").strip("/")) or "")
+    if "Chart.yaml" not in files:
+        return await render(None)
+    name, namespaces = spec.name or component.name, (spec.namespace or component.namespace, component.namespace)
+    release = await find_release(name, namespaces, files, target.objects, deadline)
+    if isinstance(release, KubeFailure):
+        return release
+    if release and release.installed:
+        desired = await render(takeover_operation(release, revision, unchanged=True)) if release.values else None
+        if isinstance(desired, KubeFailure) or (
+            isinstance(desired, Desired) and desired.rendered.values == release.values
+        ):
+            return desired
+        return await render(takeover_operation(release, revision, unchanged=False))
+    desired = await render(None)
+    if release or not isinstance(desired, Desired):
+        return desired
+    cluster = await ports.kube.cluster_id(deadline)
+    if isinstance(cluster, KubeFailure):
+        return cluster
+    owner = owner_id(cluster, component.namespace, component.name)
+    installed = await is_installed(desired.objects.values(), name, owner, target.objects, deadline)
+    if isinstance(installed, KubeFailure):
+        return installed
+    return await render(takeover_operation(None, revision, unchanged=False)) if installed else desired
+
+
+async def _preserve_passwords(
+    component: Component,
+    desired: Desired,
+    render: Callable[[Operation | None, ReadSeed], Awaitable[Desired | Fault | KubeFailure]],
+    seed: RandomSeed,
+    target: TargetCluster,
+    deadline: Deadline,
+) -> Desired | Fault | KubeFailure:
+    """Keeps the passwords that Helm has generated, and refuses to replace any other generated value."""
+    operation = desired.operation
+    probe = await render(operation, probe_seed)  # the fields that differ with another seed are the generated ones
+    if isinstance(probe, KubeFailure):
+        return probe
+    reseeded = _password_holders(probe) if isinstance(probe, Desired) else {}
+    if operation.takeover and not operation.takeover.values:
+        key = await seed.read()
+        if isinstance(key, KubeFailure):
+            return key
+        values = await find_helm_passwords(_password_holders(desired).values(), reseeded, key, target.objects, deadline)
+        if isinstance(values, KubeFailure):
+            return values
+        takeover = operation.takeover.model_copy(update={"values": values})
+        rerendered = await render(operation.model_copy(update={"takeover": takeover}), seed.read) if values else desired
+        if not isinstance(rerendered, Desired):
+            return rerendered
+        desired = rerendered
+    at_risk = with_unknown_seed(component, _password_holders(desired))
+    return await check_overwrites(component, at_risk, reseeded, target.objects, deadline) or desired
+
+
+def _password_holders(desired: Desired) -> dict[Key, Dependent]:
+    """Returns what must keep its passwords. What the hooks of an installation find is left from an earlier one."""
+    upgrading = desired.operation.type is OperationType.UPGRADE
+    events = [desired.operation.hook_event(moment) for moment in ("pre", "post") if upgrading]
+    return {hook.key: hook for event in events for hook in desired.hooks.get(event, ())} | desired.objects
+
+
+def uses_seed(rendered: RenderResult) -> bool:
+    return ("seed",) in rendered.queries

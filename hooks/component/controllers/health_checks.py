@@ -1,0 +1,100 @@
+"""Has the render workers evaluate `spec.healthCheckExprs`, and remembers the results."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from functools import partial
+
+from cachetools import LRUCache, TTLCache
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import PassClock
+from hooks.component.engine.observe.kstatus import ReadinessResult, check_generation
+from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import digest
+from hooks.component.engine.read.status_hints import HintFault
+from hooks.component.engine.report.outcome import RETRY_DELAY
+from hooks.component.fair_share import NamespaceBusyError
+from hooks.component.model.faults import Fault, refused
+from hooks.component.model.spec import HealthCheck
+from hooks.component.model.status import Key, Readiness
+from hooks.component.render.job import health_check_job
+from hooks.component.render.pool import FAILURE_TTL, RENDER_TIMEOUT, WorkerPool
+
+CACHE_SIZE = 20_000
+TOO_COSTLY = (
+    f"spec.healthCheckExprs need more than {RENDER_TIMEOUT:g} s, or more memory than a render worker has: "
+    "use fewer loops and simpler regular expressions"
+)
+
+
+class HealthChecker:
+    def __init__(self, pool: WorkerPool, clock: PassClock) -> None:
+        self._pool = pool
+        self._clock = clock
+        self._results: LRUCache[str, ReadinessResult] = LRUCache(CACHE_SIZE)
+        self._valid: LRUCache[str, None] = LRUCache(CACHE_SIZE)
+        self._faults: TTLCache[tuple[str, str], Fault] = TTLCache(CACHE_SIZE, FAILURE_TTL, clock.monotonic)
+
+    async def build_check(
+        self, component: Component, deadline: Deadline, live: Mapping[Key, Raw]
+    ) -> ReadinessCheck | Fault | KubeFailure:
+        """Returns what judges these objects. Without any, it still checks the syntax."""
+        rules = component.spec.healthCheckExprs if component.spec else None
+        if not rules:
+            return assess_readiness
+        version = digest([rule.model_dump() for rule in rules])
+        if fault := self._faults.get((component.uid, version)):
+            return fault
+        kinds = {rule.group_kind: index for index, rule in enumerate(rules)}
+        texts = {key: _as_json(obj) for key, obj in live.items() if key[:2] in kinds}
+        cache_keys = {key: digest([version, text]) for key, text in texts.items()}
+        found = {key: self._results[name] for key, name in cache_keys.items() if name in self._results}
+        new = [key for key in texts if key not in found]
+        if new or version not in self._valid:
+            results = await self._evaluate(component, rules, [(kinds[key[:2]], texts[key]) for key in new], deadline)
+            if isinstance(results, Fault):
+                self._faults[component.uid, version] = results
+            if not isinstance(results, list):
+                return results
+            self._valid[version] = None
+            for key, result in zip(new, results, strict=True):
+                found[key] = self._results[cache_keys[key]] = result
+        return partial(_assess_with_results, found)
+
+    async def _evaluate(
+        self, component: Component, rules: Sequence[HealthCheck], objects: list[tuple[int, str]], deadline: Deadline
+    ) -> list[ReadinessResult] | Fault | KubeFailure:
+        job = health_check_job(([rule.model_dump(exclude_none=True) for rule in rules], objects), component.namespace)
+        try:
+            async with asyncio.timeout(deadline.remaining(self._clock.monotonic())):
+                result = await self._pool.run(job)
+        except (NamespaceBusyError, TimeoutError):
+            return KubeFailure("the render workers are too busy to evaluate spec.healthCheckExprs", RETRY_DELAY / 2)
+        if result.fault:
+            return refused(result.fault if result.expires is None else TOO_COSTLY)
+        return [ReadinessResult(Readiness(entry["readiness"]), entry["text"]) for entry in result.objects]
+
+
+def _as_json(live: Raw) -> str:
+    return json.dumps({**live, "metadata": {k: v for k, v in live["metadata"].items() if k != "managedFields"}})
+
+
+def _assess_with_results(
+    results: Mapping[Key, ReadinessResult], live: Raw, now: datetime
+) -> ReadinessResult | HintFault:
+    """No expression makes an object ready that is being deleted, or whose status is older than its spec."""
+    result = results.get(Key.of(live))
+    if result is None:
+        return assess_readiness(live, now)
+    status = live.get("status")
+    is_numeric = isinstance(status, dict) and isinstance(
+        status.get("observedGeneration"), int
+    )  # Argo Rollouts has a text
+    return check_generation(live if is_numeric else {"metadata": live["metadata"]}) or result

@@ -1,0 +1,216 @@
+"""One pass over one Component, from the hook call to the reply.
+
+Metacontroller calls `reconcile` for sync and finalize. A pass fetches the source, renders it, validates the objects,
+applies them, prunes the rest, and reports the outcome. Each step returns its value or why the pass ends there.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from functools import partial
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
+from hooks.common.webhook_api.requests import Parent, SyncCall
+from hooks.component.clusters.remotes import no_slot_failure
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.backoff import BackoffTracker
+from hooks.component.controllers.customize import is_wait_watched, poll_delays
+from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
+from hooks.component.controllers.deletion.finalize import delete_component
+from hooks.component.controllers.dependencies import LiveDependencies, check_dependencies
+from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs, learn_secrets
+from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.state import render_desired
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.release import roll_out
+from hooks.component.controllers.rollback.history import record_revision, trim_history
+from hooks.component.controllers.rollback.remediation import remediate
+from hooks.component.controllers.rollback.roll_back import FetchResult, roll_back, should_roll_back
+from hooks.component.engine.decide.history import pending_rollback
+from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
+from hooks.component.engine.read.digest import component_digest
+from hooks.component.engine.report.outcome import (
+    DELETED,
+    REQUEUE_NOW,
+    RESTARTING,
+    SUSPENDED,
+    Attempt,
+    Outcome,
+    Result,
+    check_cluster_change,
+    failed,
+    fault_result,
+    with_stale_source,
+)
+from hooks.component.engine.report.status import build_reply
+from hooks.component.model.faults import Fault
+from hooks.component.model.names import ROLLBACK
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import SourceStatus
+
+
+async def reconcile(call: SyncCall, ports: Ports, backoff: BackoffTracker, deadline: Deadline) -> Reply:
+    """Applies what the Component asks for, or deletes it together with the Component."""
+    component = backoff.remaining_throttle(call.parent) or await _read_live(call.parent, ports, backoff, deadline)
+    if isinstance(component, RetryLater):
+        return component
+    if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
+        return FinalizeReply(status=call.parent.status or {}, finalized=True)
+    if isinstance(component, Component) and (warning := await ports.cascade.ensure_markers(component, deadline)):
+        ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
+    if isinstance(component, Component):
+        ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
+    result = (
+        failed(component.text)
+        if isinstance(component, UnreadableComponent)
+        else await _apply_or_delete(call, component, ports, deadline)
+    )
+    ports.recorder.counters.count_error(result)
+    outcome = backoff.to_outcome(call.parent, result)
+    if isinstance(outcome, RetryLater):
+        return outcome
+    reply = build_reply(component, outcome, ports.clock.now(), is_wait_watched(outcome, call.related))
+    if isinstance(component, Component):
+        reply = _with_source_wait(reply, component, ports)
+    ports.recorder.components.record(component.raw, reply.status)
+    polls = poll_delays(component, outcome, call.related, ports.clock.now()) if isinstance(component, Component) else ()
+    after = min([reply.resyncAfterSeconds, *polls])
+    if call.finalizing:
+        return FinalizeReply(status=reply.status, resyncAfterSeconds=after, finalized=outcome is DELETED)
+    return SyncReply(status=reply.status, resyncAfterSeconds=after)
+
+
+def _with_source_wait(reply: SyncReply, component: Component, ports: Ports) -> SyncReply:
+    """Stores in the status how long the source has asked to wait, and requeues no later than at the end of that."""
+    status = {name: value for name, value in reply.status.items() if name != "sourceWait"}
+    throttles, after = ports.sources.throttles, reply.resyncAfterSeconds
+    if component.spec and (wait := throttles.current(component.namespace, component.spec.sourceRef)):
+        status["sourceWait"] = wait.model_dump()
+        after = min(after, throttles.remaining(wait) + REQUEUE_NOW)
+    return SyncReply(status=status, resyncAfterSeconds=after)
+
+
+async def _apply_or_delete(call: SyncCall, component: Component, ports: Ports, deadline: Deadline) -> Result:
+    """Applies or deletes. No text leaves this function with a secret."""
+    action = delete_component if call.finalizing else apply_component
+    async with ports.recorder.redactor.redact_exceptions(component):
+        # A refusal can quote a live object or a hook.
+        if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
+            await learn_secrets(component, ports, deadline)
+        result = await action(component, ports, deadline)
+        if not call.finalizing:
+            result = await trim_history(component, result, ports, deadline)
+    return await ports.recorder.redactor.redact_result(component, result)
+
+
+async def _read_live(
+    parent: Parent, ports: Ports, backoff: BackoffTracker, deadline: Deadline
+) -> Component | UnreadableComponent | RetryLater:
+    """Reads the live Component. The call may show an old one, without the inventory that was stored last."""
+    meta = parent.metadata
+    raw = await ports.objects.get(COMPONENT, meta.namespace or "", meta.name, deadline)
+    if isinstance(raw, KubeFailure):
+        ports.recorder.counters.count_error(raw)
+        return backoff.record_failure(parent, raw)
+    if raw is None or raw["metadata"]["uid"] != meta.uid:
+        return RetryLater(1, "the Component of this call does not exist any more")
+    if bool(raw["metadata"].get("deletionTimestamp")) != meta.deleting:
+        return RetryLater(1, "the deletion of the Component has just started")
+    return read_component(raw)
+
+
+async def apply_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
+    """Fetches the source and rolls it out, as soon as the dependencies are ready."""
+    if component.spec is None or component.fault:
+        return failed(component.fault)
+    if component.spec.suspend:
+        return SUSPENDED
+    dependencies = await ports.dependencies.read(component, deadline)
+    if not isinstance(dependencies, dict):
+        return dependencies
+    target = await ports.clusters.resolve(component, deadline)
+    if not isinstance(target, TargetCluster):
+        # A dependency may create the cluster, or the Secret with its kubeconfig.
+        return check_dependencies(component, dependencies, None) or fault_result(target)
+
+    inputs = await fetch_inputs(component, target, ports, deadline)
+    result = await _roll_back(component, inputs, target, ports, deadline) if should_roll_back(component) else None
+    if not isinstance(inputs, Inputs):
+        return result or fault_result(inputs)
+
+    result = (
+        result
+        or _check_preconditions(component, inputs, dependencies, ports)
+        or await _run_in_cluster(
+            component, target, ports, partial(_render_and_apply, component, inputs, target, ports, deadline)
+        )
+    )
+    assert result is not None, "only a rollback ends without one"
+    if isinstance(result, Outcome) and (stale := inputs.source.stale):
+        result = with_stale_source(result, stale.text, stale.revision, stale.outdated)
+    attempt = Attempt(inputs.digest, inputs.source.status)
+    return result._replace(attempt=attempt) if isinstance(result, Outcome) else result
+
+
+async def _run_in_cluster(
+    component: Component, target: TargetCluster, ports: Ports, work: Callable[[], Awaitable[Result | None]]
+) -> Result | None:
+    """Works in the cluster of the objects, unless that is another one now, or is busy."""
+    if outcome := check_cluster_change(component, target.location):
+        return outcome
+    async with ports.clusters.slot(component, target) as has_slot:
+        if not has_slot:
+            return no_slot_failure(target.location.server)
+        result = await target.run(work())
+    return fault_result(result) if isinstance(result, Fault) else result
+
+
+async def _render_and_apply(
+    component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Result:
+    """Renders and validates the manifests, and rolls them out."""
+    desired = await render_desired(component, inputs, target, ports, deadline)
+    if isinstance(desired, Desired):
+        result = await roll_out(component, desired, target, ports, deadline)
+        if isinstance(result, Outcome):
+            artifact = inputs.source.status.artifact
+            result = await record_revision(
+                component, desired, artifact.revision if artifact else None, result, ports, deadline
+            )
+    else:
+        result = fault_result(desired)
+    if isinstance(result, KubeFailure):
+        return result
+    # No request is open, or this pass would go backwards.
+    return await remediate(
+        component, result._replace(rollback_request=component.annotations.get(ROLLBACK, "")), ports, deadline
+    )
+
+
+async def _roll_back(
+    component: Component, inputs: FetchResult, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Result | None:
+    """Returns None if the rollback is over. Each request begins in a revision of its own, so that its hooks run."""
+    status = component.status
+    if isinstance(inputs, Inputs):
+        if inputs.digest != status.processingDigest:
+            return RESTARTING
+    elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
+        return RESTARTING._replace(attempt=Attempt(digest, status.sourceRef or SourceStatus()))
+    return await _run_in_cluster(
+        component, target, ports, partial(roll_back, component, inputs, target, ports, deadline)
+    )
+
+
+def _check_preconditions(
+    component: Component, inputs: Inputs, dependencies: LiveDependencies, ports: Ports
+) -> Outcome | None:
+    """Returns the outcome of a pass that must first record a new version, or wait for a dependency."""
+    if component.status.processingDigest not in (None, inputs.digest):
+        return RESTARTING
+    source = inputs.source.status
+    # A sticky Component finishes its version, also if a dependency already has the next one.
+    synced_with = None if source == component.sticky_source(ports.clock.now()) else source.artifact
+    return check_dependencies(component, dependencies, synced_with)

@@ -1,0 +1,264 @@
+"""Takes an installation, upgrade or rollback through its stages: the hooks before, the objects, and the hooks after."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.takeover.check import check_takeover
+from hooks.component.engine.act.rollout import Rollout
+from hooks.component.engine.decide.hook_steps import HookEvent, is_settled
+from hooks.component.engine.decide.steps import Plan
+from hooks.component.engine.observe.ownership import is_foreign
+from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import digest
+from hooks.component.engine.read.helm_hooks import DELETE_EVENTS, HOOK_WAVE
+from hooks.component.engine.read.legacy_status import HOOKS_PENDING, convert_hook_records
+from hooks.component.engine.report.outcome import (
+    STORE_FIRST,
+    Outcome,
+    Result,
+    apply_outcome,
+    fault_result,
+    hooks_outcome,
+)
+from hooks.component.model.faults import Fault
+from hooks.component.model.names import APPLY_ORDER
+from hooks.component.model.status import HookResult, Key, Operation, OperationStage
+
+
+async def roll_out(
+    component: Component, desired: Desired, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Result:
+    """Runs the hooks, applies the objects wave by wave, and prunes, as far as this pass can."""
+
+    async def evaluate_readiness(live: Mapping[Key, Raw]) -> ReadinessCheck | Fault | KubeFailure:
+        found = await ports.health.build_check(component, deadline, live)
+        return found if isinstance(found, Fault | KubeFailure) else ports.wrap_readiness(found)
+
+    if isinstance(error := await evaluate_readiness({}), Fault | KubeFailure):  # before a hook runs
+        return fault_result(error)
+    listener, version = ports.recorder.listener(component, target), desired.operation.version
+    rollout = Rollout(
+        target.objects,
+        ports.kube,
+        deadline,
+        version,
+        listener,
+        ports.wrap_readiness(assess_readiness),
+        evaluate_readiness,
+    )
+    rollout = rollout._replace(absent=ports.absent.setdefault(component.uid, set()))
+    admitted = await _admit_new_objects(component, desired, rollout)
+    if isinstance(admitted, Outcome | KubeFailure):
+        return admitted
+    component, desired = admitted
+    outcome = await _run_operation(component, desired, rollout, ports)
+    if isinstance(outcome, KubeFailure) or outcome.inventory is None:
+        return outcome
+    corrected = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
+    return outcome._replace(location=target.location, drift_corrected=corrected, fingerprint=desired.fingerprint)
+
+
+async def _admit_new_objects(
+    component: Component, desired: Desired, rollout: Rollout
+) -> tuple[Component, Desired] | Result:
+    """Checks the objects that are new to the inventory against those that exist, before anything is written."""
+    recorded = {item.key for item in component.status.inventory if item.since is None}
+    new = {key: dependent for key, dependent in desired.objects.items() if key not in recorded and not dependent.moved}
+    if not new:
+        return component, desired
+    existing = await rollout.find_existing(component, new)
+    if isinstance(existing, KubeFailure):
+        return existing
+    if desired.operation.rollback:
+        # Another Component has got these objects since that revision, and a stored revision cannot be edited.
+        foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
+        moved = {key: new[key]._replace(moved=True) for key in foreign if not new[key].shared}
+        desired = desired._replace(objects=desired.objects | moved)
+    checked = await check_takeover(component, desired, existing, rollout)
+    return (checked, desired) if isinstance(checked, Component) else checked
+
+
+async def _run_operation(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
+    """The outcome has the new operation and all records."""
+    component = migrate_hook_records(component, desired)
+    operation = await _store_hooks(component, desired, rollout, ports)
+    if not isinstance(operation, Operation):
+        return operation
+    component = component._replace(status=component.status.model_copy(update={"operation": operation}))
+    stages = _StageRunner(component, desired, operation, rollout)
+    outcome = await stages.run()
+    if isinstance(outcome, KubeFailure):
+        return outcome
+    component, operation = stages.component, stages.operation
+    hooks = component.hooks
+    if operation.stage is OperationStage.DONE:
+        hooks = tuple(item for item in hooks if is_settled(item) and (item.kind, item.name) in desired.hook_names)
+        unneeded = operation.storedHooks and not operation.deleteHooksIn
+        if unneeded and await ports.hook_store.clear(component, rollout.deadline) is None:
+            operation = operation.model_copy(update={"storedHooks": None})
+    return outcome._replace(inventory=component.status.inventory, hooks=hooks, operation=operation)
+
+
+async def _store_hooks(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Operation | Result:
+    """Stores the hooks if there are some for a deletion, or if a lookup could change them. Returns the operation."""
+    operation = desired.operation
+    if desired.from_store:
+        return operation
+    # In their final Namespace, which a later edit of the spec must not change.
+    hooks = list({digest(hook.body): hook.body for group in desired.hooks.values() for hook in group}.values())
+    namespaces = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
+    looks_up = any(query[0] in ("object", "list") for query in desired.rendered.queries)
+    stored: str | Fault | KubeFailure | None = None
+    last = component.status.operation
+    has_secret = bool(last and last.storedHooks)
+    if (namespaces or (last and last.deleteHooksIn)) and (
+        conflict := await _check_conflicts(component, desired, rollout)
+    ):
+        return conflict
+    # Only the old operation says which old records have run, so they are stored together with the new one.
+    storing = STORE_FIRST._replace(inventory=component.status.inventory, hooks=component.hooks)
+    if namespaces or (hooks and looks_up):
+        if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
+            return storing._replace(operation=operation.model_copy(update={"storedHooks": HOOKS_PENDING}))
+        stored = await ports.hook_store.write(component, hooks, rollout.deadline)
+    elif has_secret:
+        stored = await ports.hook_store.clear(component, rollout.deadline)
+    if isinstance(stored, Fault | KubeFailure):
+        return fault_result(stored)
+    # Until the status names them, a pass after a kill would render them again, and look up what this one writes.
+    not_in_status = stored and looks_up and operation.storedHooks in (None, HOOKS_PENDING)
+    operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(namespaces)})
+    return storing._replace(operation=operation) if not_in_status else operation
+
+
+async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
+    """Refuses a render with objects of somebody else, before its delete hooks count. They would clean up for that one.
+
+    A plan with new objects writes nothing.
+    """
+    recorded = {item.key for item in component.status.inventory if item.since is None}
+    if all(key in recorded or dependent.moved for key, dependent in desired.objects.items()):
+        return None
+    plan = await rollout.apply_waves(component, desired.objects)
+    if isinstance(plan, KubeFailure):
+        return plan
+    return apply_outcome(plan)._replace(inventory=None) if plan.faults else None
+
+
+def migrate_hook_records(component: Component, desired: Desired) -> Component:
+    """Moves the records that another operator has written for hooks to those of hooks."""
+    last, inventory = component.status.operation, component.status.inventory
+    found = (
+        convert_hook_records(inventory, desired.hook_names, desired.objects, last)
+        if last and desired.hook_names
+        else ()
+    )
+    if not found:
+        return component
+    hooks = {item.key: item for item in (*found, *component.hooks)}
+    others = tuple(item for item in inventory if item.key not in {hook.key for hook in found})
+    return component.with_inventory(others)._replace(hooks=tuple(hooks.values()))
+
+
+def pending_hooks(component: Component, desired: Desired) -> list[str]:
+    """Names the hooks that have still to run in the present operation."""
+    operation = desired.operation
+    runs = {item.key: item.hook for item in component.hooks if item.hook and item.hook.operation == operation.revision}
+    moments = {OperationStage.PRE_HOOKS: ("pre", "post"), OperationStage.DONE: ()}.get(operation.stage, ("post",))
+    return [
+        str(hook.key)
+        for event in map(operation.hook_event, moments)
+        for hook in desired.hooks.get(event, ())
+        if not ((run := runs.get(hook.key)) and run.event in ("", event) and run.result is HookResult.SUCCEEDED)
+    ]
+
+
+class _StageRunner:
+    """`component` and `operation` follow the work. A plan that must be stored ends it, like one that waits."""
+
+    def __init__(self, component: Component, desired: Desired, operation: Operation, rollout: Rollout) -> None:
+        self.component = component
+        self.operation = operation
+        self._desired = desired
+        self._rollout = rollout
+        self._pre, self._post = (self._hook_event(operation.hook_event(moment)) for moment in ("pre", "post"))
+
+    async def run(self) -> Result:
+        for stage, run_stage, next_stage in (
+            (OperationStage.PRE_HOOKS, self._run_pre_hooks, OperationStage.OBJECTS),
+            (OperationStage.OBJECTS, self._apply_objects, OperationStage.POST_HOOKS),
+            (OperationStage.POST_HOOKS, self._run_post_hooks, OperationStage.POST_HOOKS),
+        ):
+            if self.operation.stage is stage:
+                if unfinished := await run_stage():
+                    return unfinished
+                self.operation = self.operation.with_stage(next_stage)
+        return await self._apply_rest_and_prune()
+
+    async def _run_pre_hooks(self) -> Result | None:
+        """The first plan also finds conflicts with other owners, before any hook has run."""
+        if self._pre.hooks:
+            plan = await self._apply_waves(-HOOK_WAVE - 1)
+            if isinstance(plan, KubeFailure) or not _is_applied(plan):
+                return plan if isinstance(plan, KubeFailure) else apply_outcome(plan)
+        return await self._run_hooks(self._pre)
+
+    async def _apply_objects(self) -> Result | None:
+        if not self._post.hooks:
+            return await self._apply_rest_and_prune()
+        plan = await self._apply_waves(HOOK_WAVE)
+        if isinstance(plan, KubeFailure) or _is_applied(plan):
+            return plan if isinstance(plan, KubeFailure) else None
+        hooks = list_first([str(hook.key) for hook in self._post.hooks])
+        held_back = (
+            f"Held back until all objects are ready, as {self._post.name} hooks: {hooks}. "
+            f"If an object needs one of them, patch the annotation {APPLY_ORDER} of that hook to 0"
+        )
+        return apply_outcome(plan._replace(held_back=". ".join(filter(None, (plan.held_back, held_back)))))
+
+    async def _run_post_hooks(self) -> Result | None:
+        unfinished = await self._run_hooks(self._post)
+        is_stuck = isinstance(unfinished, Outcome) and unfinished.requeue_after is None and not unfinished.throttled
+        if is_stuck and not any(hook.key in self._desired.objects for hook in self._post.hooks):
+            await self._apply_waves(HOOK_WAVE)  # a hook that hangs or has failed must not end the repair of drift
+        return unfinished
+
+    async def _apply_rest_and_prune(self) -> Result:
+        plan = await self._apply_waves(None)
+        if isinstance(plan, KubeFailure):
+            return plan
+        if _is_applied(plan):
+            self.operation = self.operation.with_stage(OperationStage.DONE)
+        return apply_outcome(plan)
+
+    async def _apply_waves(self, until: int | None) -> Plan | KubeFailure:
+        plan = await self._rollout.apply_waves(self.component, self._desired.objects, until)
+        if isinstance(plan, Plan):
+            self.component = self.component.with_inventory(plan.inventory)
+        return plan
+
+    async def _run_hooks(self, event: HookEvent) -> Result | None:
+        plan = await self._rollout.run_hooks(self.component, event)
+        if isinstance(plan, KubeFailure):
+            return plan
+        self.component = self.component._replace(hooks=plan.inventory)
+        return None if plan.done else hooks_outcome(plan)
+
+    def _hook_event(self, name: str) -> HookEvent:
+        component = self.component
+        return HookEvent(
+            name, self.operation.revision, self._desired.hooks.get(name, ()), component.uid, component.timeout
+        )
+
+
+def _is_applied(plan: Plan) -> bool:
+    return plan.applied and not plan.faults and not plan.throttled

@@ -1,0 +1,86 @@
+"""Notes the revisions that have become ready, and drops those that are too old."""
+
+from __future__ import annotations
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import one_line
+from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.revisions import StoredManifests
+from hooks.component.engine.decide.history import combined_digest, find_revision, surplus_revisions
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result
+from hooks.component.model.faults import Fault
+from hooks.component.model.status import OperationStage, Revision, State
+
+_MAX_TEXT_LENGTH = 200
+"""Characters of a text in an entry."""
+
+
+async def record_revision(
+    component: Component, desired: Desired, source: str | None, outcome: Outcome, ports: Ports, deadline: Deadline
+) -> Outcome:
+    """Adds the revision to the history as soon as its objects are ready, since the pruning begins then.
+
+    One that cannot be stored gets an entry too, so that no rollback goes past it.
+    """
+    spec, operation, last = component.spec, outcome.operation, component.status.operation
+    if not (spec and spec.rollback and operation and operation.stage is OperationStage.DONE):
+        return outcome
+    was_done = last is not None and (last.revision, last.stage) == (operation.revision, operation.stage)
+    if was_done and outcome.state is not State.READY:
+        return outcome
+    history, store, rendered = component.status.history, ports.history, desired.rendered
+    digests = [dependent.digest for dependent in desired.objects.values() if not dependent.moved]
+    manifests = combined_digest(digests)
+    existing = find_revision(history, operation.revision)
+    # A lookup can change the objects within one revision.
+    if existing and existing.manifests == manifests:
+        found = await store.read_packed(component, existing, deadline)
+        if not isinstance(found, Fault):
+            return outcome
+    content = StoredManifests(rendered.objects, rendered.crds, spec.namespace or component.namespace)
+    stored = await store.write(component, content, deadline)
+    entry = Revision(
+        revision=operation.revision,
+        readyAt=existing.readyAt if existing else ports.clock.now().replace(microsecond=0),
+        sourceRevision=existing.sourceRevision if existing else source and one_line(source, _MAX_TEXT_LENGTH),
+        objects=len(digests),
+        manifests=manifests,
+    )
+    if isinstance(stored, Fault | KubeFailure):
+        entry = entry.model_copy(update={"message": one_line(stored.text, _MAX_TEXT_LENGTH)})
+        after = (
+            min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY)
+            if isinstance(stored, KubeFailure)
+            else outcome.requeue_after
+        )
+        text = f"{outcome.message}. No rollback to this revision is possible: {entry.message}"
+        outcome = outcome._replace(message=text, requeue_after=after)
+    else:
+        entry = entry.model_copy(update={"secret": stored[0], "digest": stored[1]})
+    # An entry with a Secret stays until `trim_history` has deleted that.
+    others = (old for old in history if old.secret or old.revision != entry.revision)
+    return outcome._replace(history=(*others, entry))
+
+
+async def trim_history(component: Component, result: Result, ports: Ports, deadline: Deadline) -> Result:
+    """Deletes the revisions that the stored history no longer needs. Each pass tries it."""
+    if isinstance(result, KubeFailure) or component.spec is None:
+        return result
+    rollback = result.operation.rollback if result.operation else None
+    needed = rollback and find_revision(component.status.history, rollback.to)
+    deleted = [
+        entry
+        for entry in surplus_revisions(component)
+        if entry is not needed and not (entry.secret and await ports.history.remove(component, entry.secret, deadline))
+    ]
+    history = component.status.history if result.history is None else result.history
+    remaining = tuple(entry for entry in history if not any(entry is old for old in deleted))
+    grown = any(entry.secret and entry not in component.status.history for entry in remaining)
+    if grown and surplus_revisions(
+        component._replace(status=component.status.model_copy(update={"history": remaining}))
+    ):
+        result = result._replace(requeue_after=REQUEUE_NOW)
+    return result._replace(history=remaining) if deleted else result

@@ -1,0 +1,66 @@
+"""Finds out that an upgrade has failed, and tries it again or starts a rollback."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from hooks.common.deadline import Deadline
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.decide.history import (
+    has_failed_persistently,
+    is_untouched,
+    is_upgrading,
+    rollback_operation,
+)
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome
+from hooks.component.model.status import Item, Operation, Phase, Reason, State
+
+
+async def remediate(component: Component, outcome: Outcome, ports: Ports, deadline: Deadline) -> Outcome:
+    """Returns the outcome of any other pass as it is."""
+    policy, now = component.spec.rollback if component.spec else None, ports.clock.now()
+    operation, since = outcome.operation or component.status.operation, component.status.processingSince
+    if not (policy and policy.automatic and operation and is_upgrading(operation)):
+        return outcome
+    timed_out = since is not None and now >= since + component.timeout
+    if timed_out and _has_advanced(
+        component, outcome
+    ):  # the operator may have been down, so the new step gets its time
+        return outcome._replace(resets_timeout=True)
+    fails = outcome.state is State.ERROR or (timed_out and outcome.waits_for_objects)
+    if not fails or not has_failed_persistently(component, now) or is_untouched(component, operation):
+        return outcome
+    processing = outcome._replace(
+        state=State.PROCESSING, requeue_after=REQUEUE_NOW, waits_for_objects=False, resets_timeout=True
+    )
+    if (retries := operation.retries + 1) <= policy.retries:
+        return processing._replace(
+            reason=Reason.RETRYING,
+            message=f"The upgrade is tried again ({retries} of {policy.retries}). {outcome.message}",
+            operation=operation.model_copy(update={"retries": retries}),
+        )
+    history = component.status.history
+    if not history:
+        return outcome._replace(message=f"{outcome.message}. No rollback: no revision was ready with spec.rollback")
+    stored = await ports.history.read_packed(component, history[-1], deadline)
+    if not isinstance(stored, bytes):
+        return outcome._replace(message=f"{outcome.message}. No rollback: {stored.text}")
+    return processing._replace(
+        reason=Reason.ROLLING_BACK,
+        message=f"Rolling back to revision {history[-1].revision}. {outcome.message}",
+        operation=rollback_operation(history[-1], operation, component, automatic=True),
+    )
+
+
+def _has_advanced(component: Component, outcome: Outcome) -> bool:
+    """Says whether this pass has reached another stage, or has begun with another object or hook."""
+    if outcome.inventory is None:
+        return False
+    before = _progress_marker(component.status.operation, (*component.status.inventory, *component.hooks))
+    return before != _progress_marker(outcome.operation, (*outcome.inventory, *(outcome.hooks or ())))
+
+
+def _progress_marker(operation: Operation | None, records: Iterable[Item]) -> object:
+    waiting = {item.key for item in records if item.phase is Phase.SCHEDULED_FOR_APPLICATION}
+    return operation and operation.stage, waiting

@@ -1,0 +1,145 @@
+"""Applies a stored revision in place of the source, until something changes. The source is not needed for that."""
+
+from __future__ import annotations
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.rendering import Desired, validate_stored
+from hooks.component.controllers.desired.state import render_desired
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.release import roll_out
+from hooks.component.controllers.stores.revisions import StoredManifests
+from hooks.component.engine.decide.history import (
+    find_revision,
+    is_superseded,
+    pending_rollback,
+    requested_revision,
+    rollback_operation,
+    with_skipped_hooks,
+)
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result, failed, fault_result
+from hooks.component.model.faults import Fault, refused
+from hooks.component.model.helm import ROLLBACK_EVENTS
+from hooks.component.model.names import ROLLBACK
+from hooks.component.model.status import HookResult, Operation, Reason, Rollback, State
+
+FetchResult = Inputs | Fault | KubeFailure
+
+
+def should_roll_back(component: Component) -> bool:
+    operation = component.status.operation
+    return bool((operation and operation.rollback) or pending_rollback(component))
+
+
+async def roll_back(
+    component: Component, inputs: FetchResult, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Result | None:
+    """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
+    operation, request = component.status.operation, pending_rollback(component)
+    assert operation is not None, "`goes_back` has checked that"
+    current: Desired | Fault | KubeFailure | None = None if isinstance(inputs, Inputs) else inputs
+    if isinstance(inputs, Inputs) and operation.processingDigest != inputs.digest:
+        current = await render_desired(component, inputs, target, ports, deadline)
+    if request:
+        return await _start_rollback(component, operation, request, current, ports, deadline)
+    operation = with_skipped_hooks(operation, component)
+    if isinstance(current, Desired):
+        if is_superseded(operation, component, current.rendered.inputs):
+            return None
+        operation = operation.model_copy(update={"processingDigest": component.status.processingDigest})
+    assert operation.rollback is not None, "without a request, `goes_back` has checked that"
+    outcome = await _apply_revision(component, operation, operation.rollback, target, ports, deadline)
+    if isinstance(outcome, KubeFailure):
+        return outcome
+    outcome = _with_rollback_status(outcome, operation.rollback, component)
+    if isinstance(current, Fault | KubeFailure):
+        text = f"{outcome.message}. The present version cannot be applied: {current.text}"
+        finished = outcome.reason is Reason.ROLLED_BACK
+        return outcome._replace(
+            message=text,
+            requeue_after=min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if finished else outcome.requeue_after,
+        )
+    return outcome
+
+
+async def _start_rollback(
+    component: Component,
+    last: Operation,
+    request: str,
+    current: Desired | Fault | KubeFailure | None,
+    ports: Ports,
+    deadline: Deadline,
+) -> Result:
+    """Gives up the present values and files; if they cannot be rendered, those of the last operation."""
+    history = component.status.history
+    entry = requested_revision(request, history)
+    if isinstance(entry, str):
+        return failed(entry)
+    stored = await ports.history.read_packed(component, entry, deadline)
+    if isinstance(stored, Fault):
+        return failed(f"{stored.text}. Or remove the annotation {ROLLBACK}")
+    if isinstance(stored, KubeFailure):
+        return stored
+    if isinstance(current, Desired):
+        digests = {"digest": current.rendered.inputs, "processingDigest": component.status.processingDigest}
+        last = last.model_copy(update=digests)
+    return Outcome(
+        State.PROCESSING,
+        Reason.ROLLING_BACK,
+        f"Rolling back to revision {entry.revision}",
+        REQUEUE_NOW,
+        operation=rollback_operation(entry, last, component, automatic=False),
+        history=(*(other for other in history if other is not entry), entry),  # where a failed upgrade goes back to
+        rollback_request=request,
+    )
+
+
+async def _apply_revision(
+    component: Component,
+    operation: Operation,
+    rollback: Rollback,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+) -> Result:
+    entry = find_revision(component.status.history, rollback.to)
+    stored: StoredManifests | Fault | KubeFailure = refused(f"status.history has lost revision {rollback.to}")
+    if entry:
+        stored = await ports.history.read(component, entry, deadline)
+    if not isinstance(stored, StoredManifests):
+        return fault_result(stored)
+    desired = await validate_stored(component, operation, stored, target, deadline)
+    if not isinstance(desired, Desired):
+        return fault_result(desired)
+    return await roll_out(component, desired, target, ports, deadline)
+
+
+def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:
+    """The objects are not what the spec asks for, so the Component is not ready."""
+    cause = "as requested" if rollback.failure is None else "because the upgrade has failed"
+    failure = f"The failure: {rollback.failure}" if rollback.failure else ""
+    if outcome.state is not State.READY:
+        reason = Reason.ROLLING_BACK if outcome.state is State.PROCESSING else outcome.reason
+        failed_runs = (item.hook for item in outcome.hooks or () if item.hook and item.hook.result is HookResult.FAILED)
+        stuck = any(run.event in ROLLBACK_EVENTS for run in failed_runs)
+        advice = "To go back without hooks, set spec.skipHooks to true" if stuck else ""
+        text = _join_sentences(f"Rolling back to revision {rollback.to}, {cause}", outcome.message, advice, failure)
+        return outcome._replace(reason=reason, message=text)
+    command = "rollback --undo" if rollback.failure is None else "reconcile"
+    advice = f"The next change upgrades again, and so does the command {command}"
+    return outcome._replace(
+        state=State.PENDING if rollback.failure is None else State.ERROR,
+        reason=Reason.ROLLED_BACK,
+        message=_join_sentences(
+            f"Rolled back to revision {rollback.to}, {cause}", advice, failure, outcome.unconfirmed
+        ),
+        requeue_after=component.requeue_interval.total_seconds(),
+        resets_timeout=True,
+    )
+
+
+def _join_sentences(*sentences: str) -> str:
+    return ". ".join(sentence.rstrip(".") for sentence in sentences if sentence)

@@ -1,0 +1,166 @@
+"""What the hooks do beside SAP's operator and after it: the mode `observe`, and the removal of its finalizer.
+
+In that mode, each call gets a 429. After any other reply Metacontroller would write the status, and could replace an
+inventory that the other operator has just stored.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+
+from cachetools import TTLCache
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.requeue import retry_kubernetes
+from hooks.common.text import list_first
+from hooks.common.webhook_api.controller import finalizer_name
+from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater
+from hooks.common.webhook_api.requests import SyncCall
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs
+from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.state import render_desired
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.release import migrate_hook_records, pending_hooks
+from hooks.component.engine.act.forecast import forecast_writes
+from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.faults import Fault
+from hooks.component.model.names import GROUP, NAME
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key
+
+OBSERVING = RetryLater(20, "the setting mode is observe")
+"""Its seconds are also the longest time until `manage` takes effect."""
+FORECAST_INTERVAL = 300.0
+"""Seconds until an unchanged Component gets a new forecast, which costs two requests for each dependent."""
+NO_CHANGES = "Would change nothing"
+
+Webhook = Callable[[SyncCall, Deadline], Awaitable[Reply]]
+
+
+class SapTakeover:
+    """Stands before the controller of one kind."""
+
+    def __init__(self, resource: ApiResource, ports: Ports) -> None:
+        self._resource = resource
+        self._ports = ports
+        self._reported: TTLCache[tuple[object, ...], None] = TTLCache(10_000, FORECAST_INTERVAL, ports.clock.monotonic)
+
+    async def handle(self, webhook: Webhook, call: SyncCall, deadline: Deadline) -> Reply:
+        if self._resource is COMPONENT:
+            self._ports.recorder.counters.count_pass()
+        if self._ports.options().mode == "observe":
+            return await self._observe(call, deadline)
+        reply = await webhook(call, deadline)
+        meta = call.parent.metadata
+        if isinstance(reply, FinalizeReply) and reply.finalized and meta.deleting and NAME in meta.finalizers:
+            live = await self._read_live(call, deadline)
+            return live if isinstance(live, RetryLater) else await self._remove_finalizer(NAME, live, deadline) or reply
+        return reply
+
+    async def _observe(self, call: SyncCall, deadline: Deadline) -> RetryLater:
+        live = await self._read_live(call, deadline)
+        if isinstance(live, RetryLater):
+            return live
+        meta, status = live["metadata"], live.get("status") or {}
+        # SAP's operator deletes nothing while there is another finalizer. Without its own, ours guards the objects.
+        if call.finalizing and (NAME in meta.get("finalizers", ()) or not status.get("inventory")):
+            own_finalizer = finalizer_name(self._resource.plural, GROUP)
+            if failure := await self._remove_finalizer(own_finalizer, live, deadline):
+                return failure
+        version = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")
+        if self._resource is COMPONENT and version not in self._reported:
+            text = await _forecast_message(read_component(live), self._ports, deadline)
+            if isinstance(text, KubeFailure) and text.throttled:
+                return self._retry(call, text, OBSERVING.retry_after)
+            if isinstance(text, KubeFailure):
+                text = f"Cannot tell what would change: {text.text}"
+            else:
+                self._reported[version] = None
+            self._ports.kube.record_event(live, COMPONENT.kind, text != NO_CHANGES, "Observing", text)
+        return OBSERVING
+
+    async def _read_live(self, call: SyncCall, deadline: Deadline) -> Raw | RetryLater:
+        meta = call.parent.metadata
+        live = await self._ports.objects.get(self._resource, meta.namespace or "", meta.name, deadline)
+        if isinstance(live, KubeFailure):
+            return self._retry(call, live, 5)
+        return live if live and live["metadata"]["uid"] == meta.uid else RetryLater(1, "the object is gone")
+
+    def _retry(self, call: SyncCall, failure: KubeFailure, default_wait: float) -> RetryLater:
+        failure = failure._replace(retry_after=failure.retry_after or default_wait)
+        return retry_kubernetes(call.parent, failure, self._ports.clock.now())
+
+    async def _remove_finalizer(self, finalizer: str, live: Raw, deadline: Deadline) -> RetryLater | None:
+        meta = live["metadata"]
+        if finalizer not in meta.get("finalizers", ()):
+            return None
+        others = [name for name in meta["finalizers"] if name != finalizer]
+        change = {"metadata": {"finalizers": others, "resourceVersion": meta["resourceVersion"]}}
+        result = await self._ports.objects.patch(self._resource, live, change, deadline)
+        return None if isinstance(result, dict) else RetryLater(2, f"cannot remove {finalizer}: {result.text}")
+
+
+async def _forecast_message(
+    component: Component | UnreadableComponent, ports: Ports, deadline: Deadline
+) -> str | KubeFailure:
+    """Says in a sentence without secrets what `manage` would do, as soon as the dependencies allow it."""
+    if isinstance(component, UnreadableComponent):
+        return f"Would stop: {component.text}"
+    async with ports.recorder.redactor.redact_exceptions(component):
+        message = await _describe_pass(component, ports, deadline)
+    if isinstance(message, KubeFailure):
+        return message._replace(text=await ports.recorder.redactor.redact(component, message.text))
+    return message if message == NO_CHANGES else await ports.recorder.redactor.redact(component, message)
+
+
+async def _describe_pass(component: Component, ports: Ports, deadline: Deadline) -> str | KubeFailure:
+    if not component.deleting and (component.spec is None or component.fault or component.spec.suspend):
+        return f"Would stop: {component.fault or 'spec.suspend is true'}"
+    target = await ports.clusters.resolve(component, deadline)
+    if not isinstance(target, TargetCluster):
+        return _describe_fault(target)
+    async with ports.clusters.slot(component, target) as has_slot:
+        return (
+            await _describe_changes(target, component, ports, deadline)
+            if has_slot
+            else KubeFailure("its cluster is busy")
+        )
+
+
+def _describe_fault(fault: Fault | KubeFailure) -> str | KubeFailure:
+    return fault if isinstance(fault, KubeFailure) else f"Would stop: {fault.text}"
+
+
+async def _describe_changes(
+    target: TargetCluster, component: Component, ports: Ports, deadline: Deadline
+) -> str | KubeFailure:
+    objects: dict[Key, Dependent] = {}
+    parts = []
+    if not component.deleting:
+        inputs = await fetch_inputs(component, target, ports, deadline)
+        if not isinstance(inputs, Inputs):
+            return _describe_fault(inputs)
+        desired = await render_desired(component, inputs, target, ports, deadline)
+        if not isinstance(desired, Desired):
+            return _describe_fault(desired)
+        objects, component = desired.objects, migrate_hook_records(component, desired)
+        if inputs.digest != component.status.processingDigest:
+            parts.append(f"start revision {(component.status.revision or 0) + 1}")
+        if hooks := pending_hooks(component, desired):
+            parts.append(f"run the hooks {list_first(hooks)}")
+    cluster = await ports.kube.cluster_id(deadline)
+    if isinstance(cluster, KubeFailure):
+        return cluster
+    owner = owner_id(cluster, component.namespace, component.name)
+    verbs = await forecast_writes(component, objects, owner, target.objects, deadline)
+    if isinstance(verbs, KubeFailure):
+        return verbs
+    for verb in sorted(set(verbs.values())):
+        parts.append(f"{verb} {list_first([str(key) for key in verbs if verbs[key] == verb])}")
+    return f"Would {'; '.join(parts)}" if parts else NO_CHANGES

@@ -1,0 +1,112 @@
+"""Finds out whether a Component was deleted with `--cascade=orphan`.
+
+Kubernetes shows that only by a finalizer, which its garbage collector often removes before a pass sees it. But first it
+removes the owner references of everything that the Component owns. So each Component owns an empty Lease, and a Lease
+without an owner is the lasting proof.
+
+A missing Lease proves nothing: `--cascade=foreground` deletes it, and so can a person. A Component with data therefore
+also has an entry in its `managedFields` that owns the finalizer `orphan` in advance. The API server drops the entry
+when that finalizer is removed, so an entry that is still there proves an ordinary deletion.
+"""
+
+from __future__ import annotations
+
+from enum import Enum, auto
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.read.component import Component
+from hooks.component.model.kinds import may_hold_data
+from hooks.component.model.names import PREFIX
+from hooks.component.model.resources import COMPONENT, LEASES
+from hooks.component.model.status import State
+from hooks.kube.dynamic import DynamicClient
+
+_MANAGER = f"{PREFIX}cascade"
+
+
+class Propagation(Enum):
+    """What the deletion of a Component asks for its objects."""
+
+    DELETE = auto()
+    ORPHAN = auto()
+    UNKNOWN = auto()
+
+
+class CascadeDetector:
+    def __init__(self, objects: DynamicClient) -> None:
+        self._objects = objects
+
+    async def ensure_markers(self, component: Component, deadline: Deadline) -> str | None:
+        """Creates what is missing of the two proofs. Returns a warning if the API server refuses the Lease."""
+        if component.deleting:
+            return None
+        if can_lose_data(component) and not _has_entry(component):
+            await self._add_entry(component, deadline)
+        if component.status.state is State.PROCESSING:  # these passes are frequent, and another one follows
+            return None
+        observed = component.status.observedGeneration > 0
+        found = (
+            await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline) if observed else None
+        )
+        lease = found or await self._objects.create(LEASES, _lease_manifest(component), deadline)
+        if isinstance(lease, KubeFailure) and lease.permanent:
+            return (
+                f"--cascade=orphan may delete objects without data until the operator can create a Lease: {lease.text}"
+            )
+        return None
+
+    async def _add_entry(self, component: Component, deadline: Deadline) -> None:
+        """If this fails, the next pass tries again."""
+        meta = component.raw["metadata"]
+        entry = {
+            "manager": _MANAGER,
+            "operation": "Apply",
+            "apiVersion": COMPONENT.api_version,
+            "fieldsType": "FieldsV1",
+            "fieldsV1": {"f:metadata": {"f:finalizers": {'v:"orphan"': {}}}},
+        }
+        entries = [*(meta.get("managedFields") or ()), entry]
+        change = {"metadata": {"managedFields": entries, "resourceVersion": meta["resourceVersion"]}}
+        await self._objects.patch(COMPONENT, component.raw, change, deadline)
+
+    async def read_propagation(self, component: Component, deadline: Deadline) -> Propagation | KubeFailure:
+        if "orphan" in component.foreign_finalizers:
+            return Propagation.ORPHAN
+        lease = await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline)
+        if isinstance(lease, KubeFailure):
+            return lease._replace(text=f"cannot check for --cascade=orphan: {lease.text}")
+        if lease is None:
+            return Propagation.DELETE if _has_entry(component) else Propagation.UNKNOWN
+        return Propagation.DELETE if lease["metadata"].get("ownerReferences") else Propagation.ORPHAN
+
+    async def delete_lease(self, component: Component, deadline: Deadline) -> None:
+        """Deletes the Lease, which no garbage collector does once it has no owner."""
+        lease = await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline)
+        if isinstance(lease, dict) and not lease["metadata"].get("ownerReferences"):
+            await self._objects.delete(LEASES, lease, deadline)
+
+
+def can_lose_data(component: Component) -> bool:
+    """Says whether the deletion may delete data, itself or by a hook."""
+    status = component.status
+    has_hooks = bool(status.operation and status.operation.deleteHooksIn)
+    return has_hooks or any(may_hold_data(item.key) for item in status.inventory)
+
+
+def _has_entry(component: Component) -> bool:
+    return any(entry.get("manager") == _MANAGER for entry in component.raw["metadata"].get("managedFields") or ())
+
+
+def _lease_manifest(component: Component) -> Raw:
+    meta = {
+        "name": _lease_name(component),
+        "namespace": component.namespace,
+        "ownerReferences": [component.owner_reference],
+    }
+    return {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": meta}
+
+
+def _lease_name(component: Component) -> str:
+    return f"component-{component.uid}"

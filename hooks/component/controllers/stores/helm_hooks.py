@@ -1,0 +1,107 @@
+"""Keeps the manifests of a chart's hooks in a Secret beside the Component.
+
+Delete hooks must run when the source is gone. And Helm renders once for an operation, so a hook that a `lookup` makes
+conditional must not vanish when an earlier hook has made what it looks for. Manifests can contain passwords.
+
+The Secret gets its owner reference only during the deletion, because one in the foreground would remove it first.
+"""
+
+from __future__ import annotations
+
+import json
+import zlib
+from base64 import b64decode, b64encode
+from collections.abc import Sequence
+from hashlib import sha256
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.component.engine.read.component import Component
+from hooks.component.model.faults import Fault, invalid
+from hooks.component.model.names import NAME
+from hooks.component.sources.secrets import SECRET
+from hooks.kube.dynamic import DynamicClient, WriteResult
+
+SECRET_TYPE = f"{NAME}/hooks"
+MAX_PACKED_BYTES = 500 * 2**10
+"""Bytes of the compressed manifests. A Secret has room for two versions."""
+
+
+def hooks_secret_name(component: Component) -> str:
+    return f"component-hooks-{component.uid}"
+
+
+def pack_hooks(hooks: Sequence[Raw]) -> bytes | Fault:
+    packed = zlib.compress(json.dumps(hooks).encode())
+    if len(packed) > MAX_PACKED_BYTES:
+        return invalid(
+            f"the hooks have {len(packed) >> 10} KiB when compressed, but the operator can store {MAX_PACKED_BYTES >> 10} KiB: "
+            "switch some off in the values, or set spec.skipHooks"
+        )
+    return packed
+
+
+class HookStore:
+    """Each key of the Secret is the digest of its content. The status names one, so nobody else can change a hook."""
+
+    def __init__(self, objects: DynamicClient) -> None:
+        self._objects = objects
+
+    async def read(self, component: Component, digest: str, deadline: Deadline) -> list[Raw] | KubeFailure | None:
+        """Returns None if these manifests are not there any more."""
+        found = await self._get(component, deadline)
+        if not isinstance(found, dict):
+            return found
+        packed = b64decode((found.get("data") or {}).get(digest, ""))
+        return list(json.loads(zlib.decompress(packed))) if sha256(packed).hexdigest() == digest else None
+
+    async def write(self, component: Component, hooks: Sequence[Raw], deadline: Deadline) -> str | Fault | KubeFailure:
+        """Returns the digest. The version that the stored status names stays, in case the new status is lost."""
+        packed = pack_hooks(hooks)
+        if isinstance(packed, Fault):
+            return packed
+        found = await self._get(component, deadline)
+        if isinstance(found, KubeFailure):
+            return found
+        digest, last = sha256(packed).hexdigest(), component.status.operation
+        before = (found or {}).get("data") or {}
+        data = {name: text for name, text in before.items() if last and name == last.storedHooks}
+        data[digest] = b64encode(packed).decode()
+        if data == before:
+            return digest
+        result = await self._put(component, found, data, deadline)
+        if isinstance(result, dict):
+            return digest
+        text = f"cannot store the hooks in the Secret {hooks_secret_name(component)}: {result.text}"
+        return KubeFailure(text) if isinstance(result, Stale) else result._replace(text=text)
+
+    async def set_owner(self, component: Component, deadline: Deadline) -> None:
+        """Lets the Secret go with the Component, also if a person removes the finalizer. Each pass tries it."""
+        found = await self._get(component, deadline)
+        if isinstance(found, dict) and not found["metadata"].get("ownerReferences"):
+            meta = found["metadata"] | {"ownerReferences": [component.owner_reference]}
+            await self._objects.replace(SECRET, found | {"metadata": meta}, deadline)
+
+    async def clear(self, component: Component, deadline: Deadline) -> KubeFailure | None:
+        found = await self._get(component, deadline)
+        result = await self._objects.delete(SECRET, found, deadline) if isinstance(found, dict) else found
+        if isinstance(result, Stale):
+            return KubeFailure(result.text)
+        return result if isinstance(result, KubeFailure) else None
+
+    async def _get(self, component: Component, deadline: Deadline) -> Raw | KubeFailure | None:
+        return await self._objects.get(SECRET, component.namespace, hooks_secret_name(component), deadline)
+
+    async def _put(self, component: Component, found: Raw | None, data: Raw, deadline: Deadline) -> WriteResult:
+        if found:
+            return await self._objects.replace(SECRET, found | {"data": data}, deadline)
+        meta = {"name": hooks_secret_name(component), "namespace": component.namespace}
+        secret = {
+            "apiVersion": SECRET.api_version,
+            "kind": SECRET.kind,
+            "metadata": meta,
+            "type": SECRET_TYPE,
+            "data": data,
+        }
+        return await self._objects.create(SECRET, secret, deadline)

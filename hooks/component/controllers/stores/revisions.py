@@ -1,0 +1,138 @@
+"""Keeps the manifests of the last revisions that were ready, each in a Secret beside the Component.
+
+The status has the digest of each, so nobody else can change what a rollback applies. A Secret is written before the
+status names it, and takes the first free number. So if that status is lost, the next revision overwrites the Secret.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import zlib
+from base64 import b64decode, b64encode
+from hashlib import sha256
+from itertools import count
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.component.engine.read.component import Component
+from hooks.component.model.faults import Fault, refused
+from hooks.component.model.kinds import CRD
+from hooks.component.model.names import NAME
+from hooks.component.model.redaction import Redactor, is_secret
+from hooks.component.model.status import Revision
+from hooks.component.sources.secrets import SECRET
+from hooks.kube.dynamic import DynamicClient
+
+SECRET_TYPE = f"{NAME}/revision"
+MAX_PACKED_BYTES = 1000 * 2**10
+"""Bytes of the compressed manifests of one revision."""
+_DATA_KEY = "manifests"
+
+
+class StoredManifests(NamedTuple):
+    """What a source has rendered. `namespace` is for objects that name none."""
+
+    objects: list[Raw]
+    crds: tuple[str, ...] | None
+    namespace: str
+
+
+class HistoryStore:
+    def __init__(self, objects: DynamicClient) -> None:
+        self._objects = objects
+
+    async def read(
+        self, component: Component, entry: Revision, deadline: Deadline
+    ) -> StoredManifests | Fault | KubeFailure:
+        packed = await self.read_packed(component, entry, deadline)
+        if not isinstance(packed, bytes):
+            return packed
+        content = json.loads(zlib.decompress(packed))
+        component.redactor.learn_texts(content.pop("secrets", ()))
+        stored = StoredManifests(**content)
+        component.redactor.learn(stored.objects)
+        return stored
+
+    async def read_packed(
+        self, component: Component, entry: Revision, deadline: Deadline
+    ) -> bytes | Fault | KubeFailure:
+        """Returns the content of the Secret, if it is still what the status says."""
+        if not entry.secret:
+            return refused(f"revision {entry.revision} was not stored: {entry.message}")
+        found = await self._objects.get(SECRET, component.namespace, entry.secret, deadline)
+        if isinstance(found, KubeFailure):
+            return found
+        packed = b64decode(((found or {}).get("data") or {}).get(_DATA_KEY) or "")
+        if sha256(packed).hexdigest() != entry.digest:
+            return refused(f"the Secret {entry.secret} of revision {entry.revision} is missing or changed: restore it")
+        return packed
+
+    async def write(
+        self, component: Component, manifests: StoredManifests, deadline: Deadline
+    ) -> tuple[str, str] | Fault | KubeFailure:
+        """Returns the name of the Secret and the digest of its content."""
+        packed = await asyncio.to_thread(_pack, manifests, component.redactor)
+        if len(packed) > MAX_PACKED_BYTES:
+            return refused(
+                f"its manifests have {len(packed) >> 10} KiB when compressed, but a Secret has room for {MAX_PACKED_BYTES >> 10}: "
+                "divide them among several Components"
+            )
+        name, data = next_secret_name(component), {_DATA_KEY: b64encode(packed).decode()}
+        meta = {"name": name, "namespace": component.namespace, "ownerReferences": [component.owner_reference]}
+        secret = {
+            "apiVersion": SECRET.api_version,
+            "kind": SECRET.kind,
+            "metadata": meta,
+            "type": SECRET_TYPE,
+            "data": data,
+        }
+        found = await self._objects.get(SECRET, component.namespace, name, deadline)
+        if isinstance(found, KubeFailure):
+            return found
+        result = await (
+            self._objects.replace(SECRET, found | {"data": data}, deadline)
+            if found
+            else self._objects.create(SECRET, secret, deadline)
+        )
+        if isinstance(result, dict):
+            return name, sha256(packed).hexdigest()
+        return KubeFailure(result.text) if isinstance(result, Stale) else result
+
+    async def remove(self, component: Component, name: str, deadline: Deadline) -> KubeFailure | None:
+        """Deletes a Secret. One with another type stays, whatever the status says."""
+        found = await self._objects.get(SECRET, component.namespace, name, deadline)
+        if not isinstance(found, dict):
+            return found
+        result = await self._objects.delete(SECRET, found, deadline) if found.get("type") == SECRET_TYPE else None
+        if isinstance(result, Stale):
+            return KubeFailure(result.text)
+        return result if isinstance(result, KubeFailure) else None
+
+    async def clear(self, component: Component, deadline: Deadline) -> KubeFailure | None:
+        """Deletes all Secrets. After `--cascade=orphan`, no garbage collector would."""
+        history = component.status.history
+        if not history and not (component.spec and component.spec.rollback):
+            return None
+        for name in (*(entry.secret for entry in history if entry.secret), next_secret_name(component)):
+            if failure := await self.remove(component, name, deadline):
+                return failure
+        return None
+
+
+def _pack(manifests: StoredManifests, redactor: Redactor) -> bytes:
+    """A refusal can quote a password whose Secret has changed since. Definitions are large, and have none."""
+    packed = zlib.compress(json.dumps(manifests._asdict()).encode())
+    others = [obj for obj in manifests.objects if not is_secret(obj) and obj["kind"] != CRD[1]]
+    if len(packed) <= MAX_PACKED_BYTES and (
+        secrets := redactor.secrets_in(others)
+    ):  # each pass finds out anew that it is too large
+        return zlib.compress(json.dumps(manifests._asdict() | {"secrets": secrets}).encode())
+    return packed
+
+
+def next_secret_name(component: Component) -> str:
+    used = {entry.secret for entry in component.status.history}
+    return next(name for number in count(1) if (name := f"component-history-{component.uid}-{number}") not in used)

@@ -1,0 +1,85 @@
+"""Compares the files of a chart with the chart in the record of a Helm release.
+
+The record has templates and other files as they are, but `Chart.yaml` and `values.yaml` only as parsed values, and no
+subcharts. A difference that it cannot show is found later, in the rendered objects (`takeover.check`).
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from base64 import b64decode
+from codecs import BOM_UTF8
+from collections.abc import Mapping
+from typing import Any
+
+from hooks.common.kube_types.objects import Raw
+from hooks.common.parsing.documents import read_map
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.component.render.helm.ignore import apply_helmignore
+
+_TEMPLATE = re.compile(r"templates/(?!\.)")
+_MAX_PARSED_BYTES = 2**20
+"""Bytes of a file that is parsed for the comparison."""
+
+
+def is_same_chart(recorded: Any, source: Mapping[str, str | bytes]) -> bool | None:
+    """Says whether the chart in the source is the recorded one. Returns None if either cannot be read."""
+    files = {name: _without_bom(content) for name, content in source.items()}
+    try:
+        return (
+            _has_same_files(recorded, files)
+            and _has_same_metadata(recorded, files)
+            and _has_same_defaults(recorded, files)
+        )
+    except (KeyError, TypeError, ValueError, AttributeError, RecursionError, InvalidFileError):
+        return None
+
+
+def _without_bom(content: str | bytes) -> bytes:
+    return (content.encode() if isinstance(content, str) else content).removeprefix(BOM_UTF8)
+
+
+def _has_same_files(recorded: Raw, files: Mapping[str, bytes]) -> bool:
+    """Sources omit files such as pictures, so only a template counts as added or removed."""
+    entries = (*(recorded["templates"] or ()), *(recorded.get("files") or ()))
+    in_release = {entry["name"]: b64decode(entry.get("data") or "") for entry in entries}
+    if any(
+        files[name] != content
+        for name, content in in_release.items()
+        if name in files and not name.startswith("requirements.")
+    ):
+        return False
+    added, removed = apply_helmignore(files).keys() - in_release.keys(), in_release.keys() - files.keys()
+    schemas = b64decode(recorded.get("schema") or ""), files.get("values.schema.json", b"")
+    return not any(map(_TEMPLATE.match, added | removed)) and schemas[0] == schemas[1]
+
+
+def _has_same_metadata(recorded: Raw, files: Mapping[str, bytes]) -> bool:
+    """Flux appends build metadata to the version, and Helm replaces line breaks in texts."""
+    in_source, in_release = _parse_yaml(files, "Chart.yaml"), recorded["metadata"]
+
+    def normalize(name: str, value: object) -> list[str]:
+        return (str(value).partition("+")[0] if name == "version" else str(value)).split()
+
+    compared = (name for name, value in in_source.items() if isinstance(value, str) and name in in_release)
+    return all(normalize(name, in_source[name]) == normalize(name, in_release[name]) for name in compared)
+
+
+def _has_same_defaults(recorded: Raw, files: Mapping[str, bytes]) -> bool:
+    """Helm merges the defaults of subcharts into the recorded ones, so those may have more."""
+    in_source, in_release = json.loads(json.dumps(_parse_yaml(files, "values.yaml"))), recorded.get("values") or {}
+    has_subcharts = any(name.startswith("charts/") for name in files)
+    return _is_subset(in_source, in_release) and (has_subcharts or _is_subset(in_release, in_source))
+
+
+def _is_subset(part: Any, whole: Any) -> bool:
+    if isinstance(part, dict) and isinstance(whole, dict):
+        return all(_is_subset(value, whole.get(name)) for name, value in part.items())
+    return part is None or bool(part == whole) or (isinstance(part, int) and float(part) == whole)
+
+
+def _parse_yaml(files: Mapping[str, bytes], name: str) -> Raw:
+    if len(content := files.get(name, b"")) > _MAX_PARSED_BYTES:
+        raise ValueError(name)
+    return read_map(name, content)

@@ -1,0 +1,179 @@
+"""Finds out whether the chart of a new Component is installed already: by Helm, by Flux, or by an earlier Component.
+
+Its first operation is then an upgrade, so that no install hook runs on a live application.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import zlib
+from base64 import b64decode
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from datetime import datetime
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.times import parse_time
+from hooks.component.controllers.takeover.chart_comparison import is_same_chart
+from hooks.component.engine.decide.managed_fields import RELEASE_NAME
+from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, owner_of
+from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import DATA_KINDS, STATEFUL_SET
+from hooks.component.model.names import HOOK
+from hooks.component.model.resources import WORKLOADS
+from hooks.component.model.status import KeptValue, Key, Operation, OperationStage, OperationType, Takeover
+from hooks.component.render.job import value_fingerprint, values_digest
+from hooks.component.sources.secrets import SECRET
+from hooks.kube.dynamic import DynamicClient
+
+MAX_RECORD_BYTES = 64 * 2**20
+"""Of a release's record when it is unpacked."""
+SAMPLE_SIZE = 3
+"""Objects that are read to see whether a chart without a readable release is installed."""
+_SUCCEEDED = ("deployed", "superseded")
+
+
+class HelmRelease(NamedTuple):
+    """The last revision of a release."""
+
+    revision: int
+    installed: bool
+    """Whether any revision has succeeded, and the release was not uninstalled."""
+    values: str | None = None
+    """Their digest, if this revision has succeeded, and with the chart of the Component."""
+    deployed: datetime | None = None
+    other_chart: bool = False
+    """The record proves that the chart of the Component differs from that of this revision."""
+
+
+async def find_release(
+    name: str, namespaces: tuple[str, str], files: Mapping[str, str | bytes], objects: DynamicClient, deadline: Deadline
+) -> HelmRelease | KubeFailure | None:
+    """`namespaces` are that of the release, and that of the Component, in which Flux may keep the records."""
+    for namespace in dict.fromkeys(namespaces):
+        found = await objects.list(
+            SECRET, deadline, selector=f"owner=helm,name={name}", namespace=namespace, metadata_only=True
+        )
+        if isinstance(found, KubeFailure) and not found.permanent:
+            return found
+        records = {} if isinstance(found, KubeFailure) else _by_revision(found)
+        if not records:
+            continue
+        revision, states = max(records), {number: meta["labels"].get("status") for number, meta in records.items()}
+        secret = await objects.get(SECRET, namespace, records[revision]["name"], deadline)
+        if isinstance(secret, KubeFailure) and not secret.permanent:
+            return secret
+        record = await asyncio.to_thread(_unpack_record, secret) if isinstance(secret, dict) else {}
+        if record.get("namespace", namespace) != namespaces[0]:
+            continue
+        release = HelmRelease(
+            revision, states[revision] != "uninstalled" and any(state in _SUCCEEDED for state in states.values())
+        )
+        same = await asyncio.to_thread(is_same_chart, record.get("chart"), files)
+        if states[revision] != "deployed" or not same:
+            return release._replace(other_chart=same is False)
+        deployed = parse_time((record.get("info") or {}).get("last_deployed"))
+        return release._replace(values=values_digest(record.get("config") or {}), deployed=deployed)
+    return None
+
+
+def _by_revision(secrets: Iterable[Raw]) -> dict[int, Raw]:
+    numbered = ((secret["metadata"]["labels"].get("version", ""), secret["metadata"]) for secret in secrets)
+    return {int(text): meta for text, meta in numbered if text.isascii() and text.isdigit() and 0 < int(text) < 10**9}
+
+
+def _unpack_record(secret: Raw) -> Raw:
+    """Helm stores JSON, compressed and in base64 once more. What cannot be read only leads to an upgrade."""
+    try:
+        packed = b64decode(b64decode(secret["data"]["release"]))
+        record = json.loads(zlib.decompressobj(wbits=31).decompress(packed, MAX_RECORD_BYTES))
+    except (KeyError, ValueError, RecursionError, zlib.error):
+        return {}
+    return record if isinstance(record, dict) and isinstance(record.get("info"), dict) else {}
+
+
+def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bool) -> Operation:
+    """Returns the first operation. If nothing is to change, it is the release's own last one, and no hook runs."""
+    last = release.revision if release else 1
+    return Operation(
+        type=OperationType.UPGRADE,
+        stage=OperationStage.DONE if unchanged else OperationStage.PRE_HOOKS,
+        revision=revision,
+        startedAt=release.deployed if release and unchanged else None,
+        takeover=Takeover(offset=last + (not unchanged) - revision, otherChart=bool(release and release.other_chart)),
+    )
+
+
+async def is_installed(
+    dependents: Iterable[Dependent], name: str, owner: OwnerId, objects: DynamicClient, deadline: Deadline
+) -> bool | KubeFailure:
+    """Says whether an object of this release exists, other than those that a deletion leaves behind."""
+    workloads = {(kind.group, kind.kind) for kind in WORKLOADS}
+    candidates = [
+        dependent
+        for dependent in dependents
+        if not dependent.moved
+        and dependent.key[:2] not in DATA_KINDS - {STATEFUL_SET}
+        and own_delete_policy(dependent.body) is None
+    ]
+    samples = sorted(candidates, key=lambda sample: sample.key[:2] not in workloads or sample.tracks_result)[
+        :SAMPLE_SIZE
+    ]
+    found = await _read_live(samples, objects, deadline)
+    if isinstance(found, KubeFailure):
+        return False if found.permanent else found
+    present = (live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live))
+    own_name = owner.text.partition("/")[2]  # after a restore, the objects have the ID of the old cluster
+    return any(
+        owner_of(obj).partition("/")[2] == own_name or annotations_of(obj).get(RELEASE_NAME) == name for obj in present
+    )
+
+
+async def find_helm_passwords(
+    dependents: Iterable[Dependent],
+    reseeded: Mapping[Key, Dependent],
+    seed: bytes,
+    objects: DynamicClient,
+    deadline: Deadline,
+) -> tuple[KeptValue, ...] | KubeFailure:
+    """Finds the keys of Helm's Secrets that would get new random values. `reseeded` were made with another seed."""
+    secrets = [
+        secret for secret in dependents if secret.key[:2] == (SECRET.group, SECRET.kind) and secret.key in reseeded
+    ]
+    found = await _read_live(secrets, objects, deadline)
+    if isinstance(found, KubeFailure):
+        return found
+    kept = []
+    for secret in secrets:
+        live, other = found.get(secret.key), reseeded[secret.key].body.get("data") or {}
+        for key, text in (secret.body.get("data") or {}).items() if live and _belongs_to_helm(live) else ():
+            if text != other.get(key) and ((live or {}).get("data") or {}).get(key, text) != text:
+                with suppress(ValueError, TypeError):  # the API server will name the value that is not base64
+                    replaces = value_fingerprint(seed, b64decode(text))
+                    kept.append(
+                        KeptValue(replaces=replaces, namespace=secret.key.namespace, name=secret.key.name, key=key)
+                    )
+    return tuple(kept)
+
+
+def _belongs_to_helm(live: Raw) -> bool:
+    """The label of an earlier Component stays when Helm gets the object back. An adoption removes Helm's annotation."""
+    return not has_owner(live) or RELEASE_NAME in annotations_of(live)
+
+
+async def _read_live(
+    dependents: Iterable[Dependent], objects: DynamicClient, deadline: Deadline
+) -> dict[Key, Raw] | KubeFailure:
+    resources = await objects.resources(deadline)
+    if isinstance(resources, KubeFailure):
+        return resources
+    served = ((resources.find(*obj.key[:2], obj.version), obj.key) for obj in dependents)
+    found = await gather_or_fail(objects.get(kind, key.namespace, key.name, deadline) for kind, key in served if kind)
+    return found if isinstance(found, KubeFailure) else {Key.of(live): live for live in found if live}

@@ -1,0 +1,106 @@
+"""Finds out whether the deletion of a Namespace or of a definition would take along something that must stay."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.live import find_instance
+from hooks.component.engine.observe.ownership import OwnerId, describe_owner, has_owner, owner_of
+from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.model.kinds import CRD, DATA_KINDS
+from hooks.component.model.names import DELETE_POLICY, HOOK_RUN, OWNER_ID
+from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Item, Key
+from hooks.kube.dynamic import DynamicClient
+
+_DERIVED_KINDS = frozenset({"Event", "Endpoints"})
+"""Kubernetes makes their objects from others, and Endpoints get the labels of their Service."""
+_ORPHAN_ADVICE = f"To leave it behind instead, give it the annotation {DELETE_POLICY}=orphan"
+
+
+class Blocked(NamedTuple):
+    """The step was not made; `text` says what must happen first."""
+
+    text: str
+
+
+class Kept(NamedTuple):
+    """The object stays for good; `text` says why."""
+
+    text: str
+
+
+async def check_namespace(
+    key: Key, owner: OwnerId, objects: DynamicClient, deadline: Deadline
+) -> Kept | Blocked | KubeFailure | None:
+    """Reads the metadata of all objects in the Namespace. None means that it can go."""
+
+    def cannot_check(reason: str) -> Blocked:
+        return Blocked(
+            f"{key} is kept while the operator cannot check what is in it: {reason.rstrip('.')}. {_ORPHAN_ADVICE}"
+        )
+
+    resources = await objects.resources(deadline, fresh=True)
+    if isinstance(resources, KubeFailure):
+        return resources if resources.throttled else cannot_check(resources.text)
+    if resources.unavailable:
+        return cannot_check(f"the API server cannot say now what it serves in {min(resources.unavailable)}")
+
+    async def list_kind(resource: ApiResource) -> list[Raw] | KubeFailure:
+        return await objects.list(resource, deadline, namespace=key.name, metadata_only=True)
+
+    # A kind that cannot be deleted is only a view of something else, such as metrics.
+    kinds = (kind for kind in resources if kind.namespaced and {"list", "delete"} <= kind.verbs)
+    lists = await gather_or_fail(list_kind(kind) for kind in kinds if kind.kind not in _DERIVED_KINDS)
+    if isinstance(lists, KubeFailure):
+        return lists if lists.throttled else cannot_check(lists.text)
+    for live in (live for listing in lists for live in listing):
+        if reason := _reason_to_keep(live, owner):
+            return Kept(f"{key} stays, because {Key.of(live)} is in it, which {reason}")
+    return None
+
+
+def _reason_to_keep(live: Raw, owner: OwnerId) -> str:
+    """The Component's unneeded objects are gone by now, so one with its label was kept at some time."""
+    meta = live["metadata"]
+    # Controllers copy labels and annotations to their objects, which then go with their owner.
+    if meta.get("deletionTimestamp") or any(ref.get("controller") for ref in meta.get("ownerReferences") or ()):
+        return ""
+    if Key.of(live)[:2] == (COMPONENT.group, COMPONENT.kind):
+        return "" if owner.text.endswith(f"/{meta['namespace']}/{meta['name']}") else "has objects of its own"
+    if has_owner(live) and owner_of(live) != owner.text:
+        return f"belongs to {describe_owner(live, owner)}"
+    annotations = meta.get("annotations") or {}
+    was_kept = OWNER_ID in annotations and (
+        HOOK_RUN not in annotations or Key.of(live)[:2] in DATA_KINDS
+    )  # a hook leaves its Job
+    return "is kept" if was_kept or own_delete_policy(live) not in (None, DeletePolicy.DELETE) else ""
+
+
+async def check_crd(
+    item: Item, live: Raw, resources: ApiResources, objects: DynamicClient, deadline: Deadline
+) -> Blocked | KubeFailure | None:
+    """None means that no object has a kind that this definition or APIService defines."""
+    if item.key[:2] == CRD and _may_have_objects(live):
+        (managed,) = item.managedTypes
+        if resources.find(managed.group, managed.kind) is None:
+            text = "is kept while the API server does not serve its kind, because there may be objects of it"
+            return Blocked(f"{item.key} {text}: serve a version. {_ORPHAN_ADVICE}")
+    instance = await find_instance(item.managedTypes, resources, objects, deadline)
+    if isinstance(instance, Key):
+        text = f"is kept while {instance} exists, which would be deleted with it"
+        return Blocked(f"{item.key} {text}: delete that object, if you do not need its data. {_ORPHAN_ADVICE}")
+    return instance
+
+
+def _may_have_objects(crd: Raw) -> bool:
+    """One that was never established has none. Of one that is being deleted, Kubernetes removes them anyway."""
+    established = conditions_by_type((crd.get("status") or {}).get("conditions")).get("Established", {})
+    return established.get("status") == "True" and not crd["metadata"].get("deletionTimestamp")

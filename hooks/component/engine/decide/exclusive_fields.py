@@ -1,0 +1,100 @@
+"""Finds the fields of a live object that cannot stay next to those of its new manifest.
+
+Many fields of Kubernetes exclude each other. Server-side apply leaves the old one in place if it is a default of the
+API server, or if another manager has it too, and then refuses the result.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator
+from functools import reduce
+from typing import Any
+
+from hooks.common.kube_types.objects import Raw
+
+FieldPath = tuple[str, ...]
+"""The keys that lead to a field in `fieldsV1`."""
+
+_BUILTIN_GROUPS = (
+    "",
+    "apps",
+    "batch",
+    "policy",
+    "networking.k8s.io",
+    "apiextensions.k8s.io",
+    "admissionregistration.k8s.io",
+)
+"""In other groups, the names below can mean anything."""
+_HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc", "sleep")
+_ONE_OF = {
+    **dict.fromkeys(("livenessProbe", "readinessProbe", "startupProbe", "postStart", "preStop"), _HANDLERS),
+    "env": ("value", "valueFrom"),
+    "valueFrom": ("fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef"),
+    "clientConfig": ("url", "service"),
+    "defaultBackend": ("service", "resource"),
+    "spec": ("minAvailable", "maxUnavailable"),
+}
+"""The fields that exclude each other, by the name of the field or list that has them."""
+_REQUIRES_SIBLING = {
+    **dict.fromkeys(("strategy", "updateStrategy"), ("rollingUpdate", "type", "RollingUpdate")),
+    **dict.fromkeys(("seccompProfile", "appArmorProfile"), ("localhostProfile", "type", "Localhost")),
+    "conversion": ("webhook", "strategy", "Webhook"),
+}
+"""A field, and the value that its neighbour must have."""
+_MERGED_LISTS = ("containers", "initContainers", "env", "volumes", "webhooks")
+"""The lists on the way whose entries are merged. Others are replaced as a whole, or have no such fields."""
+_SKIPPED_FIELDS = ("metadata", "status", "data", "selector", "nodeSelector")
+
+
+def find_displaced(manifest: Raw, live: Raw) -> list[FieldPath]:
+    """Returns the live fields that must go when the manifest is applied."""
+    return list(_walk("", manifest, live)) if manifest["apiVersion"].rpartition("/")[0] in _BUILTIN_GROUPS else []
+
+
+def without_displaced(manifest: Raw, live: Raw) -> Raw:
+    """Returns the manifest without a null for such a field. An apply would keep the live value for it."""
+    return dict(reduce(_without_path, find_displaced(manifest, live), manifest))
+
+
+def _without_path(value: Any, path: FieldPath) -> Any:
+    if isinstance(value, list):
+        return [_without_path(entry, path[1:]) if _list_key(entry) == path[0] else entry for entry in value]
+    name = path[0].removeprefix("f:")
+    if not isinstance(value, dict):  # a second entry with the same name can be anything
+        return value
+    if path[1:] and name in value:
+        return {**value, name: _without_path(value[name], path[1:])}
+    return {key: child for key, child in value.items() if key != name}
+
+
+def _list_key(entry: Any) -> str:
+    name = entry.get("name") if isinstance(entry, dict) else None
+    return "k:" + json.dumps({"name": str(name)}, separators=(",", ":"))
+
+
+def _walk(parent: str, wanted: Any, live: Any) -> Iterator[FieldPath]:
+    if isinstance(wanted, list) and isinstance(live, list) and parent in _MERGED_LISTS:
+        old = {_list_key(entry): entry for entry in live}
+        for step, entry in {_list_key(entry): entry for entry in wanted}.items():
+            yield from ((step, *path) for path in _walk(parent, entry, old.get(step)))
+    elif isinstance(wanted, dict) and isinstance(live, dict) and parent not in _SKIPPED_FIELDS:
+        yield from (
+            (f"f:{name}",)
+            for name in _excluded_fields(parent, wanted, live)
+            if name in live and not _is_set(wanted, name)
+        )
+        for name, value in wanted.items():
+            yield from ((f"f:{name}", *path) for path in _walk(name, value, live.get(name)))
+
+
+def _excluded_fields(parent: str, wanted: Raw, live: Raw) -> Iterable[str]:
+    if parent in _REQUIRES_SIBLING:
+        field, sibling, value = _REQUIRES_SIBLING[parent]
+        return () if wanted.get(sibling) in (None, "", value) else (field,)
+    choices = [name for name in wanted | live if name != "name"] if parent == "volumes" else _ONE_OF.get(parent, ())
+    return choices if any(_is_set(wanted, name) for name in choices) else ()
+
+
+def _is_set(wanted: Raw, name: str) -> bool:
+    return wanted.get(name) is not None

@@ -1,0 +1,119 @@
+"""Leaves fields of an existing object as they are.
+
+The update has their live values. To leave them out would remove those that only the operator has written. No newer
+value is overwritten, because each write names the version that it has seen.
+
+What somebody else has applied is left out: the operator would share the field, and their next apply would be refused.
+"""
+
+from __future__ import annotations
+
+import json
+from functools import reduce
+from typing import Any
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.managed_fields import is_own_entry, merge_fields, reclaim_fields
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.ignore_rules import Pointer
+from hooks.component.model.kinds import CRD
+from hooks.component.model.policies import UpdatePolicy
+
+_IRREVERSIBLE_FIELDS = {
+    CRD: ("spec",),
+    ("", "PersistentVolumeClaim"): ("spec", "resources", "requests", "storage"),
+    ("arubacloud.com", "BlockStorage"): ("spec", "sizeGB"),
+    ("arubacloud.com", "DBaaS"): ("spec", "sizeGB"),
+    ("arubacloud.com", "KaaS"): ("spec", "kubernetesVersion"),
+}
+_OMITTED = object()
+
+
+def with_live_values(dependent: Dependent, live: Raw | None) -> Dependent:
+    if live is None or not dependent.ignored:
+        return dependent
+    body = dependent.body
+    for pointer in dependent.ignored:
+        body = _copy_live(body, live, pointer)
+    if dependent.update in (UpdatePolicy.SSA_MERGE, UpdatePolicy.SSA_OVERRIDE):
+        entries = reclaim_fields(live, dependent.update) or live["metadata"].get("managedFields") or ()
+        applied = [entry for entry in entries if entry.get("operation") == "Apply"]
+        own: Raw = reduce(merge_fields, (entry.get("fieldsV1") or {} for entry in applied if is_own_entry(entry)), {})
+        foreign: Raw = reduce(
+            merge_fields, (entry.get("fieldsV1") or {} for entry in applied if not is_own_entry(entry)), {}
+        )
+        for pointer in dependent.ignored:
+            body = _omit_foreign(body, pointer, own, foreign)
+    return dependent._replace(body=body)
+
+
+def ignore_irreversible(dependent: Dependent) -> Dependent:
+    """For a rollback: storage and versions cannot go down, and objects would lose fields with an older definition."""
+    pointer = _IRREVERSIBLE_FIELDS.get(dependent.key[:2])
+    return dependent._replace(ignored=(*dependent.ignored, pointer)) if pointer else dependent
+
+
+def _copy_live(wanted: Any, live: Any, pointer: Pointer) -> Any:
+    """Returns the wanted value with the live one at the pointer. Where there is none yet, the manifest counts."""
+    if live is None or not pointer:
+        return wanted if live is None else live
+    step, rest = pointer[0], pointer[1:]
+    if isinstance(live, dict) and isinstance(wanted, dict | None):
+        fields = wanted or {}
+        copies = {
+            name: _copy_live(fields.get(name), live.get(name), rest) for name in (live if step == "*" else (step,))
+        }
+        found = {name: value for name, value in copies.items() if value is not None}
+        return fields | found if found else wanted
+    if isinstance(live, list) and isinstance(wanted, list):
+        return [
+            _copy_live(item, _matching_item(wanted, index, live), rest) if step in ("*", str(index)) else item
+            for index, item in enumerate(wanted)
+        ]
+    return wanted
+
+
+def _matching_item(wanted: list[Any], index: int, live: list[Any]) -> Any:
+    """Others can insert items, such as a container before the first. So the position counts among those of one name."""
+    name = _item_name(wanted[index])
+    same_name = [item for item in live if _item_name(item) == name]
+    position = sum(_item_name(item) == name for item in wanted[:index])
+    return same_name[position] if position < len(same_name) else None
+
+
+def _item_name(item: Any) -> Any:
+    return item.get("name") if isinstance(item, dict) else None
+
+
+def _omit_foreign(value: Any, pointer: Pointer, own: Raw, foreign: Raw | None) -> Any:
+    """Returns the value without what others have applied at the pointer. `foreign` is the part of `fieldsV1` for it."""
+    if not foreign:
+        return _OMITTED if foreign == {} and not pointer and not own else value
+    step, rest = pointer[0] if pointer else "*", pointer[1:]
+    if isinstance(value, dict):
+        fields = {
+            name: _omit_foreign(child, rest, own.get(f"f:{name}", {}), foreign.get(f"f:{name}"))
+            if step in ("*", name)
+            else child
+            for name, child in value.items()
+        }
+        return {name: child for name, child in fields.items() if child is not _OMITTED}
+    if isinstance(value, list):
+        items = (
+            _omit_foreign_item(child, rest, own, foreign) if step in ("*", str(index)) else child
+            for index, child in enumerate(value)
+        )
+        return [child for child in items if child is not _OMITTED]
+    return value
+
+
+def _omit_foreign_item(item: Any, pointer: Pointer, own: Raw, foreign: Raw) -> Any:
+    """An item that stays needs the fields that are its key."""
+    for path in foreign if isinstance(item, dict) else ():
+        key = json.loads(path[2:]) if path.startswith("k:") else {}
+        if key and all(item.get(name, value) == value for name, value in key.items()):
+            if not pointer and path not in own:
+                return _OMITTED
+            key_fields = {name: item[name] for name in key if name in item}
+            return key_fields | _omit_foreign(item, pointer, own.get(path, {}), foreign[path] or None)
+    return item

@@ -1,0 +1,51 @@
+"""What the planning of the waves and that of the removal share."""
+
+from __future__ import annotations
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.order import delete_key
+from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
+from hooks.component.model.status import Item, Key, Phase, Readiness
+
+
+class PlanBuilder:
+    """Collects the steps of one plan, and keeps the given records up to date."""
+
+    def __init__(self, records: dict[Key, Item], snapshot: Snapshot) -> None:
+        self._records = records
+        self._snapshot = snapshot
+        self._steps: list[Step] = []
+        self._waits: list[str] = []
+        self._faults: list[str] = []
+        self.remarks: list[str] = []
+        self._types = (
+            *snapshot.additional_types,
+            *(managed for item in records.values() for managed in item.managedTypes),
+        )
+
+    def build(self, store: bool = False) -> Plan:
+        inventory = sorted(self._records.values(), key=lambda item: delete_key(item, self._types))
+        steps = () if self._faults else tuple(self._steps)
+        return Plan(
+            tuple(inventory), steps, tuple(self._waits), tuple(self._faults), store, remarks=tuple(self.remarks)
+        )
+
+    @property
+    def _has_work(self) -> bool:
+        return bool(self._steps or self._waits or self._faults)
+
+    def _remove_finalizer(self, item: Item, live: Raw) -> None:
+        """Removes the operator's finalizer."""
+        self._steps.append(Step(WriteAction.RELEASE, item, delete_key(item, ()).priority, live=live))
+
+    def _patch_metadata(self, item: Item, live: Raw, patch: Raw) -> None:
+        self._steps.append(Step(WriteAction.MARK, item, delete_key(item, ()).priority, live=live, metadata_patch=patch))
+
+    def _delete(self, item: Item, phase: Phase, live: Raw) -> None:
+        deleting = item.model_copy(update={"phase": phase, "status": Readiness.TERMINATING})
+        self._steps.append(Step(WriteAction.DELETE, deleting, delete_key(item, ()).priority, live=live))
+
+    def _update_record(self, key: Key, **changes: object) -> None:
+        item = self._records[key]
+        if any(getattr(item, name) != value for name, value in changes.items()):
+            self._records[key] = item.model_copy(update=changes)

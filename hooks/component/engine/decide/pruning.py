@@ -1,0 +1,153 @@
+"""Decides what happens next to objects that are no longer needed (docs/background/component-inventory.md)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from itertools import groupby
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.order import delete_key
+from hooks.component.engine.decide.plan_builder import PlanBuilder
+from hooks.component.engine.decide.protection import (
+    DeleteReason,
+    DeleteVerdict,
+    consent_token,
+    describe_pvcs,
+    may_delete,
+)
+from hooks.component.engine.decide.shared_crds import handover_patch, is_user, leave_patch
+from hooks.component.engine.decide.steps import Plan, Snapshot
+from hooks.component.engine.observe.ownership import (
+    describe_deletion,
+    has_own_finalizer,
+    is_deleting,
+    is_foreign,
+    is_owned_by,
+)
+from hooks.component.model.kinds import CONTAINER_KINDS, NAMESPACE, covers_kind
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.status import Item, Key, Phase, Readiness
+
+SETTLE_TIME = timedelta(seconds=3)
+"""How long the record of an unneeded object stays at least. By then, no abandoned pass can create the object."""
+
+
+class PrunePlanner(PlanBuilder):
+    def __init__(self, records: dict[Key, Item], snapshot: Snapshot) -> None:
+        super().__init__(records, snapshot)
+        self._settled_at: datetime | None = None
+        self._unconfirmed: dict[Key, str] = {}
+        self._postponed = False
+        self._containers = [
+            item for item in records.values() if item.since and (item.managedTypes or item.key[:2] == NAMESPACE)
+        ]
+
+    def plan_pruning(self) -> Plan:
+        """Plans the first wave of unneeded objects that still exist, and drops the records of those that are gone."""
+        unneeded = [item for item in self._records.values() if item.since]
+        for item in unneeded:
+            live = self._snapshot.live.get(item.key)
+            if live and not is_deleting(live) and self._verdict(item, live) is DeleteVerdict.AFTER_CONSENT:
+                self._unconfirmed[item.key] = consent_token(live)
+                self.remarks += self._consent_remarks(item, live)
+        waves = sorted(unneeded, key=lambda item: delete_key(item, self._types))
+        for _, part in groupby(waves, key=lambda item: delete_key(item, self._types)[:2]):
+            for item in part:
+                self._plan_item(self._records[item.key])  # an earlier one may have changed the record
+            if self._has_work:
+                break
+        plan = self.build(store=self._postponed)  # the next pass finds the success of the upgrade in the status
+        return plan._replace(settled_at=self._settled_at, unconfirmed=tuple(self._unconfirmed.values()))
+
+    def _consent_remarks(self, item: Item, live: Raw) -> Iterator[str]:
+        """Says what the user must know to confirm the deletion."""
+        if item.vanished and not self._snapshot.deleting:
+            yield f"{item.key} has left the manifests without a change of values or files: check the lookups"
+        if text := describe_pvcs(live, self._snapshot.pvcs_of(item.key)):
+            yield text
+
+    def _plan_item(self, item: Item) -> None:
+        live, owner = self._snapshot.live.get(item.key), self._snapshot.owner
+        if live is not None and (patch := self._unshare_patch(item, live)):
+            self._patch_metadata(item, live, patch)
+            return
+        if live is None or is_foreign(live, owner):
+            self._drop_record(item)
+            return
+        if is_owned_by(live, owner) and self._verdict(item, live) is DeleteVerdict.NO:
+            self._keep_containers(item)
+        if has_own_finalizer(live) and (self._is_left_alone(item, live) or is_deleting(live)):
+            self._remove_finalizer(item, live)
+        elif item.key in self._snapshot.moved and is_owned_by(live, owner):
+            self._patch_metadata(item, live, {"labels": {OWNER_ID: None}})
+        elif self._is_left_alone(item, live):
+            self._drop_record(item)
+        elif is_deleting(live):
+            self._update_record(item.key, status=Readiness.TERMINATING)
+            self._waits.append(describe_deletion(live))
+        else:
+            self._delete_when_due(item, live)
+
+    def _delete_when_due(self, item: Item, live: Raw) -> None:
+        if item.key in self._unconfirmed or (self._unconfirmed and item.key[:2] in CONTAINER_KINDS):
+            pass  # a container may hold an object that waits for consent
+        elif self._verdict(item, live) is DeleteVerdict.AFTER_UPGRADE:
+            self._postponed = True
+        elif item.key[:2] == NAMESPACE and (inner := next(self._remaining_in(item.name), None)):
+            self._waits.append(f"{item.key} is deleted after {inner}")
+        else:
+            self._delete(item, Phase.DELETING, live)
+
+    def _unshare_patch(self, item: Item, live: Raw) -> Raw | None:
+        """Returns the marks with which a definition that other Components use is left to them."""
+        if not is_owned_by(live, self._snapshot.owner):
+            return leave_patch(self._snapshot.owner) if is_user(live, self._snapshot.owner) else None
+        return (
+            handover_patch(live)
+            if self._verdict(item, live) is DeleteVerdict.SHARED and not is_deleting(live)
+            else None
+        )
+
+    def _is_left_alone(self, item: Item, live: Raw) -> bool:
+        """Says whether the operator leaves the object as it is.
+
+        The Component's own Namespace can only disappear after the Component.
+        """
+        if (
+            self._snapshot.deleting
+            and is_deleting(live)
+            and item.key == (*NAMESPACE, "", self._snapshot.owner.namespace)
+        ):
+            return True
+        return self._verdict(item, live) is DeleteVerdict.NO
+
+    def _verdict(self, item: Item, live: Raw) -> DeleteVerdict:
+        snapshot = self._snapshot
+        purpose = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
+        if not is_owned_by(live, snapshot.owner):
+            return DeleteVerdict.NO
+        return may_delete(purpose, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
+
+    def _keep_containers(self, item: Item) -> None:
+        """Keeps the Namespace of an object that stays, and the definition of its kind, with which it would go."""
+        for container in self._containers:
+            defines = covers_kind(container.managedTypes, item.group, item.version, item.kind)
+            if defines or container.key == (*NAMESPACE, "", item.namespace):
+                self._update_record(container.key, deletePolicy=DeletePolicy.ORPHAN)
+
+    def _drop_record(self, item: Item) -> None:
+        assert item.since is not None, "only records of unneeded objects are dropped"
+        settled = item.since + SETTLE_TIME
+        if self._snapshot.now >= settled:
+            del self._records[item.key]
+        else:
+            self._settled_at = max(settled, self._settled_at or settled)
+
+    def _remaining_in(self, namespace: str) -> Iterator[Key]:
+        """Yields the unneeded objects in a Namespace that still exist."""
+        for key, item in self._records.items():
+            live = self._snapshot.live.get(key)
+            if key.namespace == namespace and item.since and live and is_owned_by(live, self._snapshot.owner):
+                yield key

@@ -1,0 +1,89 @@
+"""Finds the PVCs that Kubernetes' garbage collector would delete together with an object."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, is_deleting, is_foreign
+from hooks.component.model.kinds import POD, PVC, may_hold_data
+from hooks.component.model.status import Key
+from hooks.kube.dynamic import DynamicClient
+
+
+class PvcFinder:
+    """Follows the owner references of PVCs upwards. It reads each list and each owner once."""
+
+    def __init__(
+        self,
+        owner: OwnerId,
+        wanted: Container[Key],
+        resources: ApiResources,
+        objects: DynamicClient,
+        deadline: Deadline,
+    ) -> None:
+        self.found: dict[Key, OwnedPvcs] = {}
+        self._owner = owner
+        self._wanted = wanted
+        self._resources = resources
+        self._objects = objects
+        self._deadline = deadline
+        self._pvcs: dict[str, list[Raw] | KubeFailure] = {}
+        self._owners: dict[str, Raw | KubeFailure | None] = {}
+
+    async def find(self, owners: Iterable[Raw]) -> KubeFailure | None:
+        """Adds the PVCs of these live objects to `found`. Returns only temporary failures."""
+        for live in owners:
+            owned = await self._find_owned(live)
+            if isinstance(owned, KubeFailure):
+                return owned
+            self.found[Key.of(live)] = owned
+        return None
+
+    async def _find_owned(self, live: Raw) -> OwnedPvcs | KubeFailure:
+        key, resource = Key.of(live), self._resources.find(*PVC)
+        if resource is None:
+            return NO_PVCS
+        if key.namespace not in self._pvcs:
+            listed = await self._objects.list(resource, self._deadline, namespace=key.namespace, metadata_only=True)
+            self._pvcs[key.namespace] = listed
+        pvcs = self._pvcs[key.namespace]
+        if isinstance(pvcs, KubeFailure):
+            return OwnedPvcs(unknown=may_hold_data(key)) if pvcs.permanent else pvcs
+        owned, unknown = [], False
+        for pvc in (pvc for pvc in pvcs if not is_deleting(pvc)):
+            descends = await self._is_owned_by(pvc, live["metadata"]["uid"])
+            if isinstance(descends, KubeFailure):
+                if not descends.permanent:
+                    return descends
+                unknown = may_hold_data(key)
+            elif descends:
+                owned.append(pvc)
+        needed = any(Key.of(pvc) in self._wanted or is_foreign(pvc, self._owner) for pvc in owned)
+        return OwnedPvcs(tuple(owned), needed, unknown)
+
+    async def _is_owned_by(self, pvc: Raw, uid: str) -> bool | KubeFailure:
+        """Ignores Pods as owners, because the PVC of a Pod is an ephemeral volume."""
+        pending, visited = list(pvc["metadata"].get("ownerReferences") or ()), set()
+        while pending:
+            if any(reference["uid"] == uid for reference in pending):
+                return True
+            reference = pending.pop()
+            if reference["uid"] not in visited:
+                visited.add(reference["uid"])
+                owner = await self._read_owner(reference, pvc["metadata"]["namespace"])
+                if isinstance(owner, KubeFailure):
+                    return owner
+                pending += (owner["metadata"].get("ownerReferences") or ()) if owner else ()
+        return False
+
+    async def _read_owner(self, reference: Raw, namespace: str) -> Raw | KubeFailure | None:
+        kind = reference["apiVersion"].rpartition("/")[0], reference["kind"]
+        resource = None if kind == POD else self._resources.find(*kind)
+        if resource and reference["uid"] not in self._owners:
+            scope = namespace if resource.namespaced else ""
+            self._owners[reference["uid"]] = await self._objects.get(resource, scope, reference["name"], self._deadline)
+        return self._owners.get(reference["uid"])

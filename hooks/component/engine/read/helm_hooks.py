@@ -1,0 +1,111 @@
+"""Divides what a source has rendered into the objects that are kept in line, and the hooks of each event."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.read.annotations import AnnotationReader
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.digest import digest
+from hooks.component.engine.read.validation import DependentDefaults, read_dependents
+from hooks.component.model import names
+from hooks.component.model.faults import Fault
+from hooks.component.model.helm import annotation_values, annotations_of
+from hooks.component.model.kinds import CRD, RUN_KINDS
+from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.status import Key
+
+HOOK_WAVE = 101
+"""Hooks without a weight come after the waves below -101, and before those above 101, as in SAP's operator."""
+DELETE_EVENTS = ("pre-delete", "post-delete")
+_HELM_KIND_ORDER = """PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodDisruptionBudget ServiceAccount Secret
+ConfigMap StorageClass PersistentVolume PersistentVolumeClaim CustomResourceDefinition ClusterRole ClusterRoleBinding
+Role RoleBinding Service DaemonSet Pod ReplicationController ReplicaSet Deployment HorizontalPodAutoscaler StatefulSet
+Job CronJob IngressClass Ingress APIService MutatingWebhookConfiguration ValidatingWebhookConfiguration"""
+_KIND_RANK = {kind: rank for rank, kind in enumerate(_HELM_KIND_ORDER.split())}
+"""Helm's order for hooks with the same weight and name. Other kinds follow by their name."""
+
+HooksByEvent = Mapping[str, tuple[Dependent, ...]]
+"""The hooks of each event, in the order in which they run."""
+
+
+class SplitManifests(NamedTuple):
+    objects: list[Raw]
+    hooks: list[Raw]
+
+
+def split_hooks(objects: Sequence[Raw], chart: bool) -> SplitManifests:
+    """Only a chart has hooks. In other sources, the annotation means nothing."""
+    parts = SplitManifests([], [])
+    for obj in objects:
+        hook = chart and annotation_values(obj, names.HOOK) and names.MOVED not in annotations_of(obj)
+        (parts.hooks if hook else parts.objects).append(obj)
+    return parts
+
+
+def events_of(hook: Raw) -> frozenset[str]:
+    """An apply order, which only a patch can add, moves a hook before or behind the other objects."""
+    events, order = annotation_values(hook, names.HOOK), _patched_order(hook)
+    if order is None:
+        return events
+    moment = "pre" if order <= 0 else "post"
+    return frozenset(event if event in DELETE_EVENTS else f"{moment}-{event.partition('-')[2]}" for event in events)
+
+
+def weight_of(hook: Raw) -> int:
+    """Helm takes a weight that is no whole number for 0."""
+    if (order := _patched_order(hook)) is not None:
+        return order + (HOOK_WAVE if order <= 0 else -HOOK_WAVE)
+    text = str(annotations_of(hook).get(names.HOOK_WEIGHT, ""))
+    return int(text) if re.fullmatch(r"[+-]?[0-9]{1,18}", text) else 0
+
+
+def _patched_order(hook: Raw) -> int | None:
+    return AnnotationReader({name: str(text) for name, text in annotations_of(hook).items()}).order(names.APPLY_ORDER)
+
+
+def read_hooks(
+    parts: SplitManifests, events: Iterable[str], defaults: DependentDefaults, resources: ApiResources
+) -> HooksByEvent | Fault:
+    """Validates the hooks of these events. Each event is a set of its own, so two can use the same name."""
+    found = {}
+    for event in events:
+        # Of two hooks with the same name, Helm replaces the first by the second.
+        unique = {_identity(hook): hook for hook in parts.hooks if event in events_of(hook)}
+        if not unique:
+            continue
+        validated = read_dependents(list(unique.values()), defaults, resources, [*parts.objects, *parts.hooks])
+        if isinstance(validated, Fault):
+            return validated
+        found[event] = tuple(sorted(map(_as_hook, validated), key=_sort_key))
+    return found
+
+
+def read_objects(
+    parts: SplitManifests, crds: Sequence[str], skip_crds: bool, defaults: DependentDefaults, resources: ApiResources
+) -> tuple[Dependent, ...] | Fault:
+    """Validates the other objects. A skipped definition is given up like one that has moved, so that it stays."""
+    valid = read_dependents(parts.objects, defaults, resources, parts.hooks)
+    if isinstance(valid, Fault) or not crds:
+        return valid
+    shared = {Key(*CRD, "", name) for name in crds}
+    return tuple(obj._replace(shared=True, moved=obj.moved or skip_crds) if obj.key in shared else obj for obj in valid)
+
+
+def _identity(hook: Raw) -> str:
+    meta = hook["metadata"]
+    return digest([hook.get("apiVersion"), hook.get("kind"), meta.get("namespace") or None, meta.get("name")])
+
+
+def _as_hook(hook: Dependent) -> Dependent:
+    """A definition that is a hook is never deleted, so it needs no finalizer. A create accepts more than an apply."""
+    return hook._replace(managed_types=(), tracks_result=hook.key[:2] in RUN_KINDS, update=UpdatePolicy.RECREATE)
+
+
+def _sort_key(hook: Dependent) -> tuple[int, str, int, str]:
+    key = hook.key
+    return weight_of(hook.body), key.name, _KIND_RANK.get(key.kind, len(_KIND_RANK)), key.kind

@@ -1,0 +1,130 @@
+"""Which kinds exist: those of the API server, and those that the manifests themselves define."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from enum import Enum
+from typing import Annotated, Literal, NamedTuple
+
+from pydantic import BaseModel, ConfigDict, Field, ValidationError
+
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.text import list_first
+from hooks.component.engine.read.manifest import Manifest
+from hooks.component.model.kinds import API_SERVICE, CRD, covers_kind
+from hooks.component.model.status import ManagedType
+
+
+class Scope(Enum):
+    """Whether the objects of a kind are in Namespaces."""
+
+    NAMESPACED = "Namespaced"
+    CLUSTER = "Cluster"
+    UNKNOWN = "Unknown"
+    """The kind will exist only when objects of the set are ready. Its manifests keep the Namespace that they name."""
+
+
+class KindDefinition(NamedTuple):
+    """What a CustomResourceDefinition or an APIService of the set defines."""
+
+    managed: ManagedType
+    scope: Scope
+    versions: tuple[str, ...] = ()
+
+
+class UnknownKind(NamedTuple):
+    """A kind that does not exist."""
+
+    text: str
+    retry: bool = False
+    """True if the API server cannot say now whether it serves the kind."""
+
+
+class _StrictModel(BaseModel):
+    model_config = ConfigDict(strict=True, extra="ignore")
+
+
+_Group = Annotated[str, Field(pattern="^[a-z0-9][-.a-z0-9]*$")]  # not * and *.example.com: these are for selectors
+
+
+class _Names(_StrictModel):
+    kind: str = Field(pattern="^[A-Za-z][-A-Za-z0-9]*$")
+
+
+class _Version(_StrictModel):
+    name: str
+    served: bool = True
+
+
+class _Crd(_StrictModel):
+    group: _Group
+    names: _Names
+    scope: Literal["Namespaced", "Cluster"]
+    versions: list[_Version]
+
+
+class _ApiService(_StrictModel):
+    group: _Group
+    version: str = Field(pattern="^[a-z0-9][-a-z0-9]*$")
+
+
+def read_kind_definition(manifest: Manifest) -> KindDefinition | str | None:
+    """Returns what the object defines, or its fault. None means that it defines no kind."""
+    group_kind, spec = (manifest.group, manifest.kind), manifest.raw.get("spec")
+    try:
+        if group_kind == CRD:
+            crd = _Crd.model_validate(spec)
+            served = tuple(version.name for version in crd.versions if version.served)
+            return KindDefinition(
+                ManagedType(group=crd.group, version="*", kind=crd.names.kind), Scope(crd.scope), served
+            )
+        if group_kind == API_SERVICE:
+            service = _ApiService.model_validate(spec)
+            return KindDefinition(ManagedType(group=service.group, version=service.version, kind="*"), Scope.UNKNOWN)
+    except ValidationError as error:
+        fields = dict.fromkeys(".".join(("spec", *map(str, part["loc"]))) for part in error.errors())
+        return f"the object does not say which kinds it defines: set or correct {list_first(list(fields))}"
+    return None
+
+
+class KnownKinds:
+    """All kinds that the objects of a set can have. Definitions in the set take precedence over the API server."""
+
+    def __init__(
+        self, resources: ApiResources, defined: Iterable[KindDefinition], additional: Sequence[ManagedType]
+    ) -> None:
+        self._resources = resources
+        self._defined: dict[tuple[str, str], KindDefinition] = {}
+        self._pending = list(additional)
+        for found in defined:
+            if found.scope is Scope.UNKNOWN:
+                self._pending.append(found.managed)
+            else:
+                self._defined[found.managed.group, found.managed.kind] = found
+
+    def scope(self, manifest: Manifest) -> Scope | UnknownKind:
+        """Returns the scope of the object's kind in the object's version."""
+        group, version, kind = manifest.group, manifest.version, manifest.kind
+        own = self._defined.get((group, kind))
+        if own is not None:
+            if version in own.versions:
+                return own.scope
+            served = " and ".join(own.versions) or "no version"
+            return UnknownKind(
+                f"its CustomResourceDefinition in these manifests serves {served}, not {version}: correct one"
+            )
+        found = self._resources.find(group, kind, version)
+        if found is not None:
+            return Scope.NAMESPACED if found.namespaced else Scope.CLUSTER
+        if covers_kind(self._pending, group, version, kind):
+            return Scope.UNKNOWN
+        api_version = f"{group}/{version}" if group else version
+        if group in self._resources.unavailable:
+            return UnknownKind(f"the API server cannot say now whether it serves {kind} in {api_version}", retry=True)
+        other = self._resources.find(group, kind)
+        if other is not None:
+            return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}: write {other.api_version}")
+        return UnknownKind(
+            f"the cluster has no {kind} in apiVersion {api_version}: correct apiVersion and kind, "
+            "or install the CustomResourceDefinition, which can be in these manifests"
+        )

@@ -1,0 +1,62 @@
+"""The RBAC objects of the Component operator."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
+from hooks.component.names import KEY_SECRET
+from hooks.component.sources import flux
+from hooks.manifests import OperatorNames, metacontroller_rbac
+from hooks.manifests.rbac import account_rbac, namespace_rbac, rule
+
+_WATCHED = (("apps", ["deployments", "statefulsets", "daemonsets"]), ("batch", ["jobs"]))
+"""Workloads of a Component. Their changes trigger a pass, so that it notices at once when they are ready."""
+_WILDCARD_REASON = "A Component can contain objects of any kind, and the webhooks read, write and delete them."
+
+
+def operator_rbac(names: OperatorNames, namespaces: Sequence[str] = ()) -> list[Raw]:
+    """Returns the webhooks' ServiceAccount with all rights, because the objects of a Component are of any kind.
+
+    With `namespaces`, it can reach such objects only as one of the ServiceAccounts in these Namespaces.
+    """
+    if namespaces:
+        rules = narrow_rules(names)
+        scopes = [(names.namespace, "key"), *((namespace, "components") for namespace in namespaces)]
+        roles = (namespace_rbac(names, scope, f"{names.service_account}-{role}", rules[role]) for scope, role in scopes)
+        return [*account_rbac(names, rules["cluster"]), *(item for pair in roles for item in pair)]
+    everything = {"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]}
+    account, role, binding = account_rbac(names, [everything])
+    annotated = {**role["metadata"], "annotations": {"kubernetes.io/description": _WILDCARD_REASON}}
+    return [account, {**role, "metadata": annotated}, binding]
+
+
+def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
+    """Returns the rules for the whole `cluster`, for the Namespace of the `key`, and for those with `components`."""
+    return {
+        "cluster": [
+            # RBAC cannot limit a patch to the finalizers, which the change-over replaces.
+            rule(names.group, list(names.plurals), ["get", "list", "patch"]),
+            rule(names.group, [BLUEPRINT_VERSION.plural], ["get", "list", "create", "patch", "delete"]),
+            rule(flux.GROUP, [kind.plural for kind in flux.KINDS], ["get"]),
+            rule("", ["namespaces"], ["get"]),  # for the ID of the cluster, and to see that one is being deleted
+            rule("", ["events"], ["create", "patch"]),
+        ],
+        "key": [rule("", ["secrets"], ["get"]) | {"resourceNames": [KEY_SECRET]}, rule("", ["secrets"], ["create"])],
+        "components": [
+            rule("", ["serviceaccounts"], ["impersonate"]),
+            rule(
+                "", ["secrets"], ["get", "create", "update", "delete"]
+            ),  # it writes only those with hooks and revisions
+            rule("", ["configmaps"], ["get"]),
+            # For the finalizer of a hook, when the deletion of the Namespace has taken the account's rights.
+            rule("batch", ["jobs"], ["get", "patch"]),
+            rule("", ["pods"], ["get", "patch"]),
+            rule(LEASES.group, [LEASES.plural], ["get", "create", "delete"]),
+        ],
+    }
+
+
+def watch_rbac(names: OperatorNames) -> list[Raw]:
+    return metacontroller_rbac(names, (*_WATCHED, (flux.GROUP, [kind.plural for kind in flux.KINDS])))

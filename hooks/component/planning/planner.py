@@ -1,0 +1,281 @@
+"""Runs passes over Components until each is Ready or cannot continue, and collects what they would write."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+from functools import partial
+
+from cachetools import LRUCache
+
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.component.clusters.remotes import Connect, RemoteClusterCache
+from hooks.component.controllers.dependencies import DependencyChecker, LiveDependencies
+from hooks.component.controllers.health_checks import HealthChecker
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.reconcile import apply_component
+from hooks.component.controllers.stores.cascade import CascadeDetector
+from hooks.component.engine.decide.dependencies import ComponentName, dependency_names, qualified_source
+from hooks.component.engine.observe.ownership import is_foreign, owner_id
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.confirmation import confirmed_tokens
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.engine.read.manifest import Manifest
+from hooks.component.engine.report.outcome import CLUSTER_CHANGED, REQUEUE_NOW, Outcome, failed
+from hooks.component.engine.report.status import build_reply
+from hooks.component.model.names import CONFIRM, NAME
+from hooks.component.model.redaction import Redactor
+from hooks.component.model.resources import COMPONENT, NAMESPACES
+from hooks.component.model.status import Item, Key, Reason, State
+from hooks.component.names import KEY_SECRET
+from hooks.component.planning import input_files
+from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, summarize_writes
+from hooks.component.planning.dry_run_client import dry_run_client
+from hooks.component.planning.offline import Files
+from hooks.component.planning.ports import (
+    NoPlanError,
+    NullRecorder,
+    OperatorObjects,
+    PassObservations,
+    PlannedClusters,
+    PlannedDependencies,
+    PlannedHistory,
+    PlannedHookStore,
+    PlannedKube,
+    PlannedRenderer,
+    PlannedSources,
+)
+from hooks.component.planning.shadow import ShadowCluster
+from hooks.component.render.pool import WorkerPool
+from hooks.component.settings import Settings
+from hooks.kube.dynamic import DynamicClient
+
+MAX_PASSES = 100
+PASS_TIMEOUT = 300.0
+"""Seconds."""
+ProgressCallback = Callable[[str, int, int], None]
+"""Learns what is counted, how many more are done, and how many there are."""
+
+
+@dataclass
+class ComponentPlan:
+    """The plan of one Component. It would become Ready if nothing is in `obstacles`."""
+
+    name: ComponentName
+    acting_as: str = ""
+    changes: list[ObjectChange] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    obstacles: list[str] = field(default_factory=list)
+    possible: bool = True
+    """If not, the obstacle says why there is no plan."""
+
+
+class _NoDependencies(DependencyChecker):
+    async def read(self, component: Component, deadline: Deadline) -> LiveDependencies:
+        return {}
+
+
+class _AlwaysSyncedDependencies(PlannedDependencies):
+    """No live Component can have applied the version in a local folder."""
+
+    async def read(self, component: Component, deadline: Deadline) -> LiveDependencies | Outcome | KubeFailure:
+        found = await super().read(component, deadline)
+        return {name: raw and raw | {"spec": {}} for name, raw in found.items()} if isinstance(found, dict) else found
+
+
+class ComponentPlanner:
+    """Makes one plan. `notes` are about all of it, and `redactor` knows the secrets that it contains."""
+
+    def __init__(
+        self,
+        settings: Settings,
+        kube: AsyncClient,
+        http: AsyncClient,
+        connect: Connect,
+        workers: WorkerPool,
+        clock: Clock,
+    ) -> None:
+        self.redactor = Redactor()
+        self.notes = ["the setting mode is observe: this is the plan for manage"] if settings.mode == "observe" else []
+        managing, kube = replace(settings, mode="manage"), dry_run_client(kube)
+        self._own = OperatorObjects(DynamicClient(kube, clock, NAME), self.redactor)
+        self._kube = PlannedKube(kube, clock, self._own)
+        self._sources = PlannedSources(
+            self._own, http, clock, lambda: settings.cross_namespace_sources, http_sources=lambda: settings.http_sources
+        )
+        self._remotes = RemoteClusterCache(lambda access: dry_run_client(connect(access)), clock)
+        self._cluster = ""
+        self._ports = Ports(
+            objects=self._own,
+            kube=self._kube,
+            renderer=PlannedRenderer(workers, self._own),
+            sources=self._sources,
+            namespace=settings.namespace,
+            clusters=PlannedClusters(self._own, self._kube, self._remotes, lambda: managing),
+            dependencies=PlannedDependencies(self._kube, lambda: managing, self._own.state),
+            options=lambda: managing,
+            recorder=NullRecorder(),
+            knows_key=lambda: not self._own.has_fake_key,
+            cascade=CascadeDetector(self._own),
+            hook_store=PlannedHookStore(self._own),
+            history=PlannedHistory(self._own.real),
+            health=HealthChecker(workers, clock),
+            absent=LRUCache(1),
+        )
+
+    async def aclose(self) -> None:
+        await self._sources.aclose()
+        await self._remotes.close_unused(keep=0)
+
+    async def plan(
+        self,
+        manifests: Sequence[Manifest],
+        namespace: str,
+        files: Files | None = None,
+        progress: ProgressCallback = lambda *_: None,
+    ) -> list[ComponentPlan]:
+        """Plans the Components among the manifests, and the live ones that use the others. Raises `NoPlanError`."""
+        # Without its UID, which is part of each owner label, all objects would seem to belong to somebody else.
+        system = await self._own.get(NAMESPACES, "", "kube-system", self._deadline())
+        self._cluster = system["metadata"]["uid"] if system else ""
+        supported = [obj for obj in manifests if (obj.group, obj.kind) in input_files.SUPPORTED_KINDS]
+        if ignored := [str(obj) for obj in manifests if (obj.group, obj.kind) not in input_files.SUPPORTED_KINDS]:
+            self.notes.append(f"the plan does not consider {list_first(ignored)} from the files")
+        objects = []
+        for manifest in supported:
+            objects.append(await input_files.overlay_manifest(manifest, namespace, self._own, self._deadline()))
+            progress("Manifests checked by the API server", 1, len(supported))
+        components = [obj for obj in objects if obj["kind"] == COMPONENT.kind]
+        if files is not None:
+            if not components or any(qualified_source(obj) != qualified_source(components[0]) for obj in components):
+                raise NoPlanError("--files stands for one source: give Components in -f that have the same sourceRef")
+            self._sources.files = files
+            synced = _AlwaysSyncedDependencies(self._kube, self._ports.options, self._own.state)
+            self._ports = self._ports._replace(dependencies=synced)
+        elif len(components) < len(objects):
+            live = await self._own.list(COMPONENT, self._deadline())
+            if isinstance(live, KubeFailure):
+                self.notes.append(f"other Components may use the objects in the files too: {live.text}")
+            else:
+                keys = {Key.of(obj)[1:] for obj in objects}
+                components += [obj for obj in live if input_files.refers_to(obj, keys)]
+        plans, ordered = [], input_files.sort_by_dependencies(components)
+        for raw in ordered:
+            plans.append(await self._plan_component(raw))
+            progress("Components planned", 1, len(ordered))
+        return plans
+
+    async def _plan_component(self, raw: Raw) -> ComponentPlan:
+        self._own.observed = observed = PassObservations()
+        planned = ComponentPlan(ComponentName.of(raw))
+        earlier = {server: len(state.writes) for server, state in self._own.states.items()}
+        try:
+            outcome, items = await self._run_passes(raw, planned)
+        except NoPlanError as fault:
+            return ComponentPlan(planned.name, obstacles=[f"No plan: {fault}"], possible=False)
+        if outcome.state is not State.READY:
+            planned.obstacles = [text for text in planned.obstacles if not text.endswith(outcome.message)]
+            planned.obstacles.append(f"Would stop in the state {outcome.state}: {outcome.message}")
+        if observed.target is None:
+            return planned
+        state = observed.target.state
+        planned.changes += summarize_writes(state.writes[earlier.get(observed.server, 0) :], items, state.unchecked)
+        if outcome.state is State.READY:
+            recorded = {item.key for item in outcome.inventory or ()}
+            dropped = [item for item in items.values() if item.key not in recorded]
+            planned.changes += [change async for change in self._find_orphans(planned.name, dropped, observed.target)]
+        planned.notes += [outcome.unconfirmed] if outcome.unconfirmed else []
+        changed = {change.key for change in planned.changes if change.verb is not ChangeVerb.ADOPT or change.differs}
+        unready = (
+            f"{key}, which does not change: {cause}" for key, cause in observed.unready.items() if key not in changed
+        )
+        planned.obstacles += [f"Would wait for {text}" for text in unready]
+        planned.acting_as = self._describe_identity(raw, observed.server)
+        only_adopts = all(
+            change.verb is ChangeVerb.ADOPT for change in planned.changes
+        )  # a takeover keeps the passwords
+        planned.notes += self._random_value_notes(raw, only_adopts) if observed.uses_random else ()
+        return planned
+
+    async def _run_passes(self, raw: Raw, planned: ComponentPlan) -> tuple[Outcome, dict[Key, Item]]:
+        """Returns the last outcome, and the last record of each object that the inventory ever had."""
+        ports = self._ports._replace(wrap_readiness=lambda check: partial(self._own.observed.assume_ready, check))
+        items: dict[Key, Item] = {}
+        for _ in range(MAX_PASSES):
+            component = read_component(raw)
+            if not isinstance(component, Component):
+                return failed(component.text), items
+            outcome = await self._run_pass(component._replace(redactor=self.redactor), ports)
+            if outcome.message == CLUSTER_CHANGED.message:
+                planned.changes += [
+                    _orphan_change(item, "stays in the previous cluster") for item in component.status.inventory
+                ]
+            elif outcome.inventory is not None:
+                records = (*component.hooks, *(outcome.hooks or ()), *component.status.inventory, *outcome.inventory)
+                items |= {item.key: item for item in records}
+            reply = build_reply(component, outcome, self._kube.now())
+            raw = raw | {"status": reply.status}
+            if not planned.obstacles:  # those that depend on it must see that it waits
+                self._own.state.objects[Key.of(raw)] = raw
+            if outcome.reason is Reason.RETRYING and dependency_names(raw) and not planned.obstacles:
+                planned.obstacles.append(f"Would not start yet: {outcome.message}")
+                ports = ports._replace(dependencies=_NoDependencies(self._kube, ports.options))
+            elif outcome.consent and outcome.consent not in confirmed_tokens(component):
+                planned.obstacles.append(f"Would stop before the changes above: {outcome.message}")
+                raw = _with_consent(component, raw, outcome.consent)
+            elif outcome.requeue_at is not None:
+                self._kube.skipped += timedelta(seconds=reply.resyncAfterSeconds)
+            elif reply.resyncAfterSeconds > REQUEUE_NOW:
+                return outcome, items
+        raise NoPlanError(f"the templates still give new objects after {MAX_PASSES} passes: check their lookups")
+
+    async def _run_pass(self, component: Component, ports: Ports) -> Outcome:
+        if component.deleting:
+            raise NoPlanError("the Component is being deleted: wait until it is gone")
+        result = await apply_component(component, ports, self._deadline())
+        if isinstance(result, KubeFailure) and not result.permanent:
+            raise NoPlanError(result.text)
+        return failed(result.text) if isinstance(result, KubeFailure) else result
+
+    async def _find_orphans(
+        self, name: ComponentName, items: Iterable[Item], target: ShadowCluster
+    ) -> AsyncIterator[ObjectChange]:
+        """Yields the objects that have left the inventory and still exist, unless another Component has them."""
+        served = await target.resources(self._deadline())
+        for item in items:
+            if item.since and not isinstance(served, KubeFailure) and (kind := served.find(item.group, item.kind)):
+                live = await target.get(kind, item.namespace, item.name, self._deadline())
+                if isinstance(live, dict) and not is_foreign(live, owner_id(self._cluster, *name)):
+                    yield _orphan_change(item)
+
+    def _describe_identity(self, raw: Raw, server: str) -> str:
+        if server != LOCAL:
+            return f"in cluster {server}"
+        account = raw["spec"].get("serviceAccountName") or self._ports.options().default_service_account
+        return f"as ServiceAccount {account}" if account else "with your rights in place of the operator's"
+
+    def _random_value_notes(self, raw: Raw, only_adopts: bool) -> Iterator[str]:
+        if raw["metadata"]["resourceVersion"] == "planned" and not only_adopts:
+            yield "the Component is new, so its generated passwords, keys and names will be others"
+        elif self._own.has_fake_key:
+            secret = f"Secret {self._ports.namespace}/{KEY_SECRET}"
+            yield f"you may not read {secret}: generated values seem to change, but may not"
+
+    def _deadline(self) -> Deadline:
+        return Deadline(self._kube.monotonic() + PASS_TIMEOUT)
+
+
+def _with_consent(component: Component, raw: Raw, value: str) -> Raw:
+    """Returns the Component as if the user had confirmed a take-over, so that the plan shows its differences."""
+    annotations = component.annotations | {CONFIRM: ",".join([*confirmed_tokens(component), value])}
+    return raw | {"metadata": raw["metadata"] | {"annotations": annotations}}
+
+
+def _orphan_change(item: Item, *remarks: str) -> ObjectChange:
+    return ObjectChange(Wave(True, item.deleteOrder), ChangeVerb.ORPHAN, item.key, remarks=remarks)

@@ -1,0 +1,93 @@
+"""Makes requests to servers that a user names, and that can answer anything."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import aclosing, asynccontextmanager
+from typing import NamedTuple
+from urllib.parse import unquote
+
+from hooks.common.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, Timeout
+
+MAX_REDIRECTS = 10
+REQUEST_ERRORS = (HTTPError, InvalidURL, UnicodeError, TimeoutError)
+"""What `send_request` and the caller's time limit raise."""
+
+AllowedUrls = tuple[str, ...]
+"""The setting http-sources: `ANY_URL`, or the URLs at and below which a source may be."""
+ANY_URL: AllowedUrls = ("any",)
+
+
+class ForbiddenUrlError(Exception):
+    """The setting does not allow an address. The text leaves it out, because the target of a redirect can be signed."""
+
+
+class Throttled(NamedTuple):
+    """A server has asked to wait."""
+
+    status: int
+    retry_after: str
+
+
+def is_allowed(text: str, allowed: AllowedUrls) -> bool:
+    if allowed == ANY_URL:
+        return True
+    if not is_url(text):
+        return False
+    url = URL(text)
+    # Servers differ in what they decode, and in what they take for the parent folder.
+    path = unquote(url.path).replace("\\", "/")
+    if any(part.partition(";")[0] == ".." for part in path.split("/")):
+        return False
+    return any(
+        (url.scheme, url.host, url.port) == (base.scheme, base.host, base.port)
+        and f"{url.path}/".startswith(f"{base.path.rstrip('/')}/")
+        for base in map(URL, allowed)
+    )
+
+
+def is_url(text: str) -> bool:
+    """Returns whether a request can be sent to this address."""
+    try:
+        url = URL(text)
+        return url.scheme in ("http", "https") and bool(url.host) and 0 <= (url.port or 0) < 1 << 16
+    except (InvalidURL, UnicodeError):
+        return False
+
+
+@asynccontextmanager
+async def send_request(
+    client: AsyncClient, method: str, url: str, until: str = "", allowed: AllowedUrls = ANY_URL
+) -> AsyncIterator[list[Response]]:
+    """Yields the responses on the way, up to one that is no redirect or has the header `until`. Its body is unread.
+
+    The client must not follow redirects itself, because it would read their bodies without a limit. Raises `ForbiddenUrlError`.
+    """
+    responses: list[Response] = []
+    for _ in range(MAX_REDIRECTS + 1):
+        if not is_url(url):
+            raise InvalidURL("the address, or that of a redirect, is no HTTP URL")
+        if not is_allowed(url, allowed):
+            raise ForbiddenUrlError(
+                "the server redirects to a URL that the operator's setting http-sources does not allow"
+            )
+        headers = {"Accept-Encoding": "identity", "User-Agent": client.headers["User-Agent"]}
+        request = Request(method, url, headers=headers, extensions={"timeout": Timeout(None).as_dict()})
+        async with aclosing(await client.send(request, stream=True, follow_redirects=False)) as response:
+            client.cookies.clear()  # a server could fill the memory with them
+            responses.append(response)
+            if response.next_request is None or response.headers.get(until):
+                yield responses
+                return
+            url = str(response.next_request.url)
+    raise InvalidURL(f"more than {MAX_REDIRECTS} redirects")
+
+
+def read_throttle(response: Response) -> Throttled | None:
+    """Recognises a request to wait: a 429, or a 503 with `Retry-After`."""
+    status, retry_after = response.status_code, response.headers.get("Retry-After", "").strip()
+    return Throttled(status, retry_after) if status == 429 or (status == 503 and retry_after) else None
+
+
+def describe_error(failure: Exception) -> str:
+    return "no complete answer in time" if isinstance(failure, TimeoutError) else str(failure) or type(failure).__name__

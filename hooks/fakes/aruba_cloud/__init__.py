@@ -1,0 +1,19 @@
+"""Simulates Aruba Cloud as an ASGI app, written from the published API, for trying and testing the operator.
+
+The package shares no code with the operator, so that a mistake in one cannot hide the same mistake in the other.
+"""
+
+from hooks.fakes.aruba_cloud.app import Simulator, token_path
+from hooks.fakes.aruba_cloud.middleware import ADMIN_PATH, ConnectionDroppedError
+from hooks.fakes.aruba_cloud.timings import FAST, REALISTIC, Timings, load_timings
+
+__all__ = [
+    "ADMIN_PATH",
+    "FAST",
+    "REALISTIC",
+    "ConnectionDroppedError",
+    "Simulator",
+    "Timings",
+    "load_timings",
+    "token_path",
+]

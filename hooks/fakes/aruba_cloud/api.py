@@ -1,0 +1,93 @@
+"""Routes, authentication and error responses of the cloud API.
+
+Each kind's routes are built with `endpoint`. Handlers are synchronous, so two requests never run at the same time.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import dataclass
+from types import MappingProxyType
+from typing import Any
+
+from starlette.exceptions import HTTPException
+from starlette.requests import Request
+from starlette.responses import JSONResponse, Response
+from starlette.routing import Route
+
+from hooks.fakes.aruba_cloud.calls import read_body
+from hooks.fakes.aruba_cloud.errors import ApiError, forbidden, method_not_allowed, not_found, unauthorized
+from hooks.fakes.aruba_cloud.resource import Kind, Resource
+from hooks.fakes.aruba_cloud.world import World
+
+ORIGINAL_PATH = "original_path"  # scope member: the path before the conversion to lower case
+
+
+@dataclass(frozen=True)
+class ApiRequest:
+    """An authenticated request. `client` is the token's client ID; `path` keeps the case in which it was sent."""
+
+    client: str
+    path: str
+    ids: Mapping[str, str]
+    query: Mapping[str, str]
+    body: Any
+
+
+_ROUTING_ERRORS = MappingProxyType({404: not_found, 405: method_not_allowed})
+
+Handler = Callable[[ApiRequest], Response]
+
+
+def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
+    """Builds the route of one path; the router returns 405 for methods without a handler."""
+
+    async def handle(request: Request) -> Response:
+        body = read_body("", await request.body())
+        world.settle()
+        client = world.tokens.owner(request.headers.get("authorization", ""), world.now())
+        if client is None:
+            raise unauthorized()
+        handler = handlers["GET" if request.method == "HEAD" else request.method]
+        original = request.scope[ORIGINAL_PATH]
+        return handler(ApiRequest(client, original, request.path_params, dict(request.query_params), body))
+
+    return Route(path, handle, methods=list(handlers))
+
+
+def error_handler(world: World) -> Callable[[Request, Exception], Awaitable[Response]]:
+    """Returns the exception handler that builds error responses."""
+
+    async def handle(request: Request, raised: Exception) -> Response:
+        error = raised if isinstance(raised, ApiError) else _ROUTING_ERRORS.get(_status_code(raised), not_found)()
+        instance = request.scope.get(ORIGINAL_PATH, request.url.path)
+        body = error.body(instance, world.ids.trace(), world.quirks.error_shape)
+        return JSONResponse(body, error.status)
+
+    return handle
+
+
+def _status_code(raised: Exception) -> int:
+    return raised.status_code if isinstance(raised, HTTPException) else 404
+
+
+def can_see_project(request: ApiRequest, project: Resource) -> bool:
+    """Reports whether the client may see a project: its own, or one without an owner."""
+    return project.owner in (None, request.client)
+
+
+def locate(world: World, request: ApiRequest, kind: Kind) -> Resource:
+    """Returns the resource in the path, even if it is deleted; raises 404 or 403 if a parent is not accessible."""
+    found: Resource | None = None
+    for step in kind.lineage:
+        if found is not None and not world.is_readable(found):
+            raise not_found()
+        child = world.store.find(request.ids[step.name.lower()])
+        if child is None or child.kind is not step or child.parent is not found:
+            raise not_found()
+        if child.parent is None and not can_see_project(request, child):
+            raise forbidden()
+        found = child
+    if found is None:
+        raise not_found()
+    return found

@@ -1,0 +1,31 @@
+"""Key pairs (api §8.6). They cannot be changed."""
+
+from __future__ import annotations
+
+import re
+
+from hooks.fakes.aruba_cloud.compute import responses
+from hooks.fakes.aruba_cloud.project.rules import PROJECT
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.world import World
+
+KEY_PAIR = Kind("KeyPair", "keyPairs", "keyPair", PROJECT, "Aruba.Compute")
+_PUBLIC_KEY = re.compile(r"(?:ssh-|ecdsa-|sk-)\S+\s+\S+.*", re.DOTALL)
+
+
+class KeyPairRules(KindRules):
+    kind = KEY_PAIR
+    regional = True
+    shows_owner = False
+    put_status = None
+    delete_body = True
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        value = draft.properties.text("value", required=True)
+        if value and not _PUBLIC_KEY.fullmatch(value.strip()):
+            draft.properties.add_error("value", "an OpenSSH public key is expected")
+        return {"value": value}
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return responses.key_pair(world, resource)

@@ -1,0 +1,91 @@
+"""Reads and checks the resources that the create of a server refers to (api §9.2)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from hooks.fakes.aruba_cloud.compute.errors import NOT_BOOTABLE, OTHER_VPC, OTHER_ZONE, boot_volume_in_use
+from hooks.fakes.aruba_cloud.compute.keypair import KEY_PAIR
+from hooks.fakes.aruba_cloud.errors import dependency, not_settled
+from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
+from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
+from hooks.fakes.aruba_cloud.network.subnet import SUBNET
+from hooks.fakes.aruba_cloud.network.vpc import VPC
+from hooks.fakes.aruba_cloud.resource import Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest
+from hooks.fakes.aruba_cloud.storage.volume import VOLUME
+from hooks.fakes.aruba_cloud.validation import BodyReader, resolve_uri
+from hooks.fakes.aruba_cloud.world import World
+
+
+@dataclass(frozen=True)
+class ServerReferences:
+    """The resources that a new server uses."""
+
+    vpc: Resource
+    boot_volume: Resource
+    key_pair: Resource | None
+    elastic_ip: Resource | None
+    subnets: list[Resource]
+    groups: list[Resource]
+
+    def __iter__(self) -> Iterator[Resource]:
+        yield from (self.vpc, self.boot_volume, *self.subnets, *self.groups)
+        yield from (item for item in (self.key_pair, self.elastic_ip) if item is not None)
+
+
+def read_references(world: World, draft: CreateRequest) -> ServerReferences:
+    """Returns all of them; raises an error if one is missing, not ready, or in use."""
+    reader, project = draft.properties, draft.project
+    vpc = require_resource(world, project, VPC, reader.uri("vpc", required=True), "vpc")
+    boot_volume = require_resource(world, project, VOLUME, reader.uri("bootVolume", required=True), "bootVolume")
+    key_pair = require_ready(resolve_uri(world, project, KEY_PAIR, reader.uri("keyPair"), "keyPair"), "keyPair")
+    elastic_ip = resolve_uri(world, project, ELASTIC_IP, reader.uri("elasticIp"), "elasticIp")
+    subnets = require_in_vpc(world, vpc, SUBNET, reader, "subnets")
+    groups = require_in_vpc(world, vpc, SECURITY_GROUP, reader, "securityGroups")
+    check_boot_volume(reader, boot_volume)
+    if elastic_ip is not None:
+        check_unused(elastic_ip, "elasticIp")
+    return ServerReferences(vpc, boot_volume, key_pair, elastic_ip, subnets, groups)
+
+
+def require_resource(world: World, project: Resource, kind: Kind, uri: str | None, label: str) -> Resource:
+    """Returns the referenced resource; raises an error if it is missing or not ready."""
+    found = require_ready(resolve_uri(world, project, kind, uri or "-", label), label)
+    if found is None:
+        raise dependency(f"{label} not found")
+    return found
+
+
+def require_ready(found: Resource | None, label: str) -> Resource | None:
+    if found is not None and not found.settled:
+        raise not_settled(label)
+    return found
+
+
+def require_in_vpc(world: World, vpc: Resource, kind: Kind, reader: BodyReader, name: str) -> list[Resource]:
+    """Returns the referenced subnets or security groups, which must be in the server's VPC."""
+    found = [require_resource(world, vpc.project, kind, uri, kind.typology) for uri in reader.uris(name)]
+    if any(item.parent is not vpc for item in found):
+        reader.add_error(name, OTHER_VPC)
+    return list(dict.fromkeys(found))
+
+
+def check_boot_volume(reader: BodyReader, volume: Resource) -> None:
+    if volume.state != "NotUsed":
+        raise boot_volume_in_use()
+    if not volume.properties["bootable"]:
+        reader.add_error("bootVolume", NOT_BOOTABLE)
+    check_zone(reader, volume, reader.text("dataCenter"), "bootVolume")
+
+
+def check_zone(reader: BodyReader, volume: Resource, zone: str | None, name: str) -> None:
+    """A volume without a data center is available in the whole region."""
+    if volume.properties["dataCenter"] not in (None, zone):
+        reader.add_error(name, OTHER_ZONE)
+
+
+def check_unused(resource: Resource, label: str) -> None:
+    if resource.state != "NotUsed":
+        raise not_settled(label)

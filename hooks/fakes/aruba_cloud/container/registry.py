@@ -1,0 +1,137 @@
+"""Container registries (api §8.21). A registry uses its network, address and volume until it is deleted."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from starlette.responses import Response
+from starlette.routing import Route
+
+from hooks.fakes.aruba_cloud import bodies, lifecycle
+from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
+from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.compute.errors import OTHER_VPC
+from hooks.fakes.aruba_cloud.compute.references import check_unused, require_resource
+from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.network.addresses import lease_address
+from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
+from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
+from hooks.fakes.aruba_cloud.network.subnet import SUBNET
+from hooks.fakes.aruba_cloud.project.rules import PROJECT
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, unlink
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.storage.volume import VOLUME
+from hooks.fakes.aruba_cloud.validation import BodyReader, last_segment, read_billing_plan
+from hooks.fakes.aruba_cloud.world import World
+
+REGISTRY = Kind("ContainerRegistry", "registries", "registry", PROJECT, "Aruba.Container", binds=True)
+
+SIZES = ("Small", "Medium", "HighPerf")
+_REFERENCE_KINDS = {"subnet": SUBNET, "securityGroup": SECURITY_GROUP, "publicIp": ELASTIC_IP, "blockStorage": VOLUME}
+
+
+class RegistryRules(KindRules):
+    kind = REGISTRY
+    regional = True
+    shows_owner = False
+    deleted_flag = "ignoreDeletedStatus"
+    unsafe_flags = ("preset",)
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        reader = draft.properties
+        user = reader.nested("adminUser").text("username", required=True)
+        if (user or "").lower() == "admin":
+            reader.add_error("AdminUser.Username", "admin is reserved")
+        reader.nested("adminUser").text("password", required=world.quirks.registry_needs_password)
+        stored = {
+            "preset": bool(reader.flag("preset")),
+            "billingPlan": read_billing_plan(reader),
+            "adminUser": {"username": user},
+            "size": reader.choice("size", SIZES, "Small"),
+        }
+        for name in _REFERENCE_KINDS:
+            reader.uri(name, required=True)
+        draft.check()
+        _require_references(world, draft)
+        return stored
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        resource.hidden["uses"] = _require_references(world, draft)
+        for other in resource.hidden["uses"].values():
+            bind(resource, other, world.now())
+
+    def on_created(self, world: World, resource: Resource, when: datetime) -> None:
+        name, address = f"{resource.id}.registry.invalid", lease_address(resource.hidden["uses"]["subnet"])
+        urls = {"publicBaseUrl": f"https://{name}", "privateBaseUrl": f"https://{address}"}
+        resource.hidden["info"] = {"version": "2.12.2", "fqdn": name, **urls}
+
+    def failure_reason(self, world: World, resource: Resource) -> str | None:
+        """A registry fails without a reason unless its group lets HTTPS in and traffic out."""
+        rules = world.store.children(resource.hidden["uses"]["securityGroup"], "SecurityRule")
+        tcp = [rule.properties for rule in rules if rule.settled and rule.properties["protocol"] in ("TCP", "ANY")]
+        https_in = any(rule["direction"] == "Ingress" and _includes_port(rule["port"], 443) for rule in tcp)
+        traffic_out = any(rule["direction"] == "Egress" for rule in tcp)
+        return None if https_in and traffic_out and not world.quirks.registry_fails else ""
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        uses, uri = resource.hidden["uses"], properties.uri("publicIp")
+        plan = read_billing_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
+        properties.check()
+        if uri and last_segment(uri) != uses["publicIp"].id:
+            address = require_resource(world, resource.project, ELASTIC_IP, uri, "publicIp")
+            check_unused(address, "publicIp")
+            unlink(resource, uses["publicIp"])
+            lifecycle.refresh_state(uses["publicIp"], world.now())
+            uses["publicIp"] = address
+            bind(resource, address, world.now())
+        resource.properties["billingPlan"] = plan
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        uses = resource.hidden["uses"]
+        references = {name: bodies.reference(world, other) for name, other in uses.items()}
+        return {"linkedResources": bodies.links(world, list(uses.values())), **references} | resource.properties
+
+    def extra_fields(self, resource: Resource) -> Json:
+        private = {"passwordSet": resource.hidden.get("passwordSet", False)}
+        return {"data": {"private": private, "info": resource.hidden.get("info", {})}}
+
+
+class RegistryCollection(Collection):
+    def routes(self) -> list[Route]:
+        reset = f"{self.kind.pattern}/{{containerregistry}}/resetadminpassword"
+        return [*super().routes(), endpoint(self.world, reset, {"PUT": self.handle_password_reset})]
+
+    def handle_password_reset(self, request: ApiRequest) -> Response:
+        """Neither the published request nor its response has the password."""
+        self.find(request).hidden["passwordSet"] = True
+        return Response(status_code=200)
+
+    def handle_delete(self, request: ApiRequest) -> Response:
+        if self.world.quirks.registry_fails and locate(self.world, request, self.kind).state == "Failed":
+            return Response(status_code=202)
+        return super().handle_delete(request)
+
+
+def _includes_port(ports: str | None, port: int) -> bool:
+    if ports in (None, "*"):
+        return True
+    first, _, last = str(ports).partition("-")
+    return int(first) <= port <= int(last or first)
+
+
+def _require_references(world: World, draft: CreateRequest) -> dict[str, Resource]:
+    """Returns what the registry uses; raises an error if something is missing, not ready, or in use."""
+    reader = draft.properties
+    used = {
+        name: require_resource(world, draft.project, kind, reader.uri(name), name)
+        for name, kind in _REFERENCE_KINDS.items()
+    }
+    vpc = used["subnet"].parent
+    assert vpc is not None, "a subnet is in a VPC"
+    if used["securityGroup"].parent is not vpc or last_segment(reader.uri("vpc") or vpc.id) != vpc.id:
+        reader.add_error("Subnet", OTHER_VPC)
+    if used["blockStorage"].properties["bootable"]:
+        reader.add_error("BlockStorage", "the volume must not be bootable")
+    for name in ("publicIp", "blockStorage"):
+        check_unused(used[name], name)
+    return {"vpc": vpc, **used}

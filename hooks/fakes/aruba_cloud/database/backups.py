@@ -1,0 +1,51 @@
+"""Backups of databases (api §8.19). They outlive their database. Restores and downloads are not simulated."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from hooks.fakes.aruba_cloud import bodies
+from hooks.fakes.aruba_cloud.database.contents import DATABASE, find_by_name
+from hooks.fakes.aruba_cloud.database.dbaas import DBAAS
+from hooks.fakes.aruba_cloud.errors import not_settled
+from hooks.fakes.aruba_cloud.project.rules import PROJECT
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.transitions import AfterSeconds
+from hooks.fakes.aruba_cloud.validation import ZONES, read_billing_plan, resolve_uri
+from hooks.fakes.aruba_cloud.world import World
+
+DATABASE_BACKUP = Kind("DBaaSBackup", "backups", "backup", PROJECT, DBAAS.provider)
+
+
+class DatabaseBackupRules(KindRules):
+    kind = DATABASE_BACKUP
+    regional = True
+    shows_owner = False
+    put_status = None
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        reader = draft.properties
+        stored = {"dataCenter": reader.choice("dataCenter", ZONES), "billingPlan": read_billing_plan(reader)}
+        uri, name = reader.uri("dbaas", required=True), reader.nested("database").text("name", required=True)
+        draft.check()
+        service = resolve_uri(world, draft.project, DBAAS, uri, "dbaas")
+        if service is None or not service.settled:
+            raise not_settled(DBAAS.typology)
+        database = find_by_name(world, service, DATABASE, name or "")
+        if database is None or world.now() < database.created + _discovery_lag(world):
+            reader.add_error("DatabaseBackup", "Specified Database name is not found.")
+        source = {"dbaas": bodies.reference(world, service) | {"name": service.name}, "database": {"name": name}}
+        return stored | source | {"linkedResources": [], "storage": {"size": 1 << 20}}
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        # The admin API keeps the name of the request, by which tests find the backup.
+        resource.overrides["name"] = f"mysql_{resource.properties['database']['name']}_{resource.created:%Y%m%d%H%M%S}"
+        if world.quirks.database_backup_drops_tags:
+            resource.tags = None
+
+
+def _discovery_lag(world: World) -> timedelta:
+    """Returns how long a new database is unknown to this service."""
+    pace = world.timings.duration(DATABASE_BACKUP.name, "warmUp")
+    return timedelta(seconds=world.quirks.database_lag or (pace.seconds if isinstance(pace, AfterSeconds) else 0))

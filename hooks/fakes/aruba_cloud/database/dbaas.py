@@ -1,0 +1,144 @@
+"""Database services (api §8.13). A service uses its network until it is deleted, and takes its contents with it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from datetime import datetime
+
+from hooks.fakes.aruba_cloud import bodies
+from hooks.fakes.aruba_cloud.compute.errors import NO_FLAVOR, OTHER_VPC
+from hooks.fakes.aruba_cloud.compute.references import check_unused, require_resource
+from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.network.addresses import lease_address
+from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
+from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
+from hooks.fakes.aruba_cloud.network.subnet import SUBNET
+from hooks.fakes.aruba_cloud.network.vpc import VPC
+from hooks.fakes.aruba_cloud.project.rules import PROJECT
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.validation import ZONES, BodyReader, read_billing_plan
+from hooks.fakes.aruba_cloud.world import World
+
+DBAAS = Kind("DBaaS", "dbaas", "dbaas", PROJECT, "Aruba.Database", binds=True)
+
+ENGINES = ("mysql-8.0", "mssql-2022-web", "mssql-2022-standard", "mssql-2022-enterprise")
+_SIZES = ("1A2", "1A4", "2A4", "2A8", "4A8", "4A16", "8A16", "8A32", "12A24", "16A32", "16A64", "24A48", "32A64")
+FLAVORS = tuple(f"DBO{size}" for size in _SIZES)
+_NETWORK_KINDS = {"vpc": VPC, "subnet": SUBNET, "securityGroup": SECURITY_GROUP, "elasticIp": ELASTIC_IP}
+_AUTOSCALING_OFF = {"status": "Disabled", "availableSpace": None, "stepSize": None, "ruleId": None}
+
+
+class DBaaSRules(KindRules):
+    kind = DBAAS
+    regional = True
+    shows_owner = False
+    deleted_flag = "ignoreDeletedStatus"
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        reader = draft.properties
+        engine, flavor = (
+            _read_product(reader, "engine", "id", ENGINES),
+            _read_product(reader, "flavor", "name", FLAVORS),
+        )
+        stored = {
+            "dataCenter": reader.choice("dataCenter", ZONES),
+            "privateIpAddress": None,
+            "storage": {"sizeGb": _read_size(reader, minimum=1, required=True)},
+            "billingPlan": read_billing_plan(reader),
+            "autoscaling": _read_autoscaling(reader),
+        }
+        for name in ("vpc", "subnet", "securityGroup"):
+            reader.nested("networking").text(f"{name}Uri", required=True)
+        draft.check()
+        _require_network(world, draft)
+        return stored | {"engine": _engine_body(engine), "flavor": _flavor_body(flavor)}
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        resource.hidden["network"] = _require_network(world, draft)
+        for other in resource.hidden["network"].values():
+            bind(resource, other, world.now())
+
+    def on_created(self, world: World, resource: Resource, when: datetime) -> None:
+        resource.properties["privateIpAddress"] = lease_address(resource.hidden["network"]["subnet"])
+        resource.hidden["ready"] = when
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        """The engine and the data center cannot change. A request must repeat them, and must have the size."""
+        stored, quirks = resource.properties, world.quirks
+        if properties.nested("engine").text("id") != stored["engine"]["id"]:
+            properties.add_error("Engine", NO_FLAVOR)
+        if properties.text("dataCenter") != stored["dataCenter"]:
+            properties.add_error("DataCenter", "DataCenter cannot be modified")
+        flavor = (
+            _read_product(properties, "flavor", "name", FLAVORS) if "flavor" in properties else stored["flavor"]["name"]
+        )
+        if flavor != stored["flavor"]["name"] and quirks.flavor_change is None:
+            properties.add_error("Flavor", "Flavor cannot be modified")
+        size = _read_size(properties, minimum=stored["storage"]["sizeGb"], required=not quirks.size_optional)
+        changed = {"billingPlan": read_billing_plan(properties), "autoscaling": _read_autoscaling(properties)}
+        properties.check()
+        stored |= {name: value for name, value in changed.items() if name in properties or quirks.put_resets_omitted}
+        stored["storage"] = {"sizeGb": size or stored["storage"]["sizeGb"]}
+        if quirks.flavor_change == "works":
+            stored["flavor"] = _flavor_body(flavor)
+
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        """Its databases, users and grants prevent nothing."""
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        used = resource.hidden["network"]
+        network = {name: bodies.reference(world, other) for name, other in used.items()}
+        if world.quirks.hidden_networking:
+            return {"linkedResources": []} | resource.properties
+        return {
+            "linkedResources": bodies.links(world, list(used.values())),
+            "networking": network,
+        } | resource.properties
+
+
+def _read_product(reader: BodyReader, name: str, member: str, catalog: tuple[str, ...]) -> str:
+    value = reader.nested(name).text(member)
+    if value not in catalog:
+        reader.add_error(name, NO_FLAVOR)
+    return value or ""
+
+
+def _engine_body(engine: str) -> Json:
+    family, version, *_ = engine.split("-")
+    return {"id": engine, "type": family, "name": family, "version": version}
+
+
+def _flavor_body(name: str) -> Json:
+    cpu, ram = map(int, re.findall(r"\d+", name))
+    return {"name": name, "category": "General Purpose", "cpu": cpu, "ram": ram}
+
+
+def _read_size(reader: BodyReader, *, minimum: int, required: bool) -> int | None:
+    size = reader.nested("storage").number("sizeGb", required=required)
+    if size is not None and size < minimum:
+        reader.add_error("Storage.SizeGb", f"must be at least {minimum}")
+    return size
+
+
+def _read_autoscaling(reader: BodyReader) -> Json:
+    """Requests have `enabled`, and responses `status`."""
+    scaling = reader.nested("autoscaling")
+    if not scaling.flag("enabled"):
+        return dict(_AUTOSCALING_OFF)
+    numbers = {name: scaling.number(name, required=True) for name in ("availableSpace", "stepSize")}
+    return _AUTOSCALING_OFF | numbers | {"status": "Enabled"}
+
+
+def _require_network(world: World, draft: CreateRequest) -> dict[str, Resource]:
+    """Returns what the service uses; raises an error if something is missing, not ready, or in use."""
+    reader = draft.properties.nested("networking")
+    uris = {name: uri for name in _NETWORK_KINDS if (uri := reader.text(f"{name}Uri"))}
+    used = {name: require_resource(world, draft.project, _NETWORK_KINDS[name], uri, name) for name, uri in uris.items()}
+    for name in ("subnet", "securityGroup"):
+        if used[name].parent is not used["vpc"]:
+            reader.add_error(f"Networking.{name}Uri", OTHER_VPC)
+    if "elasticIp" in used:
+        check_unused(used["elasticIp"], "elasticIp")
+    return used

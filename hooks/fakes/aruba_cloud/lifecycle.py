@@ -1,0 +1,93 @@
+"""Starts the transitions of resources: create, update, delete."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime
+
+from hooks.fakes.aruba_cloud.resource import Resource
+from hooks.fakes.aruba_cloud.transitions import TransitionDuration
+from hooks.fakes.aruba_cloud.world import World
+
+OnComplete = Callable[[datetime], None]
+
+
+def settled_state(resource: Resource) -> str:
+    """Returns the state of the resource while no transition is in progress."""
+    if resource.kind.settled == "NotUsed" and resource.used:
+        return "Used"
+    return str(resource.hidden.get("power", resource.kind.settled))
+
+
+def begin_transition(
+    world: World, resource: Resource, state: str, operation: str, effect: OnComplete | None = None
+) -> None:
+    """Starts a transition with the kind's timing. At its end `effect` runs, then the resource has its settled state."""
+    begin_timed_transition(world, resource, state, world.timings.duration(resource.kind.name, operation), effect)
+
+
+def begin_timed_transition(
+    world: World, resource: Resource, state: str, pace: TransitionDuration, effect: OnComplete | None = None
+) -> None:
+    """Like `begin_transition`, with another timing: a volume takes as long as the server that attaches it."""
+
+    def on_done(when: datetime) -> None:
+        if effect is not None:
+            effect(when)
+        _settle(world, resource, when)
+
+    resource.enter(state, world.now())
+    world.timeline.start(resource, pace, on_done, world.now())
+
+
+def begin_failing(world: World, resource: Resource, reason: str) -> None:
+    """Starts a creation that takes the usual time, and ends in the state `Failed`."""
+
+    def on_done(when: datetime) -> None:
+        resource.failure_reason = reason or None
+        resource.enter("Failed", when)
+
+    resource.enter("InCreation", world.now())
+    world.timeline.start(resource, world.timings.duration(resource.kind.name, "create"), on_done, world.now())
+
+
+def _settle(world: World, resource: Resource, when: datetime) -> None:
+    final_state = settled_state(resource)
+    replacement = world.spontaneous(resource.kind.name, resource.id, final_state) if world.spontaneous else None
+    resource.enter(replacement or final_state, when)
+
+
+def refresh_state(resource: Resource, when: datetime) -> None:
+    """Updates the state after a link was added or removed, for example from `NotUsed` to `Used`."""
+    if resource.settled:
+        resource.enter(settled_state(resource), when)
+
+
+def begin_delete(world: World, resource: Resource, after: OnComplete | None = None) -> None:
+    """Starts a deletion; `after` runs when it is complete."""
+
+    def on_done(when: datetime) -> None:
+        delete(world, resource, when)
+        if after is not None:
+            after(when)
+
+    resource.enter("Deleting", world.now())
+    world.timeline.start(resource, world.timings.duration(resource.kind.name, "delete"), on_done, world.now())
+
+
+def delete(world: World, resource: Resource, when: datetime) -> None:
+    """Marks the resource as deleted, with its children and what it made for itself, and releases what they used."""
+    for part in world.store.descendants(resource):
+        _delete_one(world, part, when)
+    _delete_one(world, resource, when)
+    for own in resource.hidden.get("own", ()):
+        if own.alive:
+            delete(world, own, when)
+
+
+def _delete_one(world: World, resource: Resource, when: datetime) -> None:
+    used = list(resource.links.values())
+    world.store.delete(resource, when)
+    resource.enter("Deleted", when)
+    for other in used:
+        refresh_state(other, when)

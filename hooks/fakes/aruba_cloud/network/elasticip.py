@@ -1,0 +1,35 @@
+"""Elastic IPs (api §8.7). The address is assigned when the creation is complete."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from hooks.fakes.aruba_cloud.network import responses
+from hooks.fakes.aruba_cloud.project.rules import PROJECT
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.validation import BodyReader, read_billing_plan
+from hooks.fakes.aruba_cloud.world import World
+
+ELASTIC_IP = Kind("ElasticIP", "elasticIps", "elasticIp", PROJECT, "Aruba.Network", settled="NotUsed")
+
+
+class ElasticIpRules(KindRules):
+    kind = ELASTIC_IP
+    regional = True
+    supports_filter = False
+    deleted_flag = "ignoreDeletedStatus"
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        return {"address": None, "billingPlan": read_billing_plan(draft.properties)}
+
+    def on_created(self, world: World, resource: Resource, when: datetime) -> None:
+        resource.properties["address"] = world.ids.public_address()
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        plan = read_billing_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
+        properties.check()
+        resource.properties["billingPlan"] = plan
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return responses.elastic_ip(world, resource)

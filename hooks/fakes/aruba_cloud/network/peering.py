@@ -1,0 +1,106 @@
+"""Peerings and their routes (api §8.16). Each has a mirror in the other VPC, and the two go together."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from hooks.fakes.aruba_cloud import bodies
+from hooks.fakes.aruba_cloud.compute.references import require_ready
+from hooks.fakes.aruba_cloud.errors import dependency
+from hooks.fakes.aruba_cloud.network.addresses import find_subnet
+from hooks.fakes.aruba_cloud.network.vpc import VPC
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.validation import last_segment, read_billing_plan
+from hooks.fakes.aruba_cloud.world import World
+
+PEERING = Kind("VPCPeering", "vpcPeerings", "vpcPeering", VPC, "Aruba.Network")
+PEERING_ROUTE = Kind("VPCPeeringRoute", "vpcPeeringRoutes", "vpcPeeringRoute", PEERING, "Aruba.Network", binds=True)
+LOCAL, REMOTE = "localNetworkAddress", "remoteNetworkAddress"
+
+
+class _MirroredRules(KindRules):
+    supports_filter = False
+    deleted_flag = "ignoreDeletedStatus"
+
+    def on_created(self, world: World, resource: Resource, when: datetime) -> None:
+        _counterpart(resource).enter("Active", when)
+
+
+class PeeringRules(_MirroredRules):
+    kind = PEERING
+    blocking_kinds = ("VPCPeeringRoute",)
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        draft.properties.uri("remoteVpc", required=True)
+        draft.check()
+        remote = _require_remote_vpc(world, draft)
+        if remote is draft.parent:
+            draft.properties.add_error("remoteVpc", "a vpc cannot be peered with itself")
+        return {"linkedResources": [], "remoteVpc": bodies.reference(world, remote)}
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        assert resource.parent is not None
+        resource.region = None
+        mirrored = {"linkedResources": [], "remoteVpc": bodies.reference(world, resource.parent)}
+        _create_mirror(world, resource, _require_remote_vpc(world, draft), mirrored)
+
+    def extra_fields(self, resource: Resource) -> Json:
+        other, original = _counterpart(resource), not resource.hidden.get("mirror")
+        private = {"reversedVpcPeeringId": other.id, "reversedVpcPeeringUri": other.uri, "originalRequest": original}
+        return {"data": {"private": private}}
+
+
+class PeeringRouteRules(_MirroredRules):
+    kind = PEERING_ROUTE
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        ranges = {name: draft.properties.text(name, required=True) for name in (LOCAL, REMOTE)}
+        plan = read_billing_plan(draft.properties)
+        draft.check()
+        _require_subnets(world, draft)
+        return {"linkedResources": [], **ranges, "billingPlan": plan}
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        assert resource.parent is not None
+        resource.region = None
+        for subnet in filter(None, _require_subnets(world, draft)):
+            link(resource, subnet)
+        mirrored = resource.properties | {LOCAL: resource.properties[REMOTE], REMOTE: resource.properties[LOCAL]}
+        _create_mirror(world, resource, _counterpart(resource.parent), mirrored)
+
+    def extra_fields(self, resource: Resource) -> Json:
+        return {"data": {"private": {"reversedVpcPeeringRoute": {"uri": _counterpart(resource).uri}}}}
+
+
+def _require_remote_vpc(world: World, draft: CreateRequest) -> Resource:
+    """Returns the other VPC, which may be in any project of the account."""
+    found = world.store.find(last_segment(draft.properties.uri("remoteVpc") or ""))
+    if found is None or found.kind is not VPC or not world.is_readable(found):
+        raise dependency("remoteVpc not found")
+    if found.project.owner not in (None, draft.project.owner):
+        raise dependency("remoteVpc not found")
+    require_ready(found, "remoteVpc")
+    return found
+
+
+def _require_subnets(world: World, draft: CreateRequest) -> list[Resource | None]:
+    assert draft.parent is not None
+    sides = ((LOCAL, draft.parent), (REMOTE, _counterpart(draft.parent)))
+    return [require_ready(find_subnet(world, side.parent, draft.properties, name), "subnet") for name, side in sides]
+
+
+def _counterpart(resource: Resource) -> Resource:
+    other: Resource = resource.hidden["own"][0]
+    return other
+
+
+def _create_mirror(world: World, original: Resource, parent: Resource, properties: Json) -> None:
+    mirror = Resource(
+        original.kind, world.ids.resource(), original.name, parent, original.owner, world.now(), properties
+    )
+    mirror.tags = original.tags if world.quirks.mirrors_have_tags else None
+    mirror.hidden |= {"own": (original,), "mirror": True}
+    original.hidden["own"] = (mirror,)
+    mirror.enter("InCreation", world.now())
+    world.store.add(mirror)

@@ -1,0 +1,148 @@
+"""Security groups and their rules (api §8.4, §8.5)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.network import addresses, defaults, responses
+from hooks.fakes.aruba_cloud.network.errors import location_invalid, unremovable
+from hooks.fakes.aruba_cloud.network.vpc import VPC
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.validation import BodyReader, last_segment
+from hooks.fakes.aruba_cloud.world import World
+
+SECURITY_GROUP = Kind("SecurityGroup", "securityGroups", "securityGroup", VPC, "Aruba.Network")
+SECURITY_RULE = Kind("SecurityRule", "securityRules", "securityRule", SECURITY_GROUP, "Aruba.Network")
+
+_PORT = re.compile(r"\*|(\d{1,5})(?:-(\d{1,5}))?")
+_ANYWHERE = {"kind": "Ip", "value": "0.0.0.0/0"}
+_PRESET_RULES: tuple[Json, ...] = (
+    {"direction": "Egress", "protocol": "ANY", "target": _ANYWHERE},
+    {"direction": "Ingress", "protocol": "TCP", "port": "22", "target": _ANYWHERE},
+)
+
+
+class SecurityGroupRules(KindRules):
+    kind = SECURITY_GROUP
+    supports_filter = False
+    deleted_flag = "ignoreDeletedStatus"
+    blocking_kinds = ("SecurityRule",)
+    unsafe_flags = ("default", "preset")
+
+    def __init__(self, rules: Collection) -> None:
+        self._rules = rules
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        draft.properties.flag("preset")
+        first = draft.parent is not None and not world.store.children(draft.parent, "SecurityGroup")
+        return {"default": draft.properties.flag("default") or (world.quirks.first_group_default and first)}
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        defaults.clear_other_defaults(world, resource)
+        if not draft.properties.flag("preset"):
+            return
+        for number, properties in enumerate(_PRESET_RULES):
+            body = {"metadata": {"name": f"preset-{number}"}, "properties": properties}
+            rule = self._rules.create_resource(resource, body, {}, resource.owner)
+            rule.hidden["unremovable"] = properties["direction"] == "Egress"
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        default = properties.flag("default")
+        properties.check()
+        if default is not None:
+            resource.properties["default"] = default
+            defaults.clear_other_defaults(world, resource)
+
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        """The last group of a VPC can be deleted although it is the default."""
+        defaults.check_delete(world, resource, query, "newDefaultSecurityGroup", allow_last=True)
+        super().check_deletable(world, resource, query)
+
+    def blocks_deletion(self, part: Resource) -> bool:
+        """Unremovable rules are deleted with their group."""
+        return not part.hidden.get("unremovable")
+
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        defaults.move_default(world, resource, query.get("newDefaultSecurityGroup"))
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return responses.security_group(world, resource)
+
+
+class SecurityRuleRules(KindRules):
+    kind = SECURITY_RULE
+    supports_filter = False
+    deleted_flag = "ignoreDeletedStatus"
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        properties = draft.properties
+        protocol = properties.choice("protocol", ("ANY", "TCP", "UDP", "ICMP"))
+        traffic = {
+            "direction": properties.choice("direction", ("Ingress", "Egress")),
+            "protocol": protocol,
+            "port": _read_port(properties, protocol),
+        }
+        if world.quirks.one_rule_per_port and traffic["port"] and draft.parent is not None:
+            others = world.store.children(draft.parent, "SecurityRule")
+            if any(traffic.items() <= other.properties.items() for other in others):
+                properties.add_error("port", "a rule for this port already exists")
+        return traffic | {"target": _read_target(world, draft)}
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        """Only name and tags can change. A location in the request is an error, even an empty one (api §8.5)."""
+        if "location" in metadata:
+            raise location_invalid()
+
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        if resource.hidden.get("unremovable"):
+            raise unremovable()
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return responses.security_rule(world, resource)
+
+    def extra_fields(self, resource: Resource) -> Json:
+        return {"data": {"private": {"unremovable": bool(resource.hidden.get("unremovable"))}}}
+
+    def put_response(self, body: Json) -> Json:
+        """The response to a PUT has the port as an object (api §8.5)."""
+        port = body["properties"]["port"]
+        body["properties"]["port"] = port and {"value": port}
+        return body
+
+
+def _read_port(properties: BodyReader, protocol: str | None) -> str | None:
+    """TCP and UDP require a port, a range or `*`; ANY and ICMP allow none (api §8.5)."""
+    port = properties.text("port")
+    if protocol in ("ANY", "ICMP") and "port" in properties:
+        properties.add_error("port", f"port must be empty for protocol {protocol}")
+    if protocol in ("TCP", "UDP") and not (port and _is_valid_port(port)):
+        properties.add_error("port", "a port from 1 to 65535, a range, or * is expected")
+    return port
+
+
+def _is_valid_port(port: str) -> bool:
+    match = _PORT.fullmatch(port)
+    if match is None or port == "*":
+        return match is not None
+    low = int(match[1])
+    return 1 <= low <= int(match[2] or low) <= 65535
+
+
+def _read_target(world: World, draft: CreateRequest) -> Json:
+    """Responses contain `IP` for the target kind `Ip` (api §3.2)."""
+    target = draft.properties.nested("target")
+    kind, value = target.choice("kind", ("Ip", "SecurityGroup")), target.text("value", required=True)
+    if kind == "Ip" and value and addresses.parse_network(value) is None:
+        target.add_error("Target.Value", f"'{value}' is not a CIDR")
+    if kind == "SecurityGroup" and value and not _is_in_same_vpc(world, draft, value):
+        target.add_error("Target.Value", "a security group of the same VPC is expected")
+    return {"kind": "IP" if kind == "Ip" else kind, "value": value}
+
+
+def _is_in_same_vpc(world: World, draft: CreateRequest, uri: str) -> bool:
+    group = world.store.find(last_segment(uri))
+    vpc = draft.parent.parent if draft.parent else None
+    return group is not None and group.kind is SECURITY_GROUP and world.is_readable(group) and group.parent is vpc

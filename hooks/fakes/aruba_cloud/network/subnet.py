@@ -1,0 +1,74 @@
+"""Subnets (api §8.3). An Advanced subnet needs a network; for a Basic one, the platform chooses all settings."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from ipaddress import IPv4Network
+
+from hooks.fakes.aruba_cloud.network import addresses, defaults, responses
+from hooks.fakes.aruba_cloud.network.vpc import VPC
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.validation import BodyReader
+from hooks.fakes.aruba_cloud.world import World
+
+SUBNET = Kind("Subnet", "subnets", "subnet", VPC, "Aruba.Network")
+
+
+class SubnetRules(KindRules):
+    kind = SUBNET
+    supports_filter = False
+    deleted_flag = "ignoreDeletedStatus"
+    unsafe_flags = ("default",)
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        properties = draft.properties
+        kind = properties.choice("type", ("Basic", "Advanced"))
+        others = addresses.used_networks(world.store.children(draft.parent, "Subnet")) if draft.parent else []
+        default = properties.flag("default") or (world.quirks.first_subnet_default and not others)
+        if kind == "Basic" and not world.quirks.basic_keeps_range:
+            properties = BodyReader(None)
+        network = addresses.read_network(properties, others, required=kind == "Advanced")
+        dhcp = addresses.read_dhcp(properties, network or addresses.free_network(others))
+        draft.check()
+        network = network or addresses.free_network(others)
+        return {
+            "type": kind,
+            "default": default,
+            "network": {"address": str(network), "gateway": str(network[1])},
+            "dhcp": _with_dhcp_defaults(dhcp, network, kind),
+        }
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        defaults.clear_other_defaults(world, resource)
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        """Changes `default`, as documented, and `dhcp`, as the official clients do (api §8.3)."""
+        default = properties.flag("default")
+        dhcp = addresses.read_dhcp(properties, IPv4Network(resource.properties["network"]["address"]))
+        properties.check()
+        if default is not None:
+            resource.properties["default"] = default
+            defaults.clear_other_defaults(world, resource)
+        platform_managed = resource.properties["type"] == "Basic" and not world.quirks.basic_keeps_range
+        if dhcp is not None and not platform_managed and not world.quirks.put_ignores_dhcp:
+            resource.properties["dhcp"] = dhcp
+
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        """The last subnet of a VPC can be deleted although it is the default. Otherwise no VPC could be emptied."""
+        defaults.check_delete(world, resource, query, "newDefaultSubnet", allow_last=True)
+        super().check_deletable(world, resource, query)
+
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        defaults.move_default(world, resource, query.get("newDefaultSubnet"))
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return responses.subnet(world, resource)
+
+
+def _with_dhcp_defaults(dhcp: Json | None, network: IPv4Network, kind: str | None) -> Json:
+    """Adds the settings that the platform chooses; for Basic subnets these are all."""
+    settings = dhcp or {"enabled": kind == "Basic", "routes": [], "dns": []}
+    if settings["enabled"] and "range" not in settings:
+        settings["range"] = addresses.default_range(network)
+    return settings

@@ -1,0 +1,63 @@
+"""VPCs (api §8.2). With `preset`, a new VPC contains a subnet and a security group."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.network import defaults, responses
+from hooks.fakes.aruba_cloud.project.rules import PROJECT
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.validation import BodyReader
+from hooks.fakes.aruba_cloud.world import World
+
+VPC = Kind("VPC", "vpcs", "vpc", PROJECT, "Aruba.Network")
+_PRESET: Json = {"metadata": {"name": "default"}}
+
+
+class VpcRules(KindRules):
+    kind = VPC
+    regional = True
+    supports_filter = False
+    deleted_flag = "ignoreDeletedStatus"
+    blocking_kinds = ("Subnet", "SecurityGroup", "VPCPeering")
+    unsafe_flags = ("default", "preset")
+
+    def __init__(self, subnets: Collection, groups: Collection) -> None:
+        self._subnets = subnets
+        self._groups = groups
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        """Reads `default` from `properties` only. Clients that nest it deeper send an unknown member (api §8.2)."""
+        draft.properties.flag("preset")
+        default = draft.properties.flag("default") or False
+        first = not any(vpc.region == draft.region for vpc in world.store.children(draft.project, "VPC"))
+        return {"default": default or (world.quirks.first_vpc_default and first)}
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        defaults.clear_other_defaults(world, resource)
+        if draft.properties.flag("preset"):
+            self.create_preset(resource)
+
+    def create_preset(self, vpc: Resource) -> None:
+        """Creates a subnet and a security group with default settings."""
+        self._subnets.create_resource(vpc, _PRESET | {"properties": {"type": "Basic", "default": True}}, {}, vpc.owner)
+        self._groups.create_resource(vpc, _PRESET | {"properties": {"default": True, "preset": True}}, {}, vpc.owner)
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        default = properties.flag("default")
+        properties.check()
+        if default is not None:
+            resource.properties["default"] = default
+            defaults.clear_other_defaults(world, resource)
+
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        defaults.check_delete(world, resource, query, "newDefaultVpc", allow_last=world.quirks.last_default_vpc_goes)
+        super().check_deletable(world, resource, query)
+
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        defaults.move_default(world, resource, query.get("newDefaultVpc"))
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return responses.vpc(world, resource)

@@ -1,0 +1,190 @@
+"""VPN tunnels and their routes (api §8.17). A tunnel makes a subnet of its own, and never shows its key."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from starlette.responses import JSONResponse, Response
+from starlette.routing import Route
+
+from hooks.fakes.aruba_cloud import bodies
+from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint
+from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.compute.references import check_unused, require_ready, require_resource
+from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.errors import in_use
+from hooks.fakes.aruba_cloud.network import addresses
+from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
+from hooks.fakes.aruba_cloud.network.vpc import VPC
+from hooks.fakes.aruba_cloud.project.rules import PROJECT
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.validation import BodyReader, read_billing_plan
+from hooks.fakes.aruba_cloud.world import World
+
+TUNNEL = Kind("VPNTunnel", "vpnTunnels", "vpnTunnel", PROJECT, "Aruba.Network", binds=True)
+VPN_ROUTE = Kind("VPNRoute", "vpnRoutes", "vpnRoute", TUNNEL, "Aruba.Network", binds=True)
+_DH_GROUP = "1|2|5|1[4-9]|2[0-9]|3[0-2]"
+_CIPHER = {"encryption": "[a-z0-9]+", "hash": "[a-z0-9_]+"}
+_TEXT_PATTERNS = {
+    "ike": {**_CIPHER, "dhGroup": _DH_GROUP, "dpdAction": "trap|clear|restart"},
+    "esp": {**_CIPHER, "pfs": f"enable|disable|dh-group({_DH_GROUP})"},
+    "psk": {"cloudSite": ".+", "onPremSite": ".+"},
+}
+_NUMBER_FIELDS = {"ike": ("lifetime", "dpdInterval", "dpdTimeout"), "esp": ("lifetime",), "psk": ()}
+
+
+class TunnelCollection(Collection):
+    def routes(self) -> list[Route]:
+        state = endpoint(
+            self.world, f"{self.kind.pattern}/{{vpntunnel}}/connectionstate", {"GET": self.handle_connection_state}
+        )
+        return [*super().routes(), state]
+
+    def handle_connection_state(self, request: ApiRequest) -> Response:
+        """No peer ever answers. Nobody has published the words for the states."""
+        state = {"linkedResources": [], "ikeStatus": "down", "vpnStatus": "down"}
+        return JSONResponse(self.body(self.find(request)) | {"properties": state})
+
+
+class TunnelRules(KindRules):
+    kind = TUNNEL
+    regional = True
+    supports_filter = False
+    deleted_flag = "ignoreDeletedStatus"
+    put_status = 202
+
+    def __init__(self, subnets: Collection) -> None:
+        self._subnets = subnets
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        reader, ip_config = draft.properties, draft.properties.nested("ipConfigurations")
+        stored = _read_settings(reader) | {"billingPlan": read_billing_plan(reader)}
+        _read_key(world, reader, required=True)
+        ip_config.nested("subnet").text("name", required=True)
+        own_subnet = BodyReader({"network": {"address": ip_config.nested("subnet").text("cidr", required=True)}})
+        draft.check()
+        vpc, _ = _require_network(world, draft)
+        addresses.read_network(own_subnet, addresses.used_networks(world.store.children(vpc, "Subnet")), required=True)
+        for _, problem in own_subnet.findings:
+            reader.add_error("IpConfigurations.Subnet.Cidr", problem)
+        return stored
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        (vpc, address), requested = (
+            _require_network(world, draft),
+            draft.properties.nested("ipConfigurations").nested("subnet"),
+        )
+        subnet_properties = {"type": "Advanced", "network": {"address": requested.text("cidr")}}
+        own_subnet = self._subnets.create_resource(
+            vpc, {"metadata": {"name": requested.text("name")}, "properties": subnet_properties}, {}, vpc.owner
+        )
+        key = _read_key(world, draft.properties, required=True)
+        resource.hidden |= {"vpc": vpc, "address": address, "own": (own_subnet,), "key": key}
+        for other in (vpc, address, own_subnet):
+            bind(resource, other, world.now())
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        """Aruba's Terraform provider changes tags with a request that has no key."""
+        settings = _read_settings(properties) if "vpnClientSettings" in properties else {}
+        key = _read_key(world, properties, required=False)
+        properties.check()
+        resource.properties |= settings
+        if key or world.quirks.put_resets_omitted:
+            resource.hidden["key"] = key
+
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        if world.store.children(resource, "VPNRoute"):
+            raise in_use()
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        (own_subnet,) = resource.hidden["own"]
+        ip_config = {
+            "vpc": bodies.reference(world, resource.hidden["vpc"]),
+            "subnet": {"cidr": own_subnet.properties["network"]["address"]} | bodies.reference(world, own_subnet),
+            "publicIp": bodies.reference(world, resource.hidden["address"]),
+        }
+        routes = len(world.store.children(resource, "VPNRoute"))
+        return {"ipConfigurations": ip_config, "routesNumber": routes} | resource.properties
+
+
+class VpnRouteRules(KindRules):
+    kind = VPN_ROUTE
+    supports_filter = False
+    deleted_flag = "ignoreDeletedStatus"
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        reader = draft.properties
+        reader.text("cloudSubnet", required=True)
+        remote_cidr = reader.text("onPremSubnet", required=True)
+        if remote_cidr and addresses.parse_network(remote_cidr) is None:
+            reader.add_error("onPremSubnet", f"'{remote_cidr}' is not a CIDR")
+        draft.check()
+        _find_cloud_subnet(world, draft)
+        return {"onPremSubnet": remote_cidr}
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        subnet = resource.hidden["subnet"] = _find_cloud_subnet(world, draft)
+        assert subnet is not None
+        link(resource, subnet)
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        assert resource.parent is not None
+        subnet = resource.hidden["subnet"]
+        network = {"network": subnet.properties["network"]}
+        shapes = {
+            None: {"cidr": network["network"]["address"]} | bodies.reference(world, subnet),
+            "text": network["network"]["address"],
+            "resource": {"metadata": bodies.metadata(world, subnet, owned=True), "properties": network},
+            "flat": network,
+        }
+        result = {
+            "vpnTunnel": bodies.reference(world, resource.parent),
+            "cloudSubnet": shapes[world.quirks.cloud_subnet],
+        }
+        return {"linkedResources": [], **result} | resource.properties
+
+
+def _require_network(world: World, draft: CreateRequest) -> tuple[Resource, Resource]:
+    ip_config = draft.properties.nested("ipConfigurations")
+    vpc = require_resource(world, draft.project, VPC, ip_config.uri("vpc"), "vpc")
+    address = require_resource(world, draft.project, ELASTIC_IP, ip_config.uri("publicIp"), "publicIp")
+    check_unused(address, "publicIp")
+    return vpc, address
+
+
+def _find_cloud_subnet(world: World, draft: CreateRequest) -> Resource | None:
+    assert draft.parent is not None
+    subnet = addresses.find_subnet(world, draft.parent.hidden["vpc"], draft.properties, "cloudSubnet")
+    if subnet in draft.parent.hidden["own"]:
+        draft.properties.add_error("cloudSubnet", "the subnet of the tunnel cannot be routed")
+    return require_ready(subnet, "subnet")
+
+
+def _read_settings(reader: BodyReader) -> Json:
+    """Reads what a create and a PUT share, but the key."""
+    client = reader.nested("vpnClientSettings")
+    peer = client.text("peerClientPublicIp", required=True)
+    if peer and addresses.parse_address(peer) is None:
+        client.add_error("peerClientPublicIp", f"'{peer}' is not an IP address")
+    stored: Json = {"peerClientPublicIp": peer}
+    for part, patterns in _TEXT_PATTERNS.items():
+        section = client.nested(part)
+        stored[part] = {name: section.number(name) or 0 for name in _NUMBER_FIELDS[part]}
+        for name, pattern in patterns.items():
+            value = stored[part][name] = section.text(name)
+            if value is not None and not re.fullmatch(pattern, value):
+                section.add_error(f"{part}.{name}", f"'{value}' is not allowed")
+    return {
+        "vpnType": reader.choice("vpnType", ("Site-To-Site",)),
+        "vpnClientProtocol": reader.choice("vpnClientProtocol", ("ikev2",)),
+        "vpnClientSettings": stored,
+    }
+
+
+def _read_key(world: World, reader: BodyReader, *, required: bool) -> str | None:
+    key = reader.nested("vpnClientSettings").nested("psk").text("secret", required=required)
+    if key and world.quirks.refusal_quotes_key:
+        reader.add_error("Psk.Secret", f"'{key}' is not allowed")
+    return key

@@ -1,0 +1,78 @@
+"""Routes for projects, and for the lists of resources in one or all projects (api §8.1)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from starlette.responses import JSONResponse, Response
+from starlette.routing import Route
+
+from hooks.fakes.aruba_cloud import listing
+from hooks.fakes.aruba_cloud.api import ApiRequest, can_see_project, endpoint, locate
+from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.errors import not_found
+from hooks.fakes.aruba_cloud.project import responses
+from hooks.fakes.aruba_cloud.project.rules import PROJECT, ProjectRules
+from hooks.fakes.aruba_cloud.resource import Json, Resource
+from hooks.fakes.aruba_cloud.validation import REGION
+from hooks.fakes.aruba_cloud.world import World
+
+_PRESET_VPC: Json = {
+    "metadata": {"name": "default", "location": {"value": REGION}},
+    "properties": {"default": True, "preset": True},
+}
+
+
+class ProjectCollection(Collection):
+    """The collection of projects. `vpcs` creates the default VPC of the quirk `projectPreset`."""
+
+    def __init__(self, world: World, rules: ProjectRules, vpcs: Collection) -> None:
+        super().__init__(world, rules)
+        self._vpcs = vpcs
+
+    def routes(self) -> list[Route]:
+        """`/projects/resources` must come first; otherwise the router takes `resources` for a project ID."""
+        all_resources = endpoint(self.world, "/projects/resources", {"GET": self.handle_all_resources})
+        project_resources = endpoint(
+            self.world, "/projects/{project}/resources", {"GET": self.handle_project_resources}
+        )
+        return [all_resources, *super().routes(), project_resources]
+
+    def create_resource(
+        self, parent: Resource | None, body: Any, query: Mapping[str, str], owner: str | None
+    ) -> Resource:
+        project = super().create_resource(parent, body, query, owner)
+        if self.world.quirks.project_preset:
+            self._vpcs.create_resource(project, _PRESET_VPC, {}, owner)
+        return project
+
+    def body(self, resource: Resource) -> Json:
+        return responses.body(self.world, resource)
+
+    def handle_all_resources(self, request: ApiRequest) -> Response:
+        projects = [project for project in self.world.store.projects() if can_see_project(request, project)]
+        return self._list_resources(request, projects)
+
+    def handle_project_resources(self, request: ApiRequest) -> Response:
+        project = locate(self.world, request, PROJECT)
+        if not self.world.is_readable(project):
+            raise not_found()
+        return self._list_resources(request, [project])
+
+    def _list_resources(self, request: ApiRequest, projects: list[Resource]) -> Response:
+        world = self.world
+        items = [
+            resource
+            for project in projects
+            for resource in world.store.in_project(project)
+            if world.is_listed(resource)
+        ]
+        if text := request.query.get("filter"):
+            test = listing.parse_filter(text)
+            items = [item for item in items if test(responses.resource_entry(world, item))]
+
+        def to_json(item: Resource) -> Json:
+            return responses.resource_entry(world, item)
+
+        return JSONResponse(listing.build_page(items, to_json, request.path, request.query, world.quirks))

@@ -1,0 +1,109 @@
+"""Keys and KMIP endpoints (api §8.20). They have IDs and states, but flat bodies, and their names may repeat."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+
+from starlette.responses import JSONResponse, Response
+from starlette.routing import Route
+
+from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint
+from hooks.fakes.aruba_cloud.calls import format_time
+from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.errors import ApiError, not_found, not_settled, wrong_state
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.security.kms import KMS
+from hooks.fakes.aruba_cloud.validation import BodyReader
+from hooks.fakes.aruba_cloud.world import World
+
+KEY = Kind("KMSKey", "keys", "key", KMS, KMS.provider, inner=True)
+KMIP = Kind("KMIP", "kmip", "kmip", KMS, KMS.provider, settled="CertificateAvailable", inner=True)
+
+
+class KeyRules(KindRules):
+    kind = KEY
+    delete_body = True
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        algorithm = draft.properties.choice("algorithm", ("Aes", "Rsa"))
+        pair = algorithm == "Rsa"
+        return {
+            "privateKeyId": world.ids.resource() if pair else None,
+            "algorithm": algorithm,
+            "creationSource": "Cmp",
+            "type": "Asymmetric" if pair else "Symmetric",
+        }
+
+    def extra_fields(self, resource: Resource) -> Json:
+        return {"keyId": resource.id}
+
+
+class KMIPRules(KindRules):
+    kind = KMIP
+    delete_body = True
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        resource.hidden["serial"] = world.ids.hex(32)
+
+    def extra_fields(self, resource: Resource) -> Json:
+        return {"id": resource.id, "type": "Kmip", "creationDate": format_time(resource.created)}
+
+
+class FlatBodyCollection(Collection):
+    """The API of one of the two kinds."""
+
+    def handle_create(self, request: ApiRequest) -> Response:
+        service = self._find_parent(request)
+        if service is not None and not service.settled:
+            raise not_settled(KMS.typology)
+        body = {"metadata": {"name": BodyReader(request.body).text("name")}, "properties": request.body}
+        resource, thin = (
+            self.create_resource(service, body, request.query, request.client),
+            self.world.quirks.thin_create,
+        )
+        if thin in ("noBody", "204"):
+            return Response(status_code=204 if thin == "204" else 201)
+        return JSONResponse(self.body(resource), 201)
+
+    def handle_update(self, request: ApiRequest) -> Response:
+        resource, reader = self.find(request), BodyReader(request.body)
+        name = reader.text("name", required=True) or ""
+        reader.check()
+        if not resource.settled:
+            raise wrong_state()
+        resource.name = name
+        return JSONResponse(self.body(resource))
+
+    def body(self, resource: Resource) -> Json:
+        return (
+            self.rules.extra_fields(resource) | {"name": resource.name, "status": resource.state} | resource.properties
+        )
+
+    def _list_entry(self, resource: Resource) -> Json:
+        return self.body(resource)
+
+
+class KmipCollection(FlatBodyCollection):
+    def routes(self) -> list[Route]:
+        download = endpoint(self.world, f"{self.kind.pattern}/{{kmip}}/download", {"GET": self.handle_download})
+        return [*super().routes(), download]
+
+    def handle_download(self, request: ApiRequest) -> Response:
+        """The texts look like PEM, but no program can use them."""
+        resource = self.find(request)
+        if not resource.settled:
+            raise not_found()
+        content = b64encode(f"simulated {resource.hidden['serial']}".encode()).decode()
+        labels = {"cert": "CERTIFICATE", "key": "SIMULATED KEY"}
+        texts = {name: f"-----BEGIN {label}-----\n{content}\n-----END {label}-----\n" for name, label in labels.items()}
+        return JSONResponse(texts)
+
+    def handle_delete(self, request: ApiRequest) -> Response:
+        response = super().handle_delete(request)
+        if self.world.quirks.kmip_delete_errs:
+            raise ApiError(500, "Internal Server Error")
+        return response
+
+    def _is_deleted_but_visible(self, resource: Resource, request: ApiRequest) -> bool:
+        return not resource.alive

@@ -1,0 +1,44 @@
+"""Backups (api §8.12). They stay when their volume is deleted; chains and expiry are not simulated."""
+
+from __future__ import annotations
+
+from hooks.fakes.aruba_cloud.resource import Json, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest
+from hooks.fakes.aruba_cloud.storage import responses
+from hooks.fakes.aruba_cloud.storage.copies import CopyRules
+from hooks.fakes.aruba_cloud.storage.volume import BACKUP
+from hooks.fakes.aruba_cloud.validation import PERIODS
+from hooks.fakes.aruba_cloud.world import World
+
+TYPES = ("Full", "Incremental")
+MAX_RETENTION_DAYS = 3650
+"""The platform has a limit for the retention, but does not publish it."""
+
+
+class BackupRules(CopyRules):
+    kind = BACKUP
+    source = "sourceVolume"
+    blocking_kinds = ("VolumeRestore",)
+    periods = PERIODS | {"Hourly", "Monthly", "Yearly"}  # the words of Aruba's SDK, which live tests use
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        days = draft.properties.number("retentionDays")
+        max_days = world.quirks.retention_limit or MAX_RETENTION_DAYS
+        if days is not None and not 1 <= days <= max_days:
+            draft.properties.add_error("retentionDays", f"1 to {max_days} days are expected")
+        properties = {
+            "type": draft.properties.choice("type", TYPES, "Full"),
+            "retentionDays": days,
+            "billingPeriod": draft.properties.choice("billingPeriod", self.periods, "Hour"),
+        }
+        earlier = responses.copies_of(world, self.require_volume(world, draft), "Backup")
+        full = any(backup.settled and backup.properties["type"] == "Full" for backup in earlier)
+        if world.quirks.incremental_needs_full and properties["type"] == "Incremental" and not full:
+            draft.properties.add_error("type", "invalid")
+        return properties
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return responses.backup(world, resource)
+
+    def extra_fields(self, resource: Resource) -> Json:
+        return responses.backup_data(resource)

@@ -1,0 +1,38 @@
+"""What snapshots and backups share: they are made from a volume, and only their billing period can change."""
+
+from __future__ import annotations
+
+from typing import ClassVar
+
+from hooks.fakes.aruba_cloud.errors import not_settled
+from hooks.fakes.aruba_cloud.resource import Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.storage.volume import VOLUME
+from hooks.fakes.aruba_cloud.validation import PERIODS, BodyReader, resolve_uri
+from hooks.fakes.aruba_cloud.world import World
+
+
+class CopyRules(KindRules):
+    source: ClassVar[str]  # the property that names the volume
+    periods: ClassVar[frozenset[str]] = PERIODS
+    regional = True
+    deleted_flag = "includeDeleted"
+    put_status = 202
+    delete_body = True
+
+    def require_volume(self, world: World, draft: CreateRequest) -> Resource:
+        """Returns the volume of a create. Raises an error if the request is invalid or the volume is not ready."""
+        uri = draft.properties.uri(self.source, required=True)
+        draft.check()
+        volume = resolve_uri(world, draft.project, VOLUME, uri, self.source)
+        if volume is None or not volume.settled:
+            raise not_settled(self.source)
+        return volume
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        resource.hidden["volume"] = self.require_volume(world, draft)
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        period = properties.choice("billingPeriod", self.periods, resource.properties["billingPeriod"])
+        properties.check()
+        resource.properties["billingPeriod"] = period

@@ -1,0 +1,42 @@
+"""Restores (api §8.12). Each accepted request overwrites the volume; the resource is only its record."""
+
+from __future__ import annotations
+
+from hooks.fakes.aruba_cloud import bodies
+from hooks.fakes.aruba_cloud.errors import in_use, not_settled
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.storage.volume import BACKUP, VOLUME
+from hooks.fakes.aruba_cloud.validation import resolve_uri
+from hooks.fakes.aruba_cloud.world import World
+
+RESTORE = Kind("VolumeRestore", "restores", "restore", BACKUP, "Aruba.Storage")
+TARGET = "destinationVolume"
+
+
+class RestoreRules(KindRules):
+    kind = RESTORE
+    regional = True
+    deleted_flag = "includeDeleted"
+    put_status = 202
+    delete_body = True
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        if _require_volume(world, draft).used:
+            raise in_use()
+        return {}
+
+    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+        resource.hidden["volume"] = _require_volume(world, draft)
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return {TARGET: {"uri": bodies.uri(world, resource.hidden["volume"])}} | resource.properties
+
+
+def _require_volume(world: World, draft: CreateRequest) -> Resource:
+    uri = draft.properties.uri(TARGET, required=True)
+    draft.check()
+    volume = resolve_uri(world, draft.project, VOLUME, uri, TARGET)
+    if volume is None or not volume.settled:
+        raise not_settled(TARGET)
+    return volume

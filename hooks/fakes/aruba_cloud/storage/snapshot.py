@@ -1,0 +1,32 @@
+"""Snapshots. A volume that has snapshots cannot be deleted (api §8.8)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from hooks.fakes.aruba_cloud.resource import Json, Resource
+from hooks.fakes.aruba_cloud.rules import CreateRequest
+from hooks.fakes.aruba_cloud.storage import responses
+from hooks.fakes.aruba_cloud.storage.copies import CopyRules
+from hooks.fakes.aruba_cloud.storage.errors import orphan_snapshot
+from hooks.fakes.aruba_cloud.storage.volume import SNAPSHOT
+from hooks.fakes.aruba_cloud.validation import PERIODS
+from hooks.fakes.aruba_cloud.world import World
+
+
+class SnapshotRules(CopyRules):
+    kind = SNAPSHOT
+    source = "volume"
+
+    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+        period = draft.properties.choice("billingPeriod", PERIODS)
+        volume = self.require_volume(world, draft)
+        copied = {name: volume.properties[name] for name in ("sizeGb", "dataCenter", "type", "bootable")}
+        return {"billingPeriod": period, **copied}
+
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        if not resource.hidden["volume"].alive:
+            raise orphan_snapshot()
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return responses.snapshot(world, resource)

@@ -1,0 +1,87 @@
+"""Ends the transitions of resources: at once, after some simulated time, or after a number of reads.
+
+A resource has at most one transition. There is no background task: each request first ends the transitions that are
+due, in the order of their times.
+"""
+
+from __future__ import annotations
+
+import heapq
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from hooks.fakes.aruba_cloud.resource import Done, Resource, Transition
+
+
+@dataclass(frozen=True)
+class Immediately:
+    """The transition ends before the response to the request that started it."""
+
+
+@dataclass(frozen=True)
+class AfterSeconds:
+    """The transition ends after this much simulated time."""
+
+    seconds: float
+
+
+@dataclass(frozen=True)
+class AfterReads:
+    """The transition ends after this many reads of the resource."""
+
+    count: int
+
+
+TransitionDuration = Immediately | AfterSeconds | AfterReads
+
+
+class Timeline:
+    """All transitions in progress. Those of the kind `stuck_kind` never end (quirk `neverSettle`)."""
+
+    def __init__(self) -> None:
+        self.stuck_kind: str | None = None
+        self._due: list[tuple[datetime, int, Resource, Transition]] = []
+        self._count = 0
+
+    def start(self, resource: Resource, duration: TransitionDuration, done: Done, now: datetime) -> None:
+        """Starts a transition, which replaces the current one of the resource."""
+        transition = resource.transition = Transition(done)
+        match duration:
+            case AfterSeconds(seconds):
+                self._push(now + timedelta(seconds=seconds), resource, transition)
+            case AfterReads(count):
+                transition.reads_left = count
+            case Immediately():
+                self._push(now, resource, transition)
+                self.settle(now)
+
+    def settle(self, now: datetime) -> None:
+        """Ends all transitions that are due."""
+        stuck = []
+        while self._due and self._due[0][0] <= now:
+            due, _, resource, transition = heapq.heappop(self._due)
+            if resource.transition is not transition:
+                continue
+            if resource.kind.name == self.stuck_kind:
+                stuck.append((due, resource, transition))
+                continue
+            self._finish(resource, transition, due)
+        for due, resource, transition in stuck:
+            self._push(due, resource, transition)
+
+    def count_read(self, resource: Resource, now: datetime) -> None:
+        """Counts one read of the resource, which can end its transition."""
+        transition = resource.transition
+        if transition is None or transition.reads_left is None or resource.kind.name == self.stuck_kind:
+            return
+        transition.reads_left -= 1
+        if transition.reads_left < 0:
+            self._finish(resource, transition, now)
+
+    def _push(self, due: datetime, resource: Resource, transition: Transition) -> None:
+        self._count += 1
+        heapq.heappush(self._due, (due, self._count, resource, transition))
+
+    def _finish(self, resource: Resource, transition: Transition, when: datetime) -> None:
+        resource.transition = None
+        transition.done(when)

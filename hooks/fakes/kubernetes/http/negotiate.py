@@ -1,0 +1,50 @@
+"""Chooses the format of a response from the Accept header: JSON or YAML, as an object or as a table."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import lru_cache
+
+from hooks.fakes.kubernetes.registry.errors import ApiError
+
+JSON = "application/json"
+YAML = "application/yaml"
+_FORMS = ("Table", "PartialObjectMetadata", "PartialObjectMetadataList", "APIGroupDiscoveryList")
+
+
+@dataclass(frozen=True, slots=True)
+class ResponseFormat:
+    """The chosen format. `form` is empty for plain objects."""
+
+    media: str = JSON
+    form: str = ""
+    group: str = ""
+    version: str = ""
+
+    @property
+    def content_type(self) -> str:
+        if not self.form or self.form != "APIGroupDiscoveryList":
+            return self.media
+        return f"{self.media};g={self.group};v={self.version};as={self.form}"
+
+
+@lru_cache(64)
+def negotiate(accept: str) -> ResponseFormat:
+    """Returns the first supported format. Raises ApiError 406 if there is none."""
+    if not accept.strip():
+        return ResponseFormat()
+    for part in accept.split(","):
+        media, *parameters = (piece.strip() for piece in part.split(";"))
+        params = dict(pair.split("=", 1) for pair in parameters if "=" in pair)
+        form = params.get("as", "")
+        if _is_supported_media(media) and (not form or _is_supported_form(form, params)):
+            return ResponseFormat(YAML if media == YAML else JSON, form, params.get("g", ""), params.get("v", ""))
+    raise ApiError(406, "NotAcceptable", f"only the following media types are accepted: {JSON}, {YAML} (got {accept})")
+
+
+def _is_supported_media(media: str) -> bool:
+    return media in ("*/*", "application/*", JSON, YAML)
+
+
+def _is_supported_form(form: str, params: dict[str, str]) -> bool:
+    return form in _FORMS and params.get("v", "") in ("v1", "v2")

@@ -1,0 +1,145 @@
+"""The built-in kinds. Their schemas are complete where clients rely on types and merged lists, and open elsewhere."""
+
+from __future__ import annotations
+
+import base64
+from functools import cache
+
+from hooks.fakes.kubernetes.kinds import crd, events
+from hooks.fakes.kubernetes.kinds.builders import (
+    BOOLEAN,
+    CONDITIONS,
+    TEXT,
+    TEXT_MAP,
+    TIME,
+    column,
+    default_to,
+    fields,
+    keyed_list,
+    kind,
+    list_of,
+    record,
+    sum_column,
+)
+from hooks.fakes.kubernetes.kinds.cluster import CREATED_AT, cluster_kinds
+from hooks.fakes.kubernetes.kinds.resources import Resource
+from hooks.fakes.kubernetes.kinds.table import AGE
+from hooks.fakes.kubernetes.kinds.workloads import workload_kinds
+from hooks.fakes.kubernetes.objects import Object, metadata, with_metadata
+
+INITIAL_NAMESPACES = ("default", "kube-system")
+_BYTES: Object = {"type": "object", "additionalProperties": {**TEXT, "format": "byte"}}
+
+
+@cache
+def builtin_kinds() -> tuple[Resource, ...]:
+    """Returns all built-in kinds. They are described once in a process, because tests start many APIs."""
+    return (
+        _namespace_kind(),
+        *_passive_kinds(),
+        *events.event_kinds(),
+        _crd_kind(),
+        *workload_kinds(),
+        *cluster_kinds(),
+    )
+
+
+def _namespace_kind() -> Resource:
+    spec, status = record(finalizers=list_of(TEXT)), record(phase=TEXT, conditions=CONDITIONS)
+    return kind(
+        "v1",
+        "Namespace",
+        "ns",
+        record(spec=spec, status=status),
+        (column("Status", ".status.phase"), AGE),
+        namespaced=False,
+        generations=False,
+        fields={"status.phase": "status.phase"},
+        prepare=_prepare_namespace,
+        protected=frozenset(INITIAL_NAMESPACES),
+    )
+
+
+def _prepare_namespace(obj: Object) -> Object:
+    """Sets the phase, the name label, and the finalizer that the Namespace controller removes."""
+    meta = metadata(obj)
+    labelled = with_metadata(
+        obj, labels={**(meta.get("labels") or {}), "kubernetes.io/metadata.name": meta.get("name", "")}
+    )
+    return {**labelled, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
+
+
+def _passive_kinds() -> list[Resource]:
+    """Returns the kinds that no controller acts on."""
+    data = (sum_column("Data", ".data.*"), AGE)
+    secret = record(data=_BYTES, stringData=TEXT_MAP, type=default_to("Opaque", TEXT), immutable=BOOLEAN)
+    account = fields(
+        flags="automountServiceAccountToken", imagePullSecrets=keyed_list("name"), secrets=keyed_list("name")
+    )
+    lease = fields(
+        "holderIdentity strategy preferredHolder",
+        "leaseDurationSeconds leaseTransitions",
+        acquireTime=TIME,
+        renewTime=TIME,
+    )
+    return [
+        kind(
+            "v1",
+            "ConfigMap",
+            "cm",
+            record(data=TEXT_MAP, binaryData=_BYTES, immutable=BOOLEAN),
+            data,
+            generations=False,
+        ),
+        kind(
+            "v1",
+            "Secret",
+            "",
+            secret,
+            (column("Type", ".type"), *data),
+            generations=False,
+            fields={"type": "type"},
+            write=_merge_string_data,
+        ),
+        kind(
+            "v1",
+            "ServiceAccount",
+            "sa",
+            account,
+            (sum_column("Secrets", ".secrets[*].name"), AGE),
+            generations=False,
+            returns_deleted=True,
+        ),
+        kind(
+            "coordination.k8s.io/v1",
+            "Lease",
+            "",
+            record(spec=lease),
+            (column("Holder", ".spec.holderIdentity"), AGE),
+            generations=False,
+        ),
+    ]
+
+
+def _merge_string_data(secret: Object) -> Object:
+    """Moves `stringData` into `data`."""
+    plain = secret.get("stringData")
+    if not plain:
+        return {name: value for name, value in secret.items() if name != "stringData"}
+    encoded = {name: base64.b64encode(text.encode()).decode() for name, text in plain.items()}
+    rest = {name: value for name, value in secret.items() if name != "stringData"}
+    return {**rest, "data": {**(secret.get("data") or {}), **encoded}}
+
+
+def _crd_kind() -> Resource:
+    return kind(
+        f"{crd.GROUP}/v1",
+        "CustomResourceDefinition",
+        "crd crds",
+        crd.SCHEMA,
+        (CREATED_AT,),
+        namespaced=False,
+        categories=("api-extensions",),
+        check=crd.validate_crd,
+        cleanup=crd.CLEANUP_FINALIZER,
+    )

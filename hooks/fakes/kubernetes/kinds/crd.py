@@ -1,0 +1,160 @@
+"""The kind CustomResourceDefinition: its schema, its validation, and the resources that a CRD defines."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from hooks.fakes.kubernetes.kinds.resources import Column, Resource
+from hooks.fakes.kubernetes.kinds.table import path_column
+from hooks.fakes.kubernetes.objects import Object, metadata
+from hooks.fakes.kubernetes.schema.field_errors import FieldError, field_error, immutable_error, invalid_value
+from hooks.fakes.kubernetes.schema.schema import compile_schema
+
+GROUP = "apiextensions.k8s.io"
+TABLE = f"customresourcedefinitions.{GROUP}"
+CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io"
+_TEXT: Object = {"type": "string"}
+_TEXTS: Object = {"type": "array", "items": _TEXT}
+_ANYTHING: Object = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+_FLAG: Object = {"type": "boolean"}
+_NAMES: Object = {
+    "type": "object",
+    "required": ["plural", "kind"],
+    "properties": {
+        **dict.fromkeys(("plural", "singular", "kind", "listKind"), _TEXT),
+        "shortNames": _TEXTS,
+        "categories": _TEXTS,
+    },
+}
+_COLUMN: Object = {
+    "type": "object",
+    "required": ["name", "type", "jsonPath"],
+    "properties": {
+        **dict.fromkeys(("name", "type", "jsonPath", "format", "description"), _TEXT),
+        "priority": {"type": "integer"},
+    },
+}
+_VERSION: Object = {
+    "type": "object",
+    "required": ["name", "served", "storage"],
+    "properties": {
+        "name": _TEXT,
+        "served": _FLAG,
+        "storage": _FLAG,
+        "deprecated": _FLAG,
+        "deprecationWarning": _TEXT,
+        "schema": {"type": "object", "properties": {"openAPIV3Schema": _ANYTHING}},
+        "subresources": {"type": "object", "properties": {"status": _ANYTHING, "scale": _ANYTHING}},
+        "additionalPrinterColumns": {"type": "array", "items": _COLUMN},
+        "selectableFields": {"type": "array", "items": {"type": "object", "properties": {"jsonPath": _TEXT}}},
+    },
+}
+SCHEMA: Object = {
+    "type": "object",
+    "description": "CustomResourceDefinition represents a resource that should be exposed on the API server.",
+    "required": ["spec"],
+    "properties": {
+        "spec": {
+            "type": "object",
+            "required": ["group", "names", "scope", "versions"],
+            "properties": {
+                "group": _TEXT,
+                "names": _NAMES,
+                "scope": {**_TEXT, "enum": ["Cluster", "Namespaced"]},
+                "versions": {"type": "array", "items": _VERSION},
+                "conversion": {**_ANYTHING, "default": {"strategy": "None"}},
+                "preserveUnknownFields": _FLAG,
+            },
+        },
+        "status": _ANYTHING,
+    },
+}
+
+
+def validate_crd(new: Object, old: Object | None) -> Iterable[FieldError]:
+    """Yields the errors that the schema cannot detect, for example in CEL rules and column paths."""
+    spec = new.get("spec") or {}
+    names = spec.get("names") or {}
+    expected = f"{names.get('plural')}.{spec.get('group')}"
+    if metadata(new).get("name") != expected:
+        yield invalid_value("metadata.name", metadata(new).get("name"), 'must be spec.names.plural+"."+spec.group')
+    if sum(1 for version in spec.get("versions") or () if version.get("storage")) != 1:
+        yield field_error("spec.versions", "FieldValueInvalid", "must have exactly one storage version")
+    if (spec.get("conversion") or {}).get("strategy", "None") != "None":
+        yield field_error("spec.conversion.strategy", "FieldValueForbidden", "webhook conversion is not supported here")
+    if old is not None and (old.get("spec") or {}).get("scope") != spec.get("scope"):
+        yield immutable_error("spec.scope", spec.get("scope"))
+    for index, version in enumerate(spec.get("versions") or ()):
+        yield from _validate_version(version, f"spec.versions[{index}]")
+
+
+def _validate_version(version: Object, path: str) -> Iterable[FieldError]:
+    source = (version.get("schema") or {}).get("openAPIV3Schema")
+    if source is None:
+        yield field_error(f"{path}.schema.openAPIV3Schema", "FieldValueRequired", "schemas are required")
+        return
+    if source.get("type") != "object":
+        yield field_error(f"{path}.schema.openAPIV3Schema.type", "FieldValueInvalid", "must be object at the root")
+    try:
+        compile_schema(source).validate({}, None)  # compiles its patterns too
+        _columns(version)
+    except ValueError as error:
+        yield field_error(f"{path}.schema.openAPIV3Schema", "FieldValueInvalid", str(error))
+
+
+def _columns(version: Object) -> tuple[Column, ...]:
+    return tuple(
+        path_column(
+            column["name"],
+            column["jsonPath"],
+            column["type"],
+            column.get("priority", 0),
+            column.get("description", ""),
+        )
+        for column in version.get("additionalPrinterColumns") or ()
+    )
+
+
+def resources_of(crd: Object) -> list[Resource]:
+    """Returns the resources that a CRD defines, the preferred version first."""
+    spec = crd["spec"]
+    served = sorted((entry for entry in spec["versions"] if entry["served"]), key=_version_priority, reverse=True)
+    return [_build_resource(spec, version) for version in served]
+
+
+def _version_priority(version: Object) -> tuple[int, int, int]:
+    """Sort key for Kubernetes' order of versions: v2, v1, v1beta2, v1alpha1."""
+    major, _, rest = str(version["name"]).removeprefix("v").partition("alpha")
+    stage = 0 if rest else 2
+    if not rest:
+        major, _, rest = major.partition("beta")
+        stage = 1 if rest else 2
+    return stage, _int_or_zero(major), _int_or_zero(rest)
+
+
+def _int_or_zero(text: str) -> int:
+    return int(text) if text.isdecimal() else 0
+
+
+def _selectable_fields(version: Object) -> list[str]:
+    return [entry["jsonPath"].removeprefix(".") for entry in version.get("selectableFields") or ()]
+
+
+def _build_resource(spec: Object, version: Object) -> Resource:
+    names = spec["names"]
+    return Resource(
+        group=spec["group"],
+        version=version["name"],
+        plural=names["plural"],
+        singular=names.get("singular") or names["kind"].lower(),
+        kind=names["kind"],
+        list_kind=names.get("listKind") or f"{names['kind']}List",
+        namespaced=spec["scope"] == "Namespaced",
+        schema=compile_schema(version["schema"]["openAPIV3Schema"]),
+        short_names=tuple(names.get("shortNames") or ()),
+        categories=tuple(names.get("categories") or ()),
+        status=(version.get("subresources") or {}).get("status") is not None,
+        columns=_columns(version),
+        fields={path: path for path in _selectable_fields(version)},
+        custom=True,
+    )

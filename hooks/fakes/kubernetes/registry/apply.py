@@ -1,0 +1,169 @@
+"""Server-side apply: merges a configuration into an object and checks who owns the fields.
+
+It follows the Kubernetes page "Server-Side Apply" and `merge.Updater` of structured-merge-diff.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any
+
+from hooks.fakes.kubernetes.kinds.resources import Resource
+from hooks.fakes.kubernetes.objects import Object, metadata, with_metadata
+from hooks.fakes.kubernetes.registry.errors import ApiError
+from hooks.fakes.kubernetes.registry.fieldsets import (
+    FieldPath,
+    format_path,
+    is_granular,
+    item_step,
+    leaf_values,
+    ownable_fields,
+    schema_of,
+)
+from hooks.fakes.kubernetes.registry.managed_fields import FieldManager, differs, managers_of, with_managers
+from hooks.fakes.kubernetes.schema.structural import field_schema
+
+
+@dataclass(frozen=True)
+class ApplyOperation:
+    """A configuration that a field manager applies to an object."""
+
+    resource: Resource
+    config: Object
+    manager: str
+    force: bool
+    subresource: str
+    now: str
+
+    @cached_property
+    def _schema(self) -> Object:
+        return schema_of(self.resource)
+
+    @cached_property
+    def _applied_fields(self) -> set[FieldPath]:
+        return set(leaf_values(ownable_fields(self.resource, self.config, self.subresource), self._schema))
+
+    def _own_entry(self, applied: set[FieldPath]) -> FieldManager:
+        version = self.resource.api_version
+        return FieldManager(self.manager, "Apply", version, self.subresource, self.now, frozenset(applied))
+
+    def merge_into(self, live: Object) -> Object:
+        """Returns the new object. Raises ApiError 409 if a field belongs to another manager and `force` is not set."""
+        applied = self._applied_fields
+        previous, others = self._split_managers(live)
+        owned = applied.union(*(owner.fields for owner in others))
+        kept = {
+            path[:end] for path in owned for end in range(1, len(path) + 1)
+        }  # each field with those that contain it
+        dropped = (previous.fields if previous else frozenset()) - kept
+        combined = merge_config(live, self.config, self._schema)
+        if not self.force:
+            self._raise_on_conflicts(combined, live, applied, others)
+        rest: Object = remove_paths(combined, self._schema, dropped, kept)
+        return with_metadata(rest, managedFields=metadata(live).get("managedFields"))
+
+    def _split_managers(self, live: Object | None) -> tuple[FieldManager | None, list[FieldManager]]:
+        entry = self._own_entry(set())
+        owners = managers_of(live)
+        own = [owner for owner in owners if (owner.key[:2], owner.subresource) == (entry.key[:2], entry.subresource)]
+        return own[0] if own else None, [owner for owner in owners if owner not in own]
+
+    def _changed_paths(self, new: Object, live: Object) -> set[FieldPath]:
+        before = leaf_values(ownable_fields(self.resource, live, self.subresource), self._schema)
+        after = leaf_values(ownable_fields(self.resource, new, self.subresource), self._schema)
+        return {path for path, value in after.items() if path not in before or differs(before[path], value)}
+
+    def _raise_on_conflicts(
+        self, combined: Object, live: Object, applied: set[FieldPath], others: list[FieldManager]
+    ) -> None:
+        contested = self._changed_paths(combined, live) & applied
+        clashes = [(owner, path) for owner in others for path in sorted(owner.fields & contested)]
+        if clashes:
+            raise conflict_error(clashes)
+
+    def record_ownership(self, new: Object, old: Object | None) -> Object:
+        """Returns the object with updated `managedFields`."""
+        applied = self._applied_fields
+        previous, others = self._split_managers(old)
+        changed = self._changed_paths(new, old) if old else set()
+        own = self._own_entry(applied)
+        if previous and previous.fields == own.fields and previous.api_version == own.api_version and not changed:
+            own = replace(own, time=previous.time)
+        taken = changed & applied
+        bare = with_metadata(new, managedFields=None)
+        return with_managers(bare, [own, *(owner.without(taken) for owner in others)])
+
+
+def conflict_error(clashes: list[tuple[FieldManager, FieldPath]]) -> ApiError:
+    """Returns the error for fields that belong to other managers, in the API server's words."""
+    causes = [
+        {
+            "reason": "FieldManagerConflict",
+            "message": f"conflict with {owner.describe()}",
+            "field": format_path(path),
+        }
+        for owner, path in clashes
+    ]
+    return ApiError(409, "Conflict", _conflict_text(clashes), {"causes": causes})
+
+
+def _conflict_text(clashes: list[tuple[FieldManager, FieldPath]]) -> str:
+    if len(clashes) == 1:
+        owner, path = clashes[0]
+        return f"Apply failed with 1 conflict: conflict with {owner.describe()}: {format_path(path)}"
+    by_owner: dict[str, list[str]] = {}
+    for owner, path in clashes:
+        by_owner.setdefault(owner.describe(), []).append(f"- {format_path(path)}")
+    parts = [f"conflicts with {name}:\n" + "\n".join(paths) for name, paths in sorted(by_owner.items())]
+    return f"Apply failed with {len(clashes)} conflicts: " + "\n".join(parts)
+
+
+def merge_config(live: Any, config: Any, schema: Object) -> Any:
+    """Merges `config` into `live`: maps and keyed lists are merged, other values replaced."""
+    if isinstance(config, dict) and isinstance(live, dict) and schema.get("x-kubernetes-map-type") != "atomic":
+        combined = {
+            name: merge_config(live.get(name), value, field_schema(schema, name) or {})
+            for name, value in config.items()
+        }
+        return {**live, **combined}
+    if isinstance(config, list) and isinstance(live, list) and is_granular(schema):
+        return _merge_list(live, config, schema)
+    return config
+
+
+def _merge_list(live: list[Any], config: list[Any], schema: Object) -> list[Any]:
+    items = {item_step(item, schema): item for item in live}
+    for item in config:
+        step = item_step(item, schema)
+        items[step] = merge_config(items.get(step), item, schema.get("items") or {})
+    return list(items.values())
+
+
+def remove_paths(
+    value: Any, schema: Object, dropped: frozenset[FieldPath], kept: set[FieldPath], path: FieldPath = ()
+) -> Any:
+    """Returns a copy without the paths in `dropped`. Objects that become empty go too, or are null if they are in `kept`.
+
+    That null is what the API server makes of an applied map that loses its last entry.
+    """
+    if not dropped:
+        return value
+    if isinstance(value, dict) and schema.get("x-kubernetes-map-type") != "atomic":
+        remaining = {}
+        for name, item in value.items():
+            child_path = (*path, f"f:{name}")
+            rest = remove_paths(item, field_schema(schema, name) or {}, dropped, kept, child_path)
+            if child_path not in dropped and (rest or not item or rest == item):
+                remaining[name] = rest
+            elif child_path in kept:
+                remaining[name] = None
+        return remaining
+    if isinstance(value, list) and is_granular(schema):
+        pairs = [(item, (*path, item_step(item, schema))) for item in value]
+        return [
+            remove_paths(item, schema.get("items") or {}, dropped, kept, child_path)
+            for item, child_path in pairs
+            if child_path not in dropped
+        ]
+    return value

@@ -1,0 +1,117 @@
+"""Parses label and field selectors."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+
+from hooks.fakes.kubernetes.kinds.resources import Resource
+from hooks.fakes.kubernetes.objects import Object, metadata
+from hooks.fakes.kubernetes.registry.errors import bad_request
+
+Selector = Callable[[Object], bool]
+_Labels = Mapping[str, str]
+_Requirement = Callable[[_Labels], bool]
+
+_SETS = re.compile(r"(?P<key>[^\s,()=!<>]+)\s+(?P<word>in|notin)\s*\((?P<values>[^()]*)\)")
+_EQUALS = re.compile(r"(?P<key>[^\s,()=!<>]+)\s*(?P<sign>==|=|!=)\s*(?P<value>[^\s,()=!<>]*)")
+_BOUND = re.compile(r"(?P<key>[^\s,()=!<>]+)\s*(?P<sign>[<>])\s*(?P<value>-?\d+)")
+_EXISTS = re.compile(r"(?P<not>!?)\s*(?P<key>[^\s,()=!<>]+)")
+
+
+def match_all(obj: Object) -> bool:
+    return True
+
+
+def parse_selectors(resource: Resource, labels: str, fields: str) -> Selector:
+    """Combines both selectors. Raises ApiError 400 for invalid syntax or an unsupported field."""
+    if not labels and not fields:
+        return match_all
+    label_tests, field_tests = _parse_requirements(labels), _field_tests(resource, fields)
+    return lambda obj: (
+        all(test(metadata(obj).get("labels") or {}) for test in label_tests) and all(test(obj) for test in field_tests)
+    )
+
+
+def _parse_requirements(text: str) -> list[_Requirement]:
+    found: list[_Requirement] = []
+    rest = text.strip()
+    while rest:
+        match, requirement = _parse_next(rest, text)
+        found.append(requirement)
+        rest = rest[match.end() :].lstrip()
+        if rest and not rest.startswith(","):
+            raise _parse_error(text)
+        rest = rest[1:].lstrip()
+    return found
+
+
+def _parse_next(rest: str, text: str) -> tuple[re.Match[str], _Requirement]:
+    for pattern, make in (
+        (_SETS, _set_requirement),
+        (_EQUALS, _equality_requirement),
+        (_BOUND, _bound_requirement),
+        (_EXISTS, _exists_requirement),
+    ):
+        match = pattern.match(rest)
+        if match:
+            return match, make(match)
+    raise _parse_error(text)
+
+
+def _parse_error(text: str) -> Exception:
+    return bad_request(f'unable to parse requirement: "{text}"')
+
+
+def _set_requirement(match: re.Match[str]) -> _Requirement:
+    key, values = match["key"], {value.strip() for value in match["values"].split(",")}
+    if match["word"] == "in":
+        return lambda labels: labels.get(key) in values
+    return lambda labels: labels.get(key) not in values
+
+
+def _equality_requirement(match: re.Match[str]) -> _Requirement:
+    key, value = match["key"], match["value"]
+    if match["sign"] == "!=":
+        return lambda labels: labels.get(key) != value
+    return lambda labels: labels.get(key) == value
+
+
+def _bound_requirement(match: re.Match[str]) -> _Requirement:
+    key, bound, above = match["key"], int(match["value"]), match["sign"] == ">"
+
+    def test(labels: _Labels) -> bool:
+        text = labels.get(key, "")
+        if not re.fullmatch(r"-?\d+", text):
+            return False
+        return int(text) > bound if above else int(text) < bound
+
+    return test
+
+
+def _exists_requirement(match: re.Match[str]) -> _Requirement:
+    key, absent = match["key"], bool(match["not"])
+    return lambda labels: (key in labels) is not absent
+
+
+def _field_tests(resource: Resource, text: str) -> list[Selector]:
+    return [_field_test(resource, part) for part in text.split(",") if part.strip()]
+
+
+def _field_test(resource: Resource, text: str) -> Selector:
+    match = re.fullmatch(r"\s*([^=!\s]+)\s*(==|=|!=)\s*(.*?)\s*", text)
+    if match is None:
+        raise bad_request(f'invalid field selector "{text}"')
+    path, sign, value = match.groups()
+    selectable = {"metadata.name": "metadata.name", "metadata.namespace": "metadata.namespace", **resource.fields}
+    if path not in selectable:
+        raise bad_request(f"field label not supported: {path}")
+    steps = selectable[path].split(".")
+    return lambda obj: (_read_field(obj, steps) == value) is (sign != "!=")
+
+
+def _read_field(obj: Object, steps: list[str]) -> str:
+    value: object = obj
+    for step in steps:
+        value = value.get(step) if isinstance(value, dict) else None
+    return "" if value is None else str(value)

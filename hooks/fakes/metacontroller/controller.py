@@ -1,0 +1,144 @@
+"""Runs one CompositeController: its queue, workers and timers (mc §3.1)."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections import Counter
+from functools import partial
+
+from hooks.common.clock import Clock
+from hooks.common.http import AsyncClient
+from hooks.fakes.metacontroller.api import KubeApi, Object, key_of
+from hooks.fakes.metacontroller.composite import Composite
+from hooks.fakes.metacontroller.errors import ApiError, NotSyncedError, RetryLater, SyncError, UnsupportedError
+from hooks.fakes.metacontroller.events import EventRecorder
+from hooks.fakes.metacontroller.informers import Informer, InformerFactory
+from hooks.fakes.metacontroller.queue import WorkQueue
+from hooks.fakes.metacontroller.related import RelatedObjects
+from hooks.fakes.metacontroller.syncer import ParentSyncer
+from hooks.fakes.metacontroller.webhook_client import WebhookClient
+
+__all__ = ["Controller"]
+
+log = logging.getLogger(__name__)
+
+CRD_RETRY_DELAY = 1.0
+
+
+class Controller:
+    """`ready` is set when the parents are listed and the workers run."""
+
+    def __init__(
+        self,
+        composite: Composite,
+        *,
+        api: KubeApi,
+        informers: InformerFactory,
+        events: EventRecorder,
+        hooks: AsyncClient,
+        clock: Clock,
+        calls: Counter[tuple[str, str]],
+    ) -> None:
+        self.ready = asyncio.Event()
+        self._composite = composite
+        self._api = api
+        self._informers = informers
+        self._events = events
+        self._clock = clock
+        self._queue = WorkQueue(clock)
+        self._hooks = {
+            name: WebhookClient(webhook, hooks, clock, partial(calls.update, [(composite.plural, name)]))
+            for name, webhook in composite.webhooks.items()
+        }
+
+    async def run(self, workers: int, flush: float) -> None:
+        """Runs until cancelled. Every `flush` seconds it queues all parents."""
+        parents = await self._watch_parents()
+        related = RelatedObjects(
+            self._composite, self._hooks.get("customize"), self._informers, parents, self._enqueue, self._clock
+        )
+        syncer = ParentSyncer(self._composite, parents, related, self._hooks, self._api, self._queue, self._events)
+        try:
+            async with asyncio.TaskGroup() as group:
+                for _ in range(workers):
+                    group.create_task(self._run_worker(syncer))
+                for period in self._resync_periods(flush):
+                    group.create_task(self._resync(parents, period))
+                self.ready.set()
+        finally:
+            await self._queue.close()
+
+    async def _watch_parents(self) -> Informer:
+        """Returns the cache of the parents and queues all of them. Waits until their CRD exists."""
+        while (parents := await self._find_parents()) is None:
+            await self._clock.sleep(CRD_RETRY_DELAY)
+        parents.subscribe(self._on_parent_change)
+        await parents.synced.wait()
+        self._enqueue_all(parents)
+        return parents
+
+    async def _find_parents(self) -> Informer | None:
+        try:
+            await self._check_crd()
+            return await self._informers.get(self._composite.api_version, self._composite.plural)
+        except ApiError as failure:
+            log.warning("%s cannot start yet, trying again in %g s: %s", self._composite.name, CRD_RETRY_DELAY, failure)
+            return None
+
+    async def _check_crd(self) -> None:
+        """Raises an error if the parents have no status subresource (mc §1.1)."""
+        crd = await self._api.get_crd(self._composite.crd_name)
+        _, _, version = self._composite.api_version.partition("/")
+        for served in crd["spec"]["versions"]:
+            if served["name"] == version and "status" in (served.get("subresources") or {}):
+                return
+        raise UnsupportedError(f"{self._composite.crd_name} has no status subresource in version {version}")
+
+    async def _run_worker(self, syncer: ParentSyncer) -> None:
+        while True:
+            key = await self._queue.get()
+            try:
+                await syncer.run(key)
+            except RetryLater as throttled:
+                self._queue.add_after(key, throttled.after)
+            except (NotSyncedError, SyncError) as failure:
+                log.info("%s %s: %s", self._composite.plural, key, failure)
+                self._queue.retry(key)
+            else:
+                self._queue.forget(key)
+            finally:
+                self._queue.done(key)
+
+    async def _on_parent_change(self, old: Object | None, new: Object | None) -> None:
+        """Queues the parent after any change, by default also after the operator's own status write (mc §3.1)."""
+        changed = new or old
+        if changed is None or (self._composite.ignores_status and old and new and _is_status_only_change(old, new)):
+            return
+        self._enqueue(changed)
+
+    def _enqueue(self, parent: Object) -> None:
+        if self._composite.handles(parent):
+            self._queue.add(key_of(parent))
+
+    def _enqueue_all(self, parents: Informer) -> None:
+        for parent in parents.objects():
+            self._enqueue(parent)
+
+    def _resync_periods(self, flush: float) -> list[float]:
+        """Returns the periods of the timers. A resync that is slower than the flush has none (mc §1.1)."""
+        resync = self._composite.resync
+        return [flush] if resync is None or resync >= flush else [resync, flush]
+
+    async def _resync(self, parents: Informer, period: float) -> None:
+        """Queues all parents at once, without jitter (mc §3.1)."""
+        while True:
+            await self._clock.sleep(period)
+            self._enqueue_all(parents)
+
+
+def _is_status_only_change(old: Object, new: Object) -> bool:
+    """Whether an update changed neither generation, labels nor annotations. Deletions always count (mc §1.1)."""
+    before, after = old["metadata"], new["metadata"]
+    fields = ("generation", "labels", "annotations")
+    return not after.get("deletionTimestamp") and all(before.get(name) == after.get(name) for name in fields)

@@ -1,0 +1,80 @@
+"""Runs several CompositeControllers with shared caches."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from collections.abc import Sequence
+
+from hooks.common.clock import Clock
+from hooks.common.http import AsyncClient
+from hooks.fakes.metacontroller.api import KubeApi, Object
+from hooks.fakes.metacontroller.composite import Composite
+from hooks.fakes.metacontroller.controller import Controller
+from hooks.fakes.metacontroller.events import EventRecorder
+from hooks.fakes.metacontroller.informers import Delivery, ImmediateDelivery, InformerFactory
+
+__all__ = ["Metacontroller"]
+
+
+class Metacontroller:
+    """Runs CompositeControllers without child resources against one Kubernetes API. Call `run` once.
+
+    `calls` counts hook calls by (plural, hook). Raises `UnsupportedError` for a controller with unsupported features.
+    """
+
+    def __init__(
+        self,
+        controllers: Sequence[Object],
+        *,
+        kube: AsyncClient,
+        hooks: AsyncClient,
+        clock: Clock,
+        workers: int = 5,
+        cache_flush_interval: float = 1800,
+        delivery: Delivery | None = None,
+    ) -> None:
+        self.calls: Counter[tuple[str, str]] = Counter()
+        self._composites = [Composite.parse(raw) for raw in controllers]
+        self._kube = kube
+        self._hooks = hooks
+        self._clock = clock
+        self._workers = workers
+        self._flush_interval = cache_flush_interval
+        self._delivery = delivery or ImmediateDelivery()
+        self._started = asyncio.Event()
+
+    async def started(self) -> None:
+        """Waits until all controllers have listed their parents, or until the run has failed."""
+        await self._started.wait()
+
+    async def run(self) -> None:
+        """Runs until cancelled."""
+        try:
+            async with asyncio.TaskGroup() as group:
+                await self._start(group)
+                self._started.set()
+        finally:
+            self._started.set()
+
+    async def _start(self, group: asyncio.TaskGroup) -> None:
+        api = KubeApi(self._kube, self._clock)
+        informers = InformerFactory(api, self._delivery, self._clock, group)
+        events = EventRecorder(api, self._clock)
+        group.create_task(events.run())
+        controllers = [
+            Controller(
+                composite,
+                api=api,
+                informers=informers,
+                events=events,
+                hooks=self._hooks,
+                clock=self._clock,
+                calls=self.calls,
+            )
+            for composite in self._composites
+        ]
+        for controller in controllers:
+            group.create_task(controller.run(self._workers, self._flush_interval))
+        for controller in controllers:
+            await controller.ready.wait()

@@ -1,0 +1,141 @@
+"""One pass for one parent (mc §3.3): finalizer, related objects, hook call, finalizer, status.
+
+The parent comes from the cache and can be stale. Only a change of the finalizer returns a newer object.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+
+from hooks.fakes.metacontroller.api import KubeApi, Object, key_of
+from hooks.fakes.metacontroller.composite import Composite
+from hooks.fakes.metacontroller.errors import ApiError, SyncError, WebhookError
+from hooks.fakes.metacontroller.events import EventRecorder
+from hooks.fakes.metacontroller.informers import Informer
+from hooks.fakes.metacontroller.queue import WorkQueue
+from hooks.fakes.metacontroller.related import RelatedObjects
+from hooks.fakes.metacontroller.reply import Reply, parse_composite_reply
+from hooks.fakes.metacontroller.webhook_client import WebhookClient
+
+__all__ = ["ParentSyncer"]
+
+
+class ParentSyncer:
+    def __init__(
+        self,
+        composite: Composite,
+        parents: Informer,
+        related: RelatedObjects,
+        hooks: dict[str, WebhookClient],
+        api: KubeApi,
+        queue: WorkQueue,
+        events: EventRecorder,
+    ) -> None:
+        self._composite = composite
+        self._parents = parents
+        self._related = related
+        self._hooks = hooks
+        self._api = api
+        self._queue = queue
+        self._events = events
+
+    async def run(self, key: str) -> None:
+        """Raises an `SyncError` if the pass failed. Emits an Event first, except for `RetryLater` and `NotSyncedError`."""
+        parent = self._parents.get(key)
+        if parent is None:
+            return
+        try:
+            await self._sync(key, parent)
+        except SyncError as failure:
+            self._events.warn(parent, "SyncError", f"Sync error: {failure}")
+            raise
+
+    async def _sync(self, key: str, parent: Object) -> None:
+        if not self._composite.handles(parent):
+            return
+        parent = await self._sync_finalizer(parent)
+        if not self._composite.handles(parent):
+            return
+        related = await self._related.collect(parent)
+        reply = await self._call_webhook(parent, related)
+        if reply.resync_after > 0:
+            self._queue.add_after(key, reply.resync_after)
+        if reply.finalized:
+            parent = await self._update("can't remove finalizer for", parent, self._remove_finalizer)
+        await self._write_status(parent, reply.status)
+
+    async def _sync_finalizer(self, parent: Object) -> Object:
+        """Adds the finalizer before the first hook call, but never to an object that is being deleted."""
+        needs_finalizer = "finalize" in self._hooks
+        if (self._composite.finalizer in _finalizers(parent)) == needs_finalizer:
+            return parent
+        if not needs_finalizer:
+            return await self._update("can't sync finalizer for", parent, self._remove_finalizer)
+        if parent["metadata"].get("deletionTimestamp"):
+            return parent
+        return await self._update("can't sync finalizer for", parent, self._add_finalizer)
+
+    def _add_finalizer(self, live: Object) -> bool:
+        if self._composite.finalizer in _finalizers(live):
+            return False
+        live["metadata"]["finalizers"] = [*_finalizers(live), self._composite.finalizer]
+        return True
+
+    def _remove_finalizer(self, live: Object) -> bool:
+        if self._composite.finalizer not in _finalizers(live):
+            return False
+        live["metadata"]["finalizers"] = [name for name in _finalizers(live) if name != self._composite.finalizer]
+        return True
+
+    async def _call_webhook(self, parent: Object, related: dict[str, dict[str, Object]]) -> Reply:
+        finalizing = bool(parent["metadata"].get("deletionTimestamp")) or not self._composite.selects(parent)
+        hook = "finalize" if finalizing and "finalize" in self._hooks else "sync"
+        body = {
+            "controller": self._composite.raw,
+            "parent": parent,
+            "children": {},
+            "related": related,
+            "finalizing": hook == "finalize",
+        }
+        try:
+            return parse_composite_reply(await self._hooks[hook].call(body))
+        except WebhookError as failure:
+            message = f"sync hook failed for {self._name_of(parent)}: {hook} hook failed (version=v2): {failure}"
+            raise WebhookError(message) from failure
+
+    async def _write_status(self, parent: Object, status: Object) -> None:
+        """Replaces the live status if it differs. Ignores conflicts and deleted objects."""
+        desired = status | {"observedGeneration": parent["metadata"].get("generation", 0)}
+
+        def replace(live: Object) -> bool:
+            if _is_json_equal(live.get("status"), desired):
+                return False
+            live["status"] = desired
+            return True
+
+        try:
+            await self._update("can't update status for", parent, replace, status=True)
+        except ApiError as error:
+            if error.code not in (404, 409):
+                raise
+
+    async def _update(
+        self, error_prefix: str, parent: Object, change: Callable[[Object], bool], *, status: bool = False
+    ) -> Object:
+        try:
+            return await self._api.update(self._parents.resource, parent, change, status=status)
+        except ApiError as error:
+            raise ApiError(error.code, f"{error_prefix} {self._name_of(parent)}: {error}") from error
+
+    def _name_of(self, parent: Object) -> str:
+        return f"{self._parents.resource.kind} {key_of(parent)}"
+
+
+def _finalizers(item: Object) -> list[str]:
+    return item["metadata"].get("finalizers") or []
+
+
+def _is_json_equal(left: object, right: object) -> bool:
+    """Compares values as Go does: 1, 1.0 and true are different."""
+    return left == right and json.dumps(left, sort_keys=True) == json.dumps(right, sort_keys=True)

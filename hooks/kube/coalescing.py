@@ -1,0 +1,59 @@
+"""Lets passes that ask at about the same time share one request.
+
+A caller joins only a request that has not been sent yet. So its answer is as recent as that of a request of its own.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable, Hashable, Sequence
+from typing import Generic, TypeVar
+from weakref import WeakValueDictionary
+
+from hooks.common.clock import Clock, wait_for_task
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+
+BATCH_WINDOW = 0.03
+"""Seconds that a request waits for more callers. One event wakes a whole family of objects within this time."""
+MAX_EXTRA_WAIT = 0.25
+"""Seconds that it waits at most while the same request is running. A slow API server so gets fewer of them."""
+
+Result = TypeVar("Result")
+Read = Callable[[Sequence[str], Deadline], Awaitable[Result]]
+"""Called with the different questions of all callers, and with the latest of their deadlines."""
+
+
+class ReadCoalescer(Generic[Result]):
+    """The requests that wait for more callers, by key. Callers must not change an answer."""
+
+    def __init__(self, clock: Clock) -> None:
+        self._clock = clock
+        self._waiting: dict[Hashable, tuple[asyncio.Task[Result], list[tuple[str, Deadline]]]] = {}
+        self._running: WeakValueDictionary[Hashable, asyncio.Task[Result]] = WeakValueDictionary()
+
+    async def join(
+        self, key: Hashable, read: Read[Result], deadline: Deadline, query: str = ""
+    ) -> Result | KubeFailure:
+        """Returns the answer of the next request with this key."""
+        remaining = deadline.remaining(self._clock.monotonic())
+        if remaining <= BATCH_WINDOW + MAX_EXTRA_WAIT:
+            return await read([query], deadline)
+        if key not in self._waiting:
+            self._waiting[key] = asyncio.get_running_loop().create_task(self._send(key, read)), []
+        task, callers = self._waiting[key]
+        callers.append((query, deadline))
+        await wait_for_task(task, remaining)
+        return (
+            task.result() if task.done() else KubeFailure(f"the Kubernetes API did not answer within {remaining:.0f} s")
+        )
+
+    async def _send(self, key: Hashable, read: Read[Result]) -> Result:
+        try:
+            await self._clock.sleep(BATCH_WINDOW)
+            if earlier := self._running.get(key):
+                await wait_for_task(earlier, MAX_EXTRA_WAIT)
+        finally:
+            self._running[key], callers = self._waiting.pop(key)
+        queries = list(dict.fromkeys(query for query, _ in callers))
+        return await read(queries, Deadline(max(deadline.at for _, deadline in callers)))

@@ -1,0 +1,260 @@
+"""Reads and writes objects of any kind. Every refusal is a value, never an exception.
+
+Writes return `Stale` if the live object is not the one that the caller has read, and nothing was changed then.
+A `KubeFailure` is permanent if the API server will refuse the same request again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from copy import copy
+from typing import Any
+from urllib.parse import quote
+
+from cachetools import LRUCache
+
+from hooks.common.clock import Clock
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncClient, Response
+from hooks.common.http.pool import MemoryAllowance
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.kube.discovery import Discovery
+from hooks.kube.responses import PATCH_MISMATCH, is_not_found, is_precondition_failed, json_body, to_failure, to_stale
+from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, KubeTransport, Observe
+
+PAGE = 500
+SMALL_PAGE = 100
+APPLY_PATCH = "application/apply-patch+yaml"
+METADATA_LIST = "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataList,application/json"
+ABSENT_VERSION = "1"
+"""The resourceVersion that no existing object has: an apply with it creates the object, or is refused with 409."""
+
+STATUS_BYTES = 2**21
+"""Memory for the statuses that `outlines` keeps."""
+
+HELD_BY_PREDECESSOR = ("already allocated", "exceeded quota")
+"""In the refusal of a dry run that the object's predecessor can cause, as long as it exists."""
+
+WriteResult = Raw | Stale | KubeFailure
+
+
+class DynamicClient:
+    """`manager` is the field manager of all writes."""
+
+    def __init__(
+        self,
+        client: AsyncClient,
+        clock: Clock,
+        manager: str,
+        observe: Observe | None = None,
+        allowance: MemoryAllowance | None = None,
+    ) -> None:
+        self.transport = KubeTransport(client, clock, observe, allowance)
+        self._discovery = Discovery()
+        self._manager = manager
+        self._statuses: LRUCache[tuple[str, str], Raw] = LRUCache(STATUS_BYTES, lambda status: len(repr(status)))
+
+    def impersonating(self, user: str) -> DynamicClient:
+        """Returns a client with the rights of this user. It shares the list of kinds, which is the same for all."""
+        other = copy(self)
+        other.transport = self.transport.impersonating(user)
+        return other
+
+    async def resources(self, deadline: Deadline, fresh: bool = False) -> ApiResources | KubeFailure:
+        """Returns the kinds that the API server serves. `fresh` asks it in any case."""
+        return await self._discovery.resources(self.transport, deadline, fresh)
+
+    async def version(self, deadline: Deadline) -> Raw | KubeFailure:
+        """Returns the version of the API server."""
+        response = await self.transport.request("GET", "/version", deadline, resource="discovery")
+        if isinstance(response, KubeFailure):
+            return response
+        return _to_object(response) if response.status_code == 200 else to_failure(response)
+
+    async def get(
+        self, resource: ApiResource, namespace: str, name: str, deadline: Deadline
+    ) -> Raw | KubeFailure | None:
+        """Returns the live object, or None if it does not exist."""
+        response = await self._request("GET", resource, namespace, name, deadline)
+        if isinstance(response, KubeFailure):
+            return response
+        if response.status_code == 200:
+            return _to_object(response)
+        return None if is_not_found(response) else to_failure(response)
+
+    async def list(
+        self,
+        resource: ApiResource,
+        deadline: Deadline,
+        *,
+        selector: str = "",
+        namespace: str = "",
+        name: str = "",
+        metadata_only: bool = False,
+        limit: int | None = None,
+        summary: Callable[[Raw], Raw] | None = None,
+    ) -> list[Raw] | KubeFailure:
+        """Returns the objects that match the label selector, in all Namespaces by default.
+
+        With a `name`, the API server may leave out all others. `limit` ends the list early, for callers that only ask
+        whether there are any. `summary` replaces each object, so that only a few whole ones are in memory at a time.
+        """
+        found: list[Raw] = []
+        size = SMALL_PAGE if summary else PAGE
+        query = {"limit": str(min(size, limit or size)), **({"labelSelector": selector} if selector else {})}
+        if name and set(name).isdisjoint("\\,="):  # a selector would need escapes for such names, which Roles can have
+            query["fieldSelector"] = f"metadata.name={name}"
+        headers = {"Accept": METADATA_LIST} if metadata_only else {}
+        while True:
+            response = await self._request("GET", resource, namespace, None, deadline, query=query, headers=headers)
+            if isinstance(response, KubeFailure):
+                return response
+            page = json_body(response)
+            if response.status_code != 200 or "items" not in page:
+                return to_failure(response)
+            # The items of a list have neither kind nor apiVersion. An empty list of metadata has the items null.
+            items = [summary(item) if summary else item for item in page["items"] or ()]
+            found += [{**item, "apiVersion": resource.api_version, "kind": resource.kind} for item in items]
+            token = (page.get("metadata") or {}).get("continue")
+            if not token or (limit is not None and len(found) >= limit):
+                return found
+            query["continue"] = str(token)
+
+    async def list_with_status(
+        self, resource: ApiResource, deadline: Deadline, selector: str
+    ) -> Sequence[Raw] | KubeFailure:
+        """Lists large objects that rarely change, with at least their metadata and status.
+
+        They are only read whole if one has a new resourceVersion.
+        """
+        if self._statuses:
+            found = await self.list(resource, deadline, selector=selector, metadata_only=True)
+            if isinstance(found, KubeFailure):
+                return found
+            if all(_version_key(item) in self._statuses for item in found):
+                return [{"status": self._statuses[_version_key(item)], **item} for item in found]
+        found = await self.list(resource, deadline, selector=selector)
+        for item in () if isinstance(found, KubeFailure) else found:
+            with suppress(ValueError):  # it is too large to keep
+                self._statuses[_version_key(item)] = item.get("status") or {}
+        return found
+
+    async def apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+        """Applies the object server-side and takes over fields of other managers.
+
+        `metadata.resourceVersion` fences the write; with `ABSENT_VERSION`, the object is created or the answer is `Stale`.
+        """
+        query = {"fieldManager": self._manager, "force": "true"}
+        return await self._write("PATCH", resource, obj, deadline, query=query, content=obj, media=APPLY_PATCH)
+
+    async def try_apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+        """Returns what `apply` would make of the object, and changes nothing."""
+        query = {"fieldManager": self._manager, "force": "true", "dryRun": "All"}
+        return await self._write("PATCH", resource, obj, deadline, query=query, content=obj, media=APPLY_PATCH)
+
+    async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+        """Creates the object. `Stale` means that it already exists. An unknown field is refused, as by `apply`."""
+        return await self._post(resource, obj, deadline)
+
+    async def try_create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+        """Changes nothing. The API server says that the object exists only after all its other checks."""
+        return await self._post(resource, obj, deadline, dryRun="All")
+
+    async def _post(self, resource: ApiResource, obj: Raw, deadline: Deadline, **more: str) -> WriteResult:
+        namespace = obj["metadata"].get("namespace", "")
+        query = {"fieldManager": self._manager, "fieldValidation": "Strict", **more}
+        return _to_write_result(
+            resource, await self._request("POST", resource, namespace, None, deadline, query=query, content=obj)
+        )
+
+    async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+        """Replaces the live object, if it still has the given `metadata.resourceVersion`."""
+        query = {"fieldManager": self._manager, "fieldValidation": "Strict"}
+        return await self._write("PUT", resource, obj, deadline, query=query, content=obj)
+
+    async def try_replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+        """Returns what `replace` would make of the object, and changes nothing."""
+        query = {"fieldManager": self._manager, "fieldValidation": "Strict", "dryRun": "All"}
+        return await self._write("PUT", resource, obj, deadline, query=query, content=obj)
+
+    async def try_set(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+        """Returns the live object with the top-level fields of `obj`, after defaulting and admission. Changes nothing.
+
+        Unlike `try_replace`, it needs only the permission to patch.
+        """
+        change = [{"op": "add", "path": f"/{name}", "value": value} for name, value in obj.items()]
+        query = {"fieldManager": self._manager, "dryRun": "All"}
+        return await self._write("PATCH", resource, obj, deadline, query=query, content=change, media=JSON_PATCH)
+
+    async def patch(
+        self, resource: ApiResource, obj: Raw, change: Raw | Sequence[Raw], deadline: Deadline
+    ) -> WriteResult:
+        """Changes the live object that `obj` names: by a merge patch, or by a list of JSON patch operations.
+
+        `metadata.resourceVersion` in the merge patch, or a test of it in the JSON patch, fences the write.
+        """
+        media = MERGE_PATCH if isinstance(change, dict) else JSON_PATCH
+        query = {"fieldManager": self._manager}
+        return await self._write("PATCH", resource, obj, deadline, query=query, content=change, media=media)
+
+    async def delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
+        """Deletes exactly the object that was read: with its uid and resourceVersion.
+
+        Returns None if it is gone, or the object if it still waits for its finalizers. What it owns goes later.
+        """
+        meta = obj["metadata"]
+        options = {
+            "apiVersion": "v1",
+            "kind": "DeleteOptions",
+            "propagationPolicy": "Background",
+            "preconditions": {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]},
+        }
+        response = await self._request(
+            "DELETE", resource, meta.get("namespace", ""), meta["name"], deadline, content=options, media=JSON
+        )
+        if isinstance(response, KubeFailure):
+            return response
+        # For some kinds, such as ServiceAccount, the answer is the object although it is gone.
+        if is_not_found(response) or (
+            response.is_success and "deletionTimestamp" not in json_body(response).get("metadata", {})
+        ):
+            return None
+        return to_stale(response) if is_precondition_failed(response) else _to_write_result(resource, response)
+
+    async def _write(
+        self, method: str, resource: ApiResource, obj: Raw, deadline: Deadline, **request: Any
+    ) -> WriteResult:
+        meta = obj["metadata"]
+        response = await self._request(method, resource, meta.get("namespace", ""), meta["name"], deadline, **request)
+        return _to_write_result(resource, response)
+
+    async def _request(
+        self, method: str, resource: ApiResource, namespace: str, name: str | None, deadline: Deadline, **request: Any
+    ) -> Response | KubeFailure:
+        root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
+        parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
+        if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
+            return KubeFailure(f"{name!r} in {namespace!r} is no valid name of an object", permanent=True)
+        path = "/".join([root, *(quote(part, safe=":") for part in parts)])
+        return await self.transport.request(method, path, deadline, resource=resource.plural, **request)
+
+
+def _to_write_result(resource: ApiResource, response: Response | KubeFailure) -> WriteResult:
+    if isinstance(response, KubeFailure):
+        return response
+    if response.is_success:
+        return _to_object(response)
+    mismatch = response.status_code == 422 and str(json_body(response).get("message")).startswith(PATCH_MISMATCH)
+    outdated = mismatch or is_precondition_failed(response) or is_not_found(response, resource.plural)
+    return to_stale(response) if outdated else to_failure(response)
+
+
+def _to_object(response: Response) -> Raw | KubeFailure:
+    return json_body(response) or KubeFailure(f"the Kubernetes API answered {response.status_code} without an object")
+
+
+def _version_key(obj: Raw) -> tuple[str, str]:
+    return obj["metadata"].get("uid", ""), obj["metadata"].get("resourceVersion", "")

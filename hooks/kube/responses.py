@@ -1,0 +1,117 @@
+"""Classifies the API server's responses."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from msgspec.json import Decoder
+
+from hooks.common import text as meta_text
+from hooks.common.http import Response
+from hooks.common.json_depth import parse_any_depth
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.slim import SlimObject
+
+MAX_EVENT_BYTES = 1024
+SLIM_DECODER = Decoder(SlimObject)
+
+
+def event_text(text: str, limit: int = MAX_EVENT_BYTES) -> str:
+    """Cleans foreign text for an Event, whose limit is in bytes."""
+    clean = meta_text.one_line(text, limit)
+    raw = clean.encode("utf-8", "replace")
+    return clean if len(raw) <= limit else raw[: limit - 3].decode("utf-8", "ignore") + "..."
+
+
+def json_body(response: Response, parser: Decoder[Any] | None = None) -> Raw:
+    """Returns the JSON object of a response, or an empty one. A `parser` selects its fields."""
+    try:
+        parsed_body = parse_any_depth(parser.decode if parser else json.loads, response.content)
+    except (ValueError, RecursionError):
+        return {}
+    return parsed_body if isinstance(parsed_body, dict) else {}
+
+
+def is_not_found(response: Response, plural: str = "") -> bool:
+    """Returns whether the API server reports that this object does not exist.
+
+    Other 404s do not prove that: they come from proxies, or mean that the kind is not served. After a write, pass the
+    `plural` of the object's kind, because the 404 can also be about the Namespace.
+    """
+    status = json_body(response) if response.status_code == 404 else {}
+    details = status.get("details") or {}
+    return status.get("kind") == "Status" and bool(details.get("name")) and plural in ("", details.get("kind"))
+
+
+def is_precondition_failed(response: Response) -> bool:
+    """Returns whether the object has another uid or resourceVersion than the request (protocol §4.3)."""
+    if response.status_code != 422:
+        return response.status_code == 409
+    return "metadata.uid" in _causes(response, "field") or "metadata.uid" in str(json_body(response).get("message", ""))
+
+
+def _causes(response: Response, part: str) -> set[Any]:
+    """Returns one part of each cause that the server names: `field` or `reason`."""
+    causes = (json_body(response).get("details") or {}).get("causes") or []
+    return {cause.get(part) for cause in causes if isinstance(cause, dict)}
+
+
+PATCH_MISMATCH = "the server rejected our request due to an error in our request"
+"""Start of the message of a 422 if an operation of a JSON patch does not fit the object, such as a failed test."""
+
+
+def to_stale(response: Response) -> Stale:
+    return Stale(_message(response))
+
+
+TEMPORARY = frozenset({401, 404, 408, 409, 410, 429})
+"""4xx statuses after which the same call may succeed later, for example with a new token or when the kind is served."""
+
+
+TERMINATING = "NamespaceTerminating"
+"""The cause of a 403 for a new object in a Namespace that is being deleted."""
+SCHEMA_ERRORS = ("failed to create typed patch object", "failed to convert new object")
+"""In the message of a 500 after a server-side apply: a field of the object is unknown or has a wrong value."""
+MAX_MESSAGE_LENGTH = 900
+"""Characters of the API server's message. The middle of a longer one is a value, and the reason stands after it."""
+
+
+def to_failure(response: Response) -> KubeFailure:
+    """Returns the failure for any other error, with the server's message and `Retry-After`."""
+    status = response.status_code
+    refused = 400 <= status < 500 and status not in TEMPORARY
+    text = _message(response)
+    # A Namespace that is being deleted can soon be created again.
+    permanent = (refused and TERMINATING not in _causes(response, "reason")) or any(
+        phrase in text for phrase in SCHEMA_ERRORS
+    )
+    message = event_text(f"the Kubernetes API answered {status}: {text}")
+    return KubeFailure(message, retry_after(response), permanent, throttled=status == 429)
+
+
+def _message(response: Response) -> str:
+    status = json_body(response)
+    text = str(status.get("message") or status.get("reason") or response.reason_phrase or "no explanation")
+    if len(text) > MAX_MESSAGE_LENGTH:
+        text = f"{text[: MAX_MESSAGE_LENGTH // 2]} ... {text[-MAX_MESSAGE_LENGTH // 2 :]}"
+    return event_text(text)
+
+
+def retry_after(response: Response) -> float | None:
+    seconds = response.headers.get("Retry-After", "")
+    return float(seconds) if seconds.isascii() and seconds.isdecimal() else None
+
+
+def to_patched(response: Response) -> Patched | KubeFailure:
+    """Returns the object of a successful PATCH."""
+    raw = json_body(response, SLIM_DECODER)
+    return Patched(raw) if raw else KubeFailure("the Kubernetes API answered 200 without an object")
+
+
+def to_object(response: Response) -> Raw | KubeFailure | None:
+    """Returns the object of a GET response, or None if the object does not exist."""
+    if response.status_code == 200:
+        return json_body(response, SLIM_DECODER) or KubeFailure("the Kubernetes API answered 200 without an object")
+    return None if is_not_found(response) else to_failure(response)

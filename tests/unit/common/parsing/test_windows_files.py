@@ -1,0 +1,99 @@
+"""Every reader of users' files gives the same for a file that a Windows editor or PowerShell has saved."""
+
+from __future__ import annotations
+
+import json
+from base64 import b64encode
+
+import pytest
+import trustme
+
+from hooks.__main__ import main
+from hooks.aruba.kinds import discover
+from hooks.aruba.settings import Settings
+from hooks.cli.probe.journal import ProbeJournal
+from hooks.cli.shared.object_client import CommandError
+from hooks.cli.undelete.journal import UndeleteJournal
+from hooks.common.parsing.text import decode_text
+from hooks.common.settings import SettingsWatcher
+from hooks.fakes.aruba_cloud import load_timings
+from hooks.kube.config import _Bearer
+from hooks.kube.kubeconfig import parse_untrusted, read_kubeconfig
+from tests.support.rendering import chart, objects_of, showing
+from tests.support.time import EPOCH
+
+CA = trustme.CA().cert_pem.bytes().decode()
+
+
+@pytest.fixture(params=["utf-8-sig", "utf-16"])
+def saved(request):
+    return lambda text: text.replace("\n", "\r\n").encode(request.param)
+
+
+@pytest.fixture
+def file(saved, tmp_path):
+    def write(name, text):
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_bytes(saved(text))
+        return tmp_path / name
+
+    return write
+
+
+def test_settings_and_keys(file):
+    folder = file("client-id", "me\n").parent
+    settings = SettingsWatcher(Settings, None, folder, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}).current
+    assert (settings.client_id, settings.client_secret) == ("me", "example")
+
+
+def test_a_kubeconfig_and_the_files_that_it_names(file, saved):
+    def text(cluster, user):
+        named = {"contexts": {"context": {"cluster": "a", "user": "a"}}, "users": {"user": user}}
+        named["clusters"] = {"cluster": {"server": "https://kube.test", **cluster}}
+        whole = {group: [{"name": "a", **entry}] for group, entry in named.items()}
+        return json.dumps({"current-context": "a", **whole}, indent="\t")
+
+    file("ca.pem", CA), file("token", "example\n")
+    access = read_kubeconfig(file("config", text({"certificate-authority": "ca.pem"}, {"tokenFile": "token"})))
+    assert (access.authority, _Bearer(access.token).current()) == (CA, "example")
+    inline = text({"certificate-authority-data": b64encode(saved(CA)).decode()}, {})
+    assert parse_untrusted(decode_text(saved(inline))).authority == CA
+
+
+def test_a_certificate_and_timings(file, capsys):
+    assert main(["controllers", "--base-url", "https://hooks.test", "--ca-file", str(file("ca", f"# è\n{CA}"))]) == 0
+    assert "\\r" not in capsys.readouterr().out
+    assert load_timings(str(file("t", "VPC: {create: 3 reads}\n"))) != load_timings("fast")
+
+
+def test_journals(file, tmp_path):
+    probe = ProbeJournal.begin("account", EPOCH)
+    assert ProbeJournal.load(file("probe.json", probe.model_dump_json(indent=2))) == probe
+    journal = UndeleteJournal("server", {"XDG_STATE_HOME": str(tmp_path)})
+    held = {"kind": "Project", "metadata": {"name": "a", "namespace": "b"}, "spec": {}}
+    path = file("aruba-hooks/undelete/server/a.json", json.dumps([held], indent=2))
+    assert [item.raw for item in journal.load_unfinished(discover())[path]] == [held]
+    file("aruba-hooks/undelete/server/b.json", "[\n{"), file("aruba-hooks/undelete/server/c.json", "[{}]")
+    with pytest.raises(CommandError, match=r"b.json, line 2: this is no valid JSON.*c.json is no list of"):
+        journal.load_unfinished(discover())
+
+
+SOURCES = {
+    "folder": {"a.yaml": showing('"caffè"'), ".component-ignore": "b.yaml\n", "b.yaml": "[", "c.json": "{}"},
+    "settings": {"a.yaml.t": showing(".a"), ".component-config.yaml": "templateSuffix: .t\nvalues: {a: 1}\n"},
+    "kustomization": {
+        "kustomization.yaml": "resources: [a.yaml, b.yaml]\npatches: [{path: p.yaml}]\nnamePrefix: a-\n",
+        "a.yaml": showing("1"),
+        "b.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\n",
+        "p.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\ndata: {a: è}\n",
+    },
+    "chart": chart(a=showing(".Values.a"))
+    | {"values.yaml": "a: è\n", "values.schema.json": "{}", ".helmignore": "b\n", "templates/b": "["},
+}
+
+
+@pytest.mark.parametrize("name", SOURCES)
+def test_sources(name, saved):
+    expected = objects_of(SOURCES[name])
+    assert expected
+    assert objects_of({path: saved(text) for path, text in SOURCES[name].items()}) == expected

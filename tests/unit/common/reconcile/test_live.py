@@ -1,0 +1,99 @@
+"""The comparison of the object in a call with the live object of the same version."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from typing import Any
+
+import pytest
+
+from hooks.common.kube_types.results import Stale
+from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
+from hooks.common.webhook_api.requests import Parent
+
+Object = dict[str, Any]
+LIVE: Object = {
+    "apiVersion": "arubacloud.com/v1alpha1",
+    "kind": "VPC",
+    "metadata": {
+        "name": "net-a",
+        "namespace": "team-blue",
+        "uid": "u-1",
+        "resourceVersion": "7",
+        "generation": 2,
+        "creationTimestamp": "2026-07-01T08:00:00Z",
+        "labels": {"team": "blue"},
+        "annotations": {"arubacloud.com/mode": "manage"},
+        "finalizers": ["one"],
+    },
+    "spec": {"tenant": "t-100", "tags": ["one-tag"], "projectReference": {"name": "shop", "namespace": "team-blue"}},
+    "status": {"phase": "Pending", "conditions": [{"type": "Pending", "status": "True"}]},
+}
+
+
+class Kube:
+    async def get_object(self, *_where: Any) -> Object:
+        return LIVE
+
+
+async def check(shown: Object) -> Any:
+    parent = Parent.model_validate(shown)
+    kube: Any = Kube()
+    deadline: Any = None
+    return await check_fresh(kube, "vpcs", parent, deadline, compare_content=True)
+
+
+def with_change(part: str, **more: Any) -> Object:
+    """Returns the live object with changes in one part. None removes a field."""
+    made = deepcopy(LIVE)
+    made[part] = {name: value for name, value in {**made[part], **more}.items() if value is not None}
+    return made
+
+
+async def test_an_equal_object_is_accepted() -> None:
+    assert await check(deepcopy(LIVE)) is None
+
+
+@pytest.mark.parametrize(
+    "more",
+    [
+        {"generation": 3},
+        {"creationTimestamp": "1999-01-01T00:00:00Z"},
+        {"creationTimestamp": None},
+        {"labels": {"team": "green"}},
+        {"labels": None},
+        {"annotations": {"arubacloud.com/mode": "manage", "more": ""}},
+        {"finalizers": ["one", "two"]},
+    ],
+)
+async def test_different_metadata_is_stale(more: Object) -> None:
+    """Case 19: a forged generation or creation time must not end a backoff, or decide which object keeps a resource."""
+    assert isinstance(await check(with_change("metadata", **more)), Stale)
+
+
+@pytest.mark.parametrize(
+    "shown",
+    [
+        with_change("spec", tenant="t-200"),
+        with_change("spec", tags=["one-tag", "two-tags"]),
+        with_change("spec", projectReference={"name": "other"}),
+        with_change("status", phase="Active"),
+        with_change("status", conditions=[{"type": "Pending", "status": "False"}]),
+    ],
+)
+async def test_different_values_are_stale(shown: Object) -> None:
+    assert isinstance(await check(shown), Stale)
+
+
+@pytest.mark.parametrize(
+    "shown",
+    [
+        with_change("spec", tags=None),
+        with_change("spec", colour="blue"),
+        with_change("spec", projectReference={"name": "shop"}),
+        with_change("status", conditions=[{"type": "Pending"}]),
+    ],
+)
+async def test_missing_or_additional_fields_mean_another_schema(shown: Object) -> None:
+    """Case 113: the live object is used instead."""
+    assert await check(shown) == SchemaChanged(LIVE)

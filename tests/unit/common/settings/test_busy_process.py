@@ -1,0 +1,21 @@
+"""A busy process checks its mounted settings less often."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from hooks.common.settings.watcher import BURST, CHECK_INTERVAL, SettingsWatcher
+from hooks.component.settings import Settings
+
+
+def test_a_change_applies_at_once_or_after_the_interval(tmp_path: Path) -> None:
+    now = 0.0
+    settings = SettingsWatcher(Settings, tmp_path, None, {}, lambda: now)
+    (tmp_path / "log-level").write_text("warn")
+    assert settings.refresh()
+    for _ in range(BURST):
+        settings.refresh()
+    (tmp_path / "log-level").write_text("error")
+    assert not settings.refresh()
+    now += 2 * CHECK_INTERVAL
+    assert settings.refresh()

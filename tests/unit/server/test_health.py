@@ -1,0 +1,55 @@
+from __future__ import annotations
+
+import asyncio
+
+from hooks.common.http import AsyncClient
+from hooks.server import HealthChecks, PeerHealth, build_metrics_app
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
+from tests.unit.server.world import World
+
+
+async def test_failing_peers_are_listed_but_do_not_change_readiness():
+    clock, faults = LoopClock(), []
+    cloud, token = PeerHealth(clock), PeerHealth(clock)
+    health = HealthChecks(
+        unready=lambda: tuple(faults), notes=lambda: ("mode: bad",), peers={"cloud": cloud, "token": token}
+    )
+    world = World(health=health)
+    cloud.record_failure("503 from the gateway")
+    await asyncio.sleep(40)
+    cloud.record_failure("timed out")
+    await asyncio.sleep(2)
+    answer = await world.client.get("/readyz")
+    assert answer.status_code == 200
+    assert answer.json() == {
+        "ready": True,
+        "reasons": [],
+        "notes": ["mode: bad"],
+        "peers": {
+            "cloud": {"state": "failing", "age": 2.0, "for": 42.0, "detail": "timed out"},
+            "token": {"state": "unknown", "age": None, "for": None},
+        },
+    }
+    faults.append("client-id: missing")
+    answer = await world.client.get("/readyz")
+    assert (answer.status_code, answer.json()["reasons"]) == (503, ["client-id: missing"])
+
+
+async def test_a_peer_that_responds_again_is_ok_from_then_on():
+    peer = PeerHealth(LoopClock())
+    peer.record_failure("x")
+    await asyncio.sleep(5)
+    peer.record_success()
+    assert peer.view() == {"state": "ok", "age": 0.0, "for": 0.0}
+
+
+async def test_metrics_are_served_with_the_hooks_and_on_a_separate_port():
+    world = World()
+    await world.post("sync")
+    alone = AsyncClient(transport=Loopback({"m": build_metrics_app(world.telemetry.metrics)}), base_url="http://m")
+    for client in (world.client, alone):
+        page = await client.get("/metrics")
+        assert page.headers["content-type"].startswith("text/plain; version=")
+        assert 'aruba_hook_duration_seconds_count{hook="sync",kind="VPC",outcome="ok"} 1.0' in page.text
+    assert (await alone.get("/readyz")).status_code == 404

@@ -1,0 +1,61 @@
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from hooks.common.http import URL, AsyncClient, ConnectError
+from hooks.common.http.proxies import ProxyTransport, proxy_variable
+from hooks.server._stack import outbound_client
+
+
+@pytest.mark.parametrize(
+    ("url", "no_proxy", "variable"),
+    [
+        ("https://api.example", "", "HTTPS_PROXY"),
+        ("https://api.example.", ",", "HTTPS_PROXY"),
+        ("http://api.example", "", "all_proxy"),
+        ("http://127.0.0.2:8080", "", ""),
+        ("http://localhost:8080", "other", ""),
+        ("http://[::1]:8080", "", ""),
+        ("https://localhost.example", "", "HTTPS_PROXY"),
+        ("https://api.example", "*", ""),
+        ("https://api.example", "other, Example", ""),
+        ("https://api.example", "ample", "HTTPS_PROXY"),
+        ("https://api.example", "api.example:443", ""),
+        ("https://api.example", "api.example:444", "HTTPS_PROXY"),
+        ("http://source.flux.svc.cluster.local./x", ".cluster.local", ""),
+        ("https://10.1.2.3", "10.0.0.0/8", ""),
+        ("https://11.1.2.3", "10.0.0.0/8", "HTTPS_PROXY"),
+    ],
+)
+def test_which_proxy_a_request_uses(url, no_proxy, variable):
+    assert proxy_variable(URL(url), {"HTTPS_PROXY": "one", "all_proxy": "two", "NO_PROXY": no_proxy}) == variable
+
+
+@pytest.mark.real_time
+async def test_a_refused_tunnel_counts_as_not_sent_and_names_the_proxy_without_its_password(monkeypatch):
+    heard = []
+
+    async def refuse(reader, writer):
+        heard.append(await reader.readuntil(b"\r\n\r\n"))
+        writer.write(b"HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n")
+        writer.close()
+
+    async with await asyncio.start_server(refuse, "127.0.0.1", 0) as server:
+        address = f"127.0.0.1:{server.sockets[0].getsockname()[1]}"
+        monkeypatch.setenv("https_proxy", f"me:example@{address}")
+        monkeypatch.setenv("no_proxy", "other")
+        async with outbound_client(90) as http:
+            with pytest.raises(ConnectError) as caught:
+                await http.post("https://api.example/projects")
+    assert str(caught.value) == f"403 Forbidden (through the proxy {address} of https_proxy)"
+    assert heard[0].startswith(b"CONNECT api.example:443 ")
+    assert b"Proxy-Authorization: Basic " in heard[0]
+
+
+@pytest.mark.parametrize("value", ["socks5://proxy:1080", "http://proxy:port", "http://", "proxy:99999"])
+async def test_an_invalid_proxy_is_named(value):
+    async with AsyncClient(transport=ProxyTransport({"HTTPS_PROXY": value})) as http:
+        with pytest.raises(ConnectError, match="HTTPS_PROXY is not the address of an HTTP proxy"):
+            await http.get("https://api.example")
