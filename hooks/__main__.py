@@ -2,7 +2,7 @@
 
 Each command is a module of `hooks.cli` with `add_arguments(parser)` and `run(args) -> int`. Only the module of the
 chosen command is imported. Its text `EXAMPLES` ends its help; write `%(prog)s` there for the program and the command.
-`args.program` is the name under which the user called us, such as `kubectl aruba`.
+`args.program` is the name under which the program was called, such as `kubectl aruba`.
 """
 
 from __future__ import annotations
@@ -69,9 +69,9 @@ COMMANDS = MappingProxyType({name: text for group in COMMAND_GROUPS.values() for
 _NOT_FOR_COMPONENTS = ("undelete", "import", "simulator", "probe", "release", "completion", "generate", "new-kind")
 """The commands that `kubectl component` lacks."""
 _PLUGIN_NAME = re.compile(r"kubectl(?P<completes>_complete)?-(?P<name>[a-z]+)")
-"""The names under which kubectl calls a plugin, and asks it to complete arguments. pyproject.toml lists ours."""
+"""Matches the names under which kubectl calls a plugin or its completion. pyproject.toml lists our plugins."""
 _OPTIONS_WITH_VALUE = ("-n", "--namespace", "--context", "--kubeconfig", "-o", "--output", "--operator")
-"""Options that people put before the command. Their value is no command, even if it has the name of one."""
+"""Options that may precede the command. Their value is never a command, even if it has the name of one."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:

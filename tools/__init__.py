@@ -1,1 +1,1 @@
-"""What builds releases, images, overlays and the site. It is not part of the wheel."""
+"""Builds releases, images, overlays and the documentation site. The Makefile calls it; it is not in the wheel."""

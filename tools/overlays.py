@@ -106,7 +106,7 @@ def _group_component(group: str) -> dict[str, str]:
 
 
 def _render_objects(values: Object) -> dict[tuple[str, str], Object]:
-    """Leaves out what metacontroller/secrets has."""
+    """Renders the chart's objects by kind and name, without those that metacontroller/secrets has."""
     templates = {path: text for path, text in render_chart(values).items() if Path(path).stem != "connection-secrets"}
     found = (yaml.load(text, yaml.CSafeLoader) for text in _ordered_documents(templates))
     return {(item["kind"], item["metadata"]["name"]): item for item in found if item}

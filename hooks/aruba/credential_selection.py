@@ -50,7 +50,7 @@ def credential_source(
     on_lookup: Callable[[str, str], None] = ignore_outcome,
     vault: VaultPort | None = None,
 ) -> SwitchingCredentials:
-    """`current` returns the present settings. `on_lookup` is called with outcome and text of each lookup in Vault."""
+    """Returns the source that `current` settings select. `on_lookup` receives outcome and text of each Vault lookup."""
 
     def read_api_key() -> tuple[str, str]:
         now = current()

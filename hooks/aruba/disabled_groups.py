@@ -1,6 +1,6 @@
-"""Finds the groups of kinds that the settings turn off although they have objects.
+"""Finds the groups of kinds that the settings disable although they still have objects.
 
-Without these kinds, the operator would not see that a database uses an address, or belongs to a Project.
+The operator keeps serving them. Otherwise it would not see that a database uses an address, or belongs to a Project.
 """
 
 from __future__ import annotations
@@ -12,11 +12,11 @@ from hooks.common.deadline import Deadline
 from hooks.kube import KubeClient
 
 TIMEOUT = 5.0
-"""Seconds for all requests. The process serves nothing meanwhile."""
+"""Time limit in seconds for all requests. The process serves nothing meanwhile."""
 
 
 async def find_groups_in_use(catalog: Catalog, enabled: Collection[str], kube: KubeClient) -> dict[str, str]:
-    """Returns a message for each such group. Only objects that the operator has served count: they have a phase."""
+    """Returns a warning by group. Only objects with a phase count, because the operator has reconciled them."""
     deadline, found = Deadline(kube.monotonic() + TIMEOUT), {}
     disabled = [kind for kind in catalog if kind.group and kind.group not in enabled]
     installed = await kube.plurals(deadline) if disabled else frozenset()

@@ -106,7 +106,7 @@ class Settings(CommonSettings):
 
 
 MIN_CREATE_WINDOW = timedelta(seconds=10)
-"""A create must be sent within a fifth of the window, and needs a write to Kubernetes first."""
+"""Lower limit of the create window. The fenced write and the POST must both fit into a fifth of it."""
 _VAULT_LOGINS = {"approle": ("role_id", "role_secret"), "kubernetes": ("vault_role",), "token": ("vault_token_file",)}
 _DESCRIPTIONS = {
     "client_id": "an API key of Aruba Cloud",

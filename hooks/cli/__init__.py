@@ -1,0 +1,4 @@
+"""The commands of `aruba-hooks`, `kubectl aruba` and `kubectl component`, each in the module with its name.
+
+`hooks.__main__` loads them; read it first. `shared` has the code that several commands use.
+"""

@@ -1,4 +1,4 @@
-"""`controllers`: prints CompositeControllers for hooks that use TLS or authenticate their callers.
+"""`controllers`: prints CompositeControllers for webhooks that use TLS or authenticate their callers.
 
 They replace those in metacontroller/, which call a Service inside the cluster by plain HTTP.
 """

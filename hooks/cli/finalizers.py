@@ -71,7 +71,7 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(args: Namespace) -> int:
-    """Returns 0 if no object is held any more, 1 if some are or may be, 2 for an unusable kubeconfig."""
+    """Returns 0 if no object has our finalizer, 1 if some do or may, 2 for an unusable kubeconfig."""
     return with_cluster("finalizers", args, partial(process_finalizers, remove=args.remove, hand_back=args.hand_back))
 
 
@@ -107,7 +107,7 @@ async def _list_finalized(cluster: ApiClient, finalizers: Mapping[tuple[str, str
 
 
 async def _check_uninstalled(cluster: ApiClient) -> str:
-    """Returns a message unless the controllers are gone."""
+    """Returns an error message unless the operator's CompositeControllers are deleted."""
     for name in (f"{plural}.{GROUP}" for plural in PLURALS):
         found = await cluster.get(f"{METACONTROLLER_API}/compositecontrollers/{name}")
         if isinstance(found, KubeFailure):
@@ -118,7 +118,7 @@ async def _check_uninstalled(cluster: ApiClient) -> str:
 
 
 async def _remove_finalizers(cluster: ApiClient, finalized: list[FinalizedObject]) -> str:
-    """Releases the dependents first, because a second run finds them only through their Components."""
+    """Removes the finalizers, from dependents first, because a second run finds those only through their Components."""
     apis = await _list_finalized(cluster, dict.fromkeys(_API_COLLECTIONS, NAME))
     if isinstance(apis, str):
         return apis

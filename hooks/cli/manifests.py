@@ -43,7 +43,7 @@ WRITTEN_FILES = MappingProxyType(
     }
 )
 IMAGE_PART = "image"
-"""What the Containerfile needs. It builds the wheel, so that includes all other parts."""
+"""The part with all that the Containerfile needs. It builds the wheel, so this includes all other parts."""
 _IMAGE_FILES = (
     "Containerfile .dockerignore pyproject.toml README.md LICENSE hooks/**/* "
     "requirements/build.txt requirements/runtime.txt requirements/runtime-component.txt"

@@ -33,5 +33,5 @@ async def request_reconcile(objects: ObjectClient, namespace: str, args: Namespa
 
 
 def _is_suspended(obj: ObjectView) -> bool:
-    """The status of a Component can lag behind its spec. Its deletion goes on in any case."""
+    """Whether an object is suspended. A Component's status can lag behind its spec, and its deletion always runs."""
     return bool(dig(obj.raw, "spec", "suspend") and not obj.deleting) if obj.key.is_component else obj.suspended

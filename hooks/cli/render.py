@@ -60,7 +60,7 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(args: Namespace) -> int:
-    """Returns 0, 1 if the manifests have faults, or 2 if the input of the command has."""
+    """Returns 0, 1 if the manifests cannot be rendered, or 2 if the input of the command is invalid."""
     if problem := check_installed("component"):
         _print_stderr(problem)
         return 2

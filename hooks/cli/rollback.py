@@ -65,7 +65,7 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
 
 
 def _select_revision(component: Component, requested: int | None) -> Revision:
-    """Without a choice, it is the revision that was in use last. A further rollback goes to the next lower number."""
+    """Returns the requested revision, or else the one last in use. A further rollback goes to the next lower number."""
     entries, current, operation = kept_revisions(component), current_revision(component), component.status.operation
     if requested is not None:
         found = [entry for entry in entries if entry.revision == requested]
@@ -105,7 +105,7 @@ async def _annotate(cluster: ApiClient, component: Component, request: str | Non
 async def _wait_until(
     cluster: ApiClient, component: Component, is_done: Callable[[Component], bool], seconds: float
 ) -> int:
-    """Prints each new message of the Component."""
+    """Prints each new message of the Component until `is_done` is true. Raises `CommandError` after the timeout."""
     deadline, printed = (
         cluster.clock.monotonic() + seconds,
         [condition.message for condition in component.status.conditions],

@@ -29,5 +29,5 @@ async def suspend_objects(objects: ObjectClient, namespace: str, args: Namespace
 
 
 def _is_stopped(obj: ObjectView) -> bool:
-    """A Component that is being deleted, or whose spec is not valid, has another reason. It applies nothing either."""
+    """Whether the suspension is in effect. A terminating or invalid Component shows another reason, but also stops."""
     return not obj.is_outdated if obj.key.is_component else obj.suspended

@@ -93,7 +93,7 @@ async def _add_inventory_objects(
 
 
 def _build_nodes(views: dict[ObjectKey, ObjectView], roots: list[ObjectView] | None) -> list[TreeNode]:
-    """A cloud object that the user names has all its dependents below it, also those of Components."""
+    """Returns the rows of the tree. A named cloud object has all its dependents below it, also those of Components."""
     tree = ObjectTree(views.values())
     if roots is None:
         return list(tree.walk())

@@ -49,7 +49,7 @@ def system_random() -> Random:
 
 
 async def wait_for_task(task: asyncio.Future[Any], seconds: float | None = None) -> bool:
-    """Waits for a task without ever cancelling it, like `asyncio.wait` at half the cost. Says whether it has ended."""
+    """Waits for a task without cancelling it, and returns whether it is done. It costs half of `asyncio.wait`."""
     if task.done():
         return True
     waiter = task.get_loop().create_future()

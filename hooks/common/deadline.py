@@ -11,7 +11,7 @@ def _never() -> bool:
 
 
 class Deadline(NamedTuple):
-    """`at` is a value of `Clock.monotonic`. The time is also over as soon as `abandoned` returns True."""
+    """Expires at `at`, a value of `Clock.monotonic`, or as soon as `abandoned` returns True."""
 
     at: float
     abandoned: Callable[[], bool] = _never

@@ -38,7 +38,7 @@ def truncate_depth(value: Any, depth: int = KEPT_DEPTH) -> Any:
 
 
 def truncate_text_depth(text: str, depth: int = KEPT_DEPTH) -> str:
-    """Does the same to JSON text, in linear time. A part that does not end stays as it is."""
+    """Replaces the lists and objects below these levels by null in JSON text. An unfinished part is not changed."""
     parts: list[str] = []
     level = start = kept = 0
     for token in _TOKEN.finditer(text):

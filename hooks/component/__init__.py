@@ -1,1 +1,4 @@
-"""The Component operator: brings manifests to a cluster wave by wave, keeps them there, and removes them again."""
+"""The Component operator: applies manifests to a cluster in waves, corrects drift, and deletes the objects again.
+
+`operator` assembles it for the webhook server. Start with `controllers.reconcile`, which describes one pass.
+"""

@@ -1,7 +1,7 @@
-"""Unpacks a gzipped tar archive of somebody else in memory, within limits.
+"""Unpacks an untrusted gzipped tar archive in memory, within size limits.
 
-`tarfile` only decodes single headers here. Its own reader loads extended headers of any size before the caller sees
-them, and it takes a damaged header for the end of the archive.
+`tarfile` is used only to decode single headers. Its own reader loads extended headers of any size before the caller
+sees them, and it mistakes a damaged header for the end of the archive.
 """
 
 from __future__ import annotations
@@ -15,14 +15,11 @@ from itertools import pairwise
 MIB = 1 << 20
 MAX_PACKED_BYTES = 100 * MIB
 MAX_UNPACKED_BYTES = 300 * MIB
-"""Bytes of the tar stream, headers included."""
+"""Limits the tar stream, including its headers."""
 MAX_ENTRIES = 50_000
 MAX_PATH_LENGTH = 1024
-"""Characters of a path."""
 MAX_HEADER_BYTES = 64 << 10
-"""Bytes of an extended header."""
 CHUNK_BYTES = 16 << 10
-"""Bytes that are decompressed at a time."""
 
 Files = dict[str, bytes]
 _EXTENDED_HEADERS = (tarfile.XHDTYPE, tarfile.XGLTYPE, tarfile.GNUTYPE_LONGNAME, tarfile.GNUTYPE_LONGLINK)
@@ -119,7 +116,7 @@ def _read_files(stream: _GzipReader) -> Generator[None, None, Files]:
 
 
 def find_path_conflict(paths: Iterable[str], files: Container[str]) -> tuple[str, str] | None:
-    """Finds a file and another path that is the same, or is below it."""
+    """Returns a file's path and another path that is equal to it or below it, if there is such a pair."""
     for path, following in pairwise(sorted(f"{path}/" for path in paths)):
         if path[:-1] in files and following.startswith(path):
             return path[:-1], following[:-1]

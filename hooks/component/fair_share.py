@@ -1,4 +1,4 @@
-"""Lets Namespaces take turns at something scarce, such as render workers."""
+"""Shares a limited number of slots, such as render workers, fairly among Namespaces."""
 
 from __future__ import annotations
 
@@ -10,22 +10,22 @@ from dataclasses import dataclass, field
 
 
 class NamespaceBusyError(Exception):
-    """Slow work of the same Namespace has all places that the Namespace may have."""
+    """Slow work of the same Namespace occupies all slots that the Namespace may have."""
 
 
 @dataclass(eq=False)
 class Slot:
     namespace: str
     limit: int
-    """Places that its Namespace may have, this one included."""
+    """How many slots its Namespace may have, including this slot."""
     granted: asyncio.Event = field(default_factory=asyncio.Event)
     started: float = 0.0
     ordinal: int = 0
-    """How many places its Namespace had when it began, this one included."""
+    """How many slots its Namespace had when this slot was granted, including this slot."""
 
     @contextmanager
     def paused(self) -> Iterator[None]:
-        """This time does not make the work slow."""
+        """Excludes the time in this context from the time after which the work counts as slow."""
         now = asyncio.get_running_loop().time
         worked, self.started = now() - self.started, math.inf
         try:
@@ -35,7 +35,7 @@ class Slot:
 
 
 class FairShareLimiter:
-    """A free place goes to the Namespace with the fewest, and among those to the one that has waited longest."""
+    """Grants a free slot to the Namespace with the fewest slots, and among those to the one that has waited longest."""
 
     def __init__(self, slots: int) -> None:
         self._slots = slots
@@ -44,12 +44,13 @@ class FairShareLimiter:
 
     @property
     def has_waiters(self) -> bool:
-        """Whether somebody waits for a place."""
         return any(self._waiting.values())
 
     @asynccontextmanager
     async def acquire(self, namespace: str, limit: int = 1, slow_after: float | None = None) -> AsyncIterator[Slot]:
-        """Waits for a place. Raises `NamespaceBusyError` if all running work of the Namespace has taken more than `slow_after`."""
+        """Waits for a slot. Raises `NamespaceBusyError` if all of the Namespace's work has run longer than
+        `slow_after`.
+        """
         slot = Slot(namespace, limit)
         self._waiting.setdefault(namespace, []).append(slot)
         try:

@@ -1,4 +1,4 @@
-"""An HTTP client for calls between the fakes, where the library's layers cost more than the answer."""
+"""An HTTP client for calls between the fakes, where the library's layers cost more than the response."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The Kubernetes client of the webhooks (docs/design.md#http)."""
+"""The client for the Kubernetes API. It has no watches, because Metacontroller does the watching.
+
+The operators and commands create it with `config.connect`. Start with `client`, for the operator's own kinds, or with
+`dynamic`, for objects of any kind.
+"""
 
 from hooks.kube.client import KubeClient
 from hooks.kube.config import KubeconfigError, connect

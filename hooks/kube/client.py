@@ -48,7 +48,7 @@ Result = TypeVar("Result")
 class KubeClient:
     """Reads and writes objects of one API group. `component` is the source of Events and the field manager.
 
-    `summary` gets a plural and a listed object, and returns the parts of it that the operator reads.
+    `summarize` gets a plural and a listed object, and returns the parts of it that the operator reads.
     """
 
     def __init__(
@@ -163,7 +163,7 @@ class KubeClient:
         return await self._get(self._prefix, (plural, namespace, name), deadline)
 
     async def gather(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
-        """Makes the calls side by side."""
+        """Makes the calls concurrently."""
         return list(await asyncio.gather(*calls))
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> ListResult:
@@ -216,7 +216,7 @@ class KubeClient:
         return self._cluster_id
 
     async def plurals(self, deadline: Deadline) -> frozenset[str]:
-        """Returns the kinds of the group that the API server is known to serve. Asking needs no right."""
+        """Returns the kinds of the group that the API server is known to serve. This needs no permission."""
         response = await self._transport.request("GET", self._prefix, deadline, resource="discovery")
         found = {} if isinstance(response, KubeFailure) else json_body(response)
         return frozenset(resource["name"] for resource in found.get("resources") or ())

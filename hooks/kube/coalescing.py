@@ -1,6 +1,6 @@
 """Lets passes that ask at about the same time share one request.
 
-A caller joins only a request that has not been sent yet. So its answer is as recent as that of a request of its own.
+A caller joins only a request that has not been sent yet. Its result is thus as recent as that of its own request.
 """
 
 from __future__ import annotations
@@ -17,15 +17,15 @@ from hooks.common.kube_types.results import KubeFailure
 BATCH_WINDOW = 0.03
 """Seconds that a request waits for more callers. One event wakes a whole family of objects within this time."""
 MAX_EXTRA_WAIT = 0.25
-"""Seconds that it waits at most while the same request is running. A slow API server so gets fewer of them."""
+"""The most seconds that a request also waits while the same one is running. A slow API server thus gets fewer."""
 
 Result = TypeVar("Result")
 Read = Callable[[Sequence[str], Deadline], Awaitable[Result]]
-"""Called with the different questions of all callers, and with the latest of their deadlines."""
+"""Called with the distinct queries of all callers, and with the latest of their deadlines."""
 
 
 class ReadCoalescer(Generic[Result]):
-    """The requests that wait for more callers, by key. Callers must not change an answer."""
+    """Combines the reads that have the same key. Callers share the result, and must not change it."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
@@ -35,7 +35,7 @@ class ReadCoalescer(Generic[Result]):
     async def join(
         self, key: Hashable, read: Read[Result], deadline: Deadline, query: str = ""
     ) -> Result | KubeFailure:
-        """Returns the answer of the next request with this key."""
+        """Returns the result of the next request with this key."""
         remaining = deadline.remaining(self._clock.monotonic())
         if remaining <= BATCH_WINDOW + MAX_EXTRA_WAIT:
             return await read([query], deadline)

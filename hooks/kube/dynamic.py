@@ -36,13 +36,13 @@ STATUS_BYTES = 2**21
 """Memory for the statuses that `outlines` keeps."""
 
 HELD_BY_PREDECESSOR = ("already allocated", "exceeded quota")
-"""In the refusal of a dry run that the object's predecessor can cause, as long as it exists."""
+"""Phrases in the rejection of a dry run that the object's predecessor can cause, as long as it exists."""
 
 WriteResult = Raw | Stale | KubeFailure
 
 
 class DynamicClient:
-    """`manager` is the field manager of all writes."""
+    """Reads and writes objects of any kind. `manager` is the field manager of all writes."""
 
     def __init__(
         self,
@@ -58,7 +58,7 @@ class DynamicClient:
         self._statuses: LRUCache[tuple[str, str], Raw] = LRUCache(STATUS_BYTES, lambda status: len(repr(status)))
 
     def impersonating(self, user: str) -> DynamicClient:
-        """Returns a client with the rights of this user. It shares the list of kinds, which is the same for all."""
+        """Returns a client with the permissions of this user. It shares the discovery cache with this client."""
         other = copy(self)
         other.transport = self.transport.impersonating(user)
         return other
@@ -203,7 +203,7 @@ class DynamicClient:
     async def delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
         """Deletes exactly the object that was read: with its uid and resourceVersion.
 
-        Returns None if it is gone, or the object if it still waits for its finalizers. What it owns goes later.
+        Returns None if it is gone, or the object if it still waits for its finalizers. Its dependents are deleted later.
         """
         meta = obj["metadata"]
         options = {
@@ -217,7 +217,7 @@ class DynamicClient:
         )
         if isinstance(response, KubeFailure):
             return response
-        # For some kinds, such as ServiceAccount, the answer is the object although it is gone.
+        # For some kinds, such as ServiceAccount, the response is the object although it is gone.
         if is_not_found(response) or (
             response.is_success and "deletionTimestamp" not in json_body(response).get("metadata", {})
         ):

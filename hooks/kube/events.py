@@ -22,7 +22,7 @@ from hooks.kube.transport import MERGE_PATCH, KubeTransport, path_of
 
 CORE_API = "/api/v1"
 QUEUE_LENGTH = 1000
-"""Events in the queue of one Namespace; if it is full, the oldest is dropped. The Namespaces take turns."""
+"""Events in the queue of one Namespace. A full queue drops its oldest Event. The queues are served round-robin."""
 REPEAT_AFTER = 600.0
 """Seconds until the same text about the same object is sent again."""
 TIMEOUT = 5.0
@@ -39,7 +39,7 @@ class EventContent(NamedTuple):
 
 
 class EventSender:
-    """Sends each text once in a while, and counts its repeats in one Event."""
+    """Sends each text at most once in `REPEAT_AFTER` seconds, and counts its repeats in one Event."""
 
     def __init__(self, transport: KubeTransport, component: str) -> None:
         self._transport = transport
@@ -78,7 +78,7 @@ class EventSender:
 
 
 def build_event(raw: Raw, content: EventContent, source: str, now: datetime, *occasion: object) -> Raw:
-    """Returns an Event about the object `raw`. The same news on the same `occasion` gets the same name."""
+    """Returns an Event about the object `raw`. The same content on the same `occasion` gets the same name."""
     metadata = raw.get("metadata") or {}
     # Events wait in queues, and another cluster can answer with fields of any size.
     involved = {

@@ -71,7 +71,7 @@ def parse_untrusted(text: str) -> RestConfig:
 
 
 def _is_simple(text: str) -> bool:
-    """Says whether the text loads quickly. Aliases can make a value huge. The reader names a fault of the syntax."""
+    """Returns whether the text loads quickly; aliases can make a value huge. Syntax errors are left to the parser."""
     with suppress(yaml.YAMLError, UnicodeError):
         events = enumerate(yaml.parse(text, yaml.CSafeLoader))
         return not any(count > _MAX_NODES or isinstance(event, yaml.AliasEvent) for count, event in events)

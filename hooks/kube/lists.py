@@ -59,7 +59,7 @@ class _Page(NamedTuple):
 
 
 class KindLister:
-    """The lists of the collection at `path`. `plural` is its name in metrics."""
+    """Lists the collection at `path`. `plural` is its name in metrics."""
 
     def __init__(self, transport: KubeTransport, clock: Clock, path: str, plural: str, summarize: Summarize) -> None:
         self._transport = transport

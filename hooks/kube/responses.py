@@ -75,7 +75,7 @@ TERMINATING = "NamespaceTerminating"
 SCHEMA_ERRORS = ("failed to create typed patch object", "failed to convert new object")
 """In the message of a 500 after a server-side apply: a field of the object is unknown or has a wrong value."""
 MAX_MESSAGE_LENGTH = 900
-"""Characters of the API server's message. The middle of a longer one is a value, and the reason stands after it."""
+"""The most characters kept of the API server's message. The middle is cut, because the reason stands at the end."""
 
 
 def to_failure(response: Response) -> KubeFailure:

@@ -12,7 +12,7 @@ from hooks.kube.transport import JSON, MERGE_PATCH, KubeTransport, path_of
 
 
 class SecretClient:
-    """`manager` is the field manager."""
+    """Reads and writes Secrets. `manager` is the field manager."""
 
     def __init__(self, transport: KubeTransport, manager: str) -> None:
         self._transport = transport

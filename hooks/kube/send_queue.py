@@ -15,7 +15,7 @@ MAX_QUEUED = 5000
 
 
 class SendQueue(Generic[T]):
-    """Has a queue of `length` messages for each sender. Each keeps its order, and the senders take turns."""
+    """Queues up to `length` messages for each sender. Each queue keeps its order; the queues are served round-robin."""
 
     def __init__(self, send: Callable[[T], Awaitable[None]], length: int) -> None:
         self._send = send

@@ -68,13 +68,13 @@ class KubeTransport:
         self.time = ServerClock(clock)
 
     def impersonating(self, user: str) -> KubeTransport:
-        """Returns a wire over the same connections, whose requests have the rights of this user."""
+        """Returns a transport over the same connections, whose requests have the permissions of this user."""
         other = copy(self)
         other._headers = self._headers | {"Impersonate-User": user}  # noqa: SLF001 - the same class
         return other
 
     def with_allowance(self, allowance: MemoryAllowance | None) -> KubeTransport:
-        """Returns a wire over the same connections, whose responses must fit into this allowance."""
+        """Returns a transport over the same connections, whose responses must fit into this allowance."""
         other = copy(self)
         other._allowance = allowance  # noqa: SLF001 - the same class
         return other

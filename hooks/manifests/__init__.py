@@ -1,6 +1,6 @@
-"""Manifests of any operator: CustomResourceDefinitions, CompositeControllers, RBAC and the values of a Helm chart.
+"""Builds the manifests that both operators need: CRDs, CompositeControllers, RBAC, reference pages and chart files.
 
-The functions take everything that is specific to one operator as arguments.
+Each operator's own `manifests` package calls it with what is specific to that operator. Start with `files`.
 """
 
 from hooks.manifests.controllers import CUSTOMIZE_TIMEOUT, RESYNC_PERIOD, WEBHOOK_TIMEOUT, composite_controllers

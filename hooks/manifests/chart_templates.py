@@ -23,7 +23,7 @@ from hooks.manifests.yaml_writer import banner, render_manifest
 SHARED_FOLDER = "templates/shared"
 """The folder of a chart with the generated templates."""
 KEEP_ANNOTATION = {"helm.sh/resource-policy": "keep"}
-"""Without it, `helm uninstall` would delete the CRDs, and with them all objects and what these have created."""
+"""Keeps `helm uninstall` from deleting the CRDs, and with them all objects and what these have created."""
 
 
 def shared_chart_files(

@@ -12,7 +12,7 @@ from hooks.manifests.schema import Schema
 
 
 class ChartValue(NamedTuple):
-    """One value of the chart. `description` describes it; `in_values_file` is False if values.yaml does not contain it."""
+    """One value of the chart. `in_values_file` is False if values.yaml does not contain it."""
 
     path: str
     default: Any

@@ -81,7 +81,7 @@ def _controller(
 
 
 def _webhook(url: str, timeout: int, auth: WebhookAuth) -> dict[str, Any]:
-    """Returns one hook. It needs an explicit version, because Metacontroller's default is v1."""
+    """Returns one webhook. It needs an explicit version, because Metacontroller's default is v1."""
     return {"version": "v2", "webhook": {"url": url, "timeout": f"{timeout}s", **_auth_fields(auth)}}
 
 

@@ -9,7 +9,7 @@ from hooks.manifests.served_kind import ServedKind
 
 
 def custom_resource_definition(group: str, version: str, kind: ServedKind) -> dict[str, Any]:
-    """Returns a namespaced definition with one version."""
+    """Returns a namespaced CRD with one version."""
     served: dict[str, Any] = {"name": version, "served": True, "storage": True}
     if kind.status is not None:
         served["subresources"] = {"status": {}}

@@ -15,7 +15,7 @@ class OperatorNames(NamedTuple):
     service_account: str
     """ServiceAccount of the webhooks, and the name of its ClusterRole."""
     metacontroller_role: str
-    """ClusterRole with the rights that Metacontroller needs for these kinds."""
+    """ClusterRole with the permissions that Metacontroller needs for these kinds."""
     base_url: str
     """URL at which Metacontroller calls the webhooks, without a final slash."""
     ignore_status_changes: bool = False

@@ -17,9 +17,9 @@ class ServedKind(NamedTuple):
     columns: list[dict[str, Any]]
     """What `kubectl get` shows."""
     spec: Schema
-    """Its description is the one of the kind."""
+    """The schema of the spec. Its description is also the description of the kind."""
     status: Schema | None = None
-    """Without one, the kind has no status subresource."""
+    """The schema of the status. Without it, the kind has no status subresource."""
     rules: Sequence[dict[str, Any]] = ()
     """CEL rules for the whole object."""
     selectable: Sequence[str] = ()

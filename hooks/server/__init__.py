@@ -1,4 +1,8 @@
-"""The HTTP server of the webhooks: routes, authentication, limits, health and shutdown (mc §2)."""
+"""The HTTP server of the webhooks, for either operator: routes, authentication, limits, health and shutdown (mc §2).
+
+The command `serve` calls `startup.serve`, and each operator's `operator.py` calls `assembly.assemble`. To follow one
+webhook call, start with `handler`.
+"""
 
 from hooks.server.app import build_metrics_app, build_not_ready_app, build_webhook_app
 from hooks.server.authentication import OPEN_ACCESS, AccessPolicy, TokenAuthenticator

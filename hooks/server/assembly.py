@@ -25,7 +25,7 @@ from hooks.server import OPEN_ACCESS, AccessPolicy, HealthChecks, InFlightLimite
 from hooks.server.health import HealthSource
 
 PASS_BUDGET = 22.0
-"""Seconds of one pass; less than the hook timeout in the CompositeControllers."""
+"""Seconds of one pass; less than the webhook timeout in the CompositeControllers."""
 
 
 Close = Callable[[Deadline], Awaitable[None]]
@@ -54,7 +54,7 @@ def assemble_app(
     access: AccessPolicy = OPEN_ACCESS,
     closing: tuple[Close, ...] = (),
 ) -> OperatorApp:
-    """Builds the operator with one app for all controllers. Each table maps a plural to its controller.
+    """Builds the operator with one app for all controllers. Each group maps a plural to its controller.
 
     `peers` are the systems that the operator calls. `/readyz` lists them by name. `closing` ends what passes use.
     """

@@ -1,7 +1,7 @@
 """Authentication of callers by bearer token, before the body is read.
 
 The TLS handshake checks client certificates (`tls`). Without tokens and certificates, the webhooks listen on loopback
-only (`server.startup`), unless the settings allow all callers.
+only (`startup`), unless the settings allow all callers.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ def accept_all(_headers: Headers) -> str | None:
 
 
 class AccessPolicy(NamedTuple):
-    """How a process treats callers; `unready` and `notes` are as in `Health`."""
+    """Authenticates callers, and tells `/readyz` about problems with that: `unready` and `notes` are as in `Health`."""
 
     authorise: Authorise = accept_all
     unready: Reasons = no_reasons
@@ -36,14 +36,14 @@ OPEN_ACCESS = AccessPolicy()
 
 
 class TokenAuthenticator:
-    """`tokens` returns the valid tokens. If there are none, callers are accepted only if `trusted`."""
+    """Accepts callers that send one of the `tokens`. If there are no tokens, it accepts callers only if `trusted`."""
 
     def __init__(self, tokens: Tokens, trusted: bool) -> None:
         self._tokens = tokens
         self._trusted = trusted
 
     def __call__(self, headers: Headers) -> str | None:
-        """See `Authorise`. Compares all tokens in constant time."""
+        """Returns why the caller is rejected, or None. Compares all tokens in constant time."""
         valid = self._tokens()
         if not valid:
             return None if self._trusted else "all callers are rejected, because the setting hook-token is now empty"

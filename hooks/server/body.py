@@ -25,11 +25,11 @@ from hooks.server.streaming_json import CHUNK_SIZE, BodyTooLargeError, Streaming
 CallT = TypeVar("CallT", SyncCall, CustomizeCall)
 
 SMALL_BODY = 128 * 2**10
-"""Bytes of a body that is parsed in one step."""
+"""The largest body, in bytes, that is parsed in one step."""
 MAX_VALIDATION_ERRORS = 1000
-"""Pydantic lists all errors or none, and each takes 200 times the bytes that caused it."""
+"""Above this number, errors are only counted. Pydantic lists all or none, and each takes 200 times its input."""
 MAX_VERSION_LENGTH = 40
-"""Characters of a hook version in an error: the text comes from the caller."""
+"""The most characters of a webhook version that an error repeats, because the text comes from the caller."""
 UPGRADE_HINT = (
     "install Metacontroller 4.17.2 or later with the CRDs of that release, then apply the CompositeControllers again. "
     "Older CRDs drop the version of a hook, and older releases send no objects of other namespaces"
@@ -65,15 +65,15 @@ NO_MEMORY = Rejection(429, "other calls use the memory that this replica has for
 
 
 class BodyReader:
-    """The body of one call. It holds its share of the memory until `close`.
+    """Reads the body of one call, and keeps memory reserved for it until `close`.
 
-    A finalize call has no limit of size, because its object could otherwise never be deleted. Guests do not count
-    towards the limit, because their authors could otherwise stop the object.
+    A finalize call has no size limit, because its object could otherwise never be deleted. Related objects that other
+    users can create do not count towards the limit, because those users could otherwise block the object.
     """
 
     def __init__(self, request: Request, controller: Controller, webhook: str, limiter: InFlightLimiter) -> None:
         self.related_dropped = False
-        """Whether the related objects did not fit."""
+        """Whether the related objects were dropped because they did not fit into memory."""
         self._request = request
         self._controller = controller
         self._webhook = webhook
@@ -87,7 +87,7 @@ class BodyReader:
             self._reservation.shrink(0)
 
     async def read(self, model: type[CallT]) -> CallT | Rejection:
-        """Reads and validates the call. For a pass, it waits for memory and for its turn."""
+        """Reads and validates the call. A sync or finalize call first waits for memory and for the limiter."""
         declared = self._request.headers.get("content-length", "")
         seconds = self._limiter.limits.budget
         try:
@@ -122,7 +122,7 @@ class BodyReader:
             return NO_MEMORY
         try:
             return parse_any_depth(_PARSER.decode, text) if self._controller.allows_deep_json else _PARSER.decode(text)
-        except msgspec.DecodeError:  # the slower way says better what is wrong
+        except msgspec.DecodeError:  # the slower parser gives a better error message
             return from_json(text, allow_inf_nan=False)
 
     async def _read_large(self, size: int | None) -> Any:
@@ -156,7 +156,7 @@ class BodyReader:
         return body
 
     async def _reserve(self, budget: MemoryBudget, size: int) -> Reservation | None:
-        """Waits for memory, then for the turn. Returns None if too little time would be left for the pass."""
+        """Waits for memory and for the limiter. Returns None if too little time would be left for the pass."""
         self._reservation = await budget.reserve(size, self._limiter.limits.budget / 2)
         await self._limiter.pace()
         return self._reservation
@@ -194,7 +194,7 @@ async def watch_disconnect(request: Request) -> AsyncIterator[Callable[[], bool]
 
 
 def _validate(model: type[CallT], body: Any, controller: Controller, webhook: str) -> CallT | Rejection:
-    """Checks the types in the body, the kind of its object and the version of the hooks."""
+    """Checks the types in the body, the kind of its object and the version of the webhooks."""
     path: tuple[str, ...] = ("parent",)
     group = controller.group
     try:

@@ -1,7 +1,7 @@
-"""Limits what connections can take from a port: bytes outside of bodies, time, and their number.
+"""Limits the connections of a port: their number, their duration, and the bytes outside of bodies.
 
-A connection is a stranger until the app accepts a call on it. Strangers have their own places, and a new one takes that
-of the oldest. So they can neither close Metacontroller's connections nor keep a new one out.
+A connection is untrusted until the app has authenticated a call on it. Untrusted connections have their own slots, and
+a new one replaces the oldest. They can therefore neither close Metacontroller's connections nor block a new one.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 TRUST_CALLBACK = "accept_connection"
 ACCEPTS_AT_ONCE = 16
-"""New connections in one round of the event loop: few enough that each is read before later ones take its place."""
+"""New connections per iteration of the event loop: few enough that each is read before a later one replaces it."""
 CHUNK_OVERHEAD = 16
 """Bytes around a chunk of a body that do not count as headers."""
 
@@ -36,12 +36,12 @@ class PortLimits:
     """Includes the TLS handshake. The rest of a body may take as long after its response."""
     body_time: float = 60.0
     unread_bytes: int = 2**20
-    """What a stranger may send of a body after its response. To close at once could destroy that response."""
+    """Body bytes that an untrusted caller may send after its response. Closing at once could destroy the response."""
     pipelined: int = 8
 
 
 def trust_connection(scope: Scope) -> None:
-    """Tells the port that the caller of this request is no stranger."""
+    """Tells the listener that the caller of this request is authenticated."""
     if promote := scope.get("state", {}).get(TRUST_CALLBACK):
         promote()
 
@@ -73,7 +73,7 @@ class Listener:
             connection.drop()
 
     def promote(self, connection: LimitedConnection) -> None:
-        """Moves a stranger to the accepted connections, unless all of their places are busy."""
+        """Marks a connection as trusted, unless all slots for trusted connections are busy."""
         if connection in self._untrusted and _make_room(self._trusted, self.limits.trusted):
             self._trusted[connection] = self._untrusted.pop(connection)
 
@@ -118,7 +118,7 @@ class Listener:
 
 
 def _make_room(connections: dict[LimitedConnection, None], slots: int) -> bool:
-    """Drops the oldest connection that is not busy, if all places are taken. Returns whether one is free now."""
+    """Drops the oldest idle connection if all slots are taken. Returns whether a slot is free now."""
     if len(connections) < slots:
         return True
     oldest = next((connection for connection in connections if not connection.busy), None)
@@ -132,7 +132,7 @@ class _OverLimit(Exception):
 
 
 class LimitedConnection(HttpToolsProtocol):
-    """uvicorn's HTTP protocol, which has no limits of its own."""
+    """uvicorn's HTTP protocol with the limits of `PortLimits`. uvicorn has no such limits itself."""
 
     def __init__(self, listener: Listener, client: socket.socket) -> None:
         super().__init__(
@@ -148,7 +148,7 @@ class LimitedConnection(HttpToolsProtocol):
 
     @property
     def busy(self) -> bool:
-        """Whether the caller waits for us, as in a pass or a watch, and not we for the caller."""
+        """Whether the caller is waiting for the server, as in a pass or a watch. Such a connection does not time out."""
         return not (self._receiving or self.cycle.response_complete or self.flow.write_paused)
 
     def check_timeout(self) -> None:

@@ -26,7 +26,7 @@ from hooks.server.in_flight import InFlightLimiter
 
 
 class _Result(NamedTuple):
-    """`outcome` is the word for the response in log and metrics."""
+    """The response to a call. `outcome` names it in the log and the metrics."""
 
     outcome: str
     response: Response
@@ -58,10 +58,7 @@ class WebhookHandler:
         return result.response
 
     async def _handle_customize(self, controller: Controller, webhook: str, request: Request) -> _Result:
-        """Answers a customize call. The limit `in-flight` does not apply: Metacontroller loses the event if it fails.
-
-        See mc §4.4.
-        """
+        """Answers a customize call. The limit `in-flight` does not apply, because a failure loses the event (mc §4.4)."""
         with closing(BodyReader(request, controller, webhook, self._limiter)) as body:
             call = await body.read(CustomizeCall)
             if isinstance(call, Rejection):
@@ -90,7 +87,10 @@ class WebhookHandler:
         return result or _Result("cut off", responses.error_response(503, "the pass was cancelled", "call again"))
 
     async def _run_and_delay(self, controller: Controller, webhook: str, request: Request) -> _Result:
-        """Waits after the pass, without its memory and its place. Otherwise waiting objects could block all others."""
+        """Runs the pass, then delays its reply if the controller asks for that.
+
+        The body's memory and the in-flight slot are released first, so that waiting calls do not block others.
+        """
         result = await self._read_and_run(controller, webhook, request)
         if result.delay is not None:
             with self._limiter.release_slot():
@@ -143,7 +143,7 @@ class WebhookHandler:
         return _Result(outcome, response, delay)
 
     def _record_metrics(self, controller: Controller, call: SyncCall, reply: Reply | None, seconds: float) -> None:
-        """Records a step, except for a 429, which writes no status."""
+        """Records duration and phases of a pass, except after a 429, which writes no status."""
         if isinstance(reply, RetryLater):
             return
         before = _phase_and_reason(call.parent.status)

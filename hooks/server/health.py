@@ -64,7 +64,7 @@ def no_reasons() -> tuple[str, ...]:
 
 @dataclass(frozen=True)
 class HealthChecks:
-    """`unready` returns the reasons why the process is not ready, `notes` other problems."""
+    """The checks of `/readyz`: `unready` returns why the process is not ready, and `notes` returns other problems."""
 
     unready: Reasons = no_reasons
     notes: Reasons = no_reasons

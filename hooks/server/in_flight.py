@@ -21,7 +21,7 @@ CANCEL_TIMEOUT = 0.5
 
 @dataclass(frozen=True)
 class ServerLimits:
-    """Limits of one process: bytes of a body, seconds of a pass (less than the hook's timeout), concurrent passes."""
+    """Limits of one process: bytes of a body, seconds of a pass (below the webhook timeout), concurrent passes."""
 
     body: int = 64 * 2**20
     budget: float = 20.0
@@ -50,7 +50,7 @@ class InFlightLimiter:
         self.large_calls = MemoryBudget(limits.memory * 4 // 6)
         self.small_calls = MemoryBudget(limits.memory // 6)
         self.customize_calls = MemoryBudget(limits.memory // 6)
-        """Each sort of call has its own memory, so that it never waits for a slower sort."""
+        """Each type of call has its own memory budget, so that it never waits for a slower type."""
         self._start_lock = asyncio.Lock()
         self._objects: set[str] = set()
         self._passes: set[asyncio.Task[Any]] = set()
@@ -61,9 +61,9 @@ class InFlightLimiter:
         return len(self._passes) - self._released_slots >= self.limits.in_flight
 
     async def pace(self) -> None:
-        """Lets one pass start in a round of the event loop.
+        """Lets only one pass start in each iteration of the event loop.
 
-        Rounds then stay short, however many calls arrive together. Customize calls and probes need a few rounds each.
+        Iterations then stay short under load, which matters because customize calls and probes need several each.
         """
         await self._start_lock.acquire()
         asyncio.get_running_loop().call_soon(self._start_lock.release)
@@ -82,7 +82,7 @@ class InFlightLimiter:
 
     @contextmanager
     def release_slot(self) -> Iterator[None]:
-        """Frees the place of a pass that only waits to send its response."""
+        """Releases the in-flight slot of a pass that only waits to send its response."""
         self._released_slots += 1
         try:
             yield

@@ -48,7 +48,7 @@ class MemoryBudget:
 
 
 class Reservation:
-    """The bytes of one call. A share never grows: two calls that both wait for more would block each other."""
+    """The bytes reserved for one call. It never grows, because two calls that both wait for more would deadlock."""
 
     def __init__(self, budget: MemoryBudget, size: int) -> None:
         self._budget = budget

@@ -73,7 +73,7 @@ async def serve(
             security.log(telemetry.log)
             servers = _create_servers(operator, security, args)
             telemetry.log.info("serving", url=servers[0].url, watch=servers[-1].url)
-            # What exists now stays, and the objects of a pass are freed without the collector.
+            # The collector can skip what exists now; reference counting frees the objects of a pass.
             gc.freeze()
             gc.set_threshold(10_000)
             await serve_apps(servers, operator.limiter, clock, stop, closing=operator.closing)
@@ -100,7 +100,7 @@ class ListenerSecurity:
             "" if self.host == args.host else LOOPBACK_ONLY.format(variable=current.variable("hook_auth"))
         )
         self._unencrypted = bool(tokens()) and certificates is None and not _is_loopback(self.host)
-        # Without a token at startup, loopback or TLS protects the hooks. Once a token is removed, all calls fail.
+        # Without a token at startup, loopback or TLS protects the webhooks. Once a token is removed, all calls fail.
         self.authorise = TokenAuthenticator(tokens, trusted=open_to_all or not tokens())
         self._settings = settings
 

@@ -1,6 +1,6 @@
 """Parses a large hook call while it arrives, one Kubernetes object at a time.
 
-Neither the whole text nor all of its objects are ever in memory, and other calls run between two pieces.
+Neither the whole text nor all of its objects are ever in memory, and other calls run between two chunks.
 """
 
 from __future__ import annotations
@@ -27,15 +27,15 @@ MAX_OBJECT_SIZE = 4 * 2**20
 ENTRY_OVERHEAD = 200
 """Bytes of memory for an entry in a mapping, beside the letters of its key."""
 UNMETERED_BUDGET = 2**18
-"""Characters of all guests without a proof that a call keeps: enough for 30 usual objects."""
+"""Characters that a call keeps of unmetered objects that are not known to belong to the parent: about 30 objects."""
 KEPT_LEVELS = MAX_DEPTH - 10
-"""What a call keeps of an object with more levels than pydantic reads."""
+"""The levels that a call keeps of an object that is too deep for pydantic."""
 NAMESPACES = "Namespace.v1"
 _TOKEN = re.compile(r"[^ \t\r\n]")
 
 
 class BodyTooLargeError(Exception):
-    """The arguments are what is wrong and what to do."""
+    """The body exceeds a limit. The arguments are what is wrong and what to do."""
 
 
 class _JsonStream:
@@ -77,7 +77,7 @@ class _JsonStream:
 
     async def value(self) -> Any:
         if await self.peek() == "{" and len(self._text) - self._offset <= self._last_size:
-            await self._read(self._last_size + CHUNK_SIZE)  # neighbours are alike, and a failed attempt is wasted
+            await self._read(self._last_size + CHUNK_SIZE)  # the next object likely has the same size
         while True:
             try:
                 value, end = self._scan(self._text, self._offset)
@@ -124,12 +124,11 @@ class _JsonStream:
 
 
 class StreamingParser:
-    """Reads one call into at most `room` bytes of memory; `group` is as for `trim_metadata`.
+    """Parses one call into at most `max_bytes` of memory. `group` is the operator's API group.
 
-    With `may_leave_out`, related objects that do not fit are left out: all of them, so that a pass never takes a part
-    for the whole. Namespaces stay, because they carry policies.
-
-    Guests from other Namespaces that have no proof share a small room. Those beyond it are skipped.
+    With `may_drop_related`, all related objects are dropped if they do not fit, so that a pass never mistakes a part
+    for the whole. Namespaces are kept, because they carry policies. Unmetered objects from other Namespaces that are
+    not known to belong to the parent are skipped once they exceed `UNMETERED_BUDGET`.
     """
 
     def __init__(
@@ -145,7 +144,7 @@ class StreamingParser:
         self.memory_used = 0
         self.related_dropped = False
         self.in_unmetered_kind = False
-        """Whether it is reading a kind in `unmetered` now."""
+        """Whether the parser is reading the objects of an unmetered kind."""
         self._unmetered, self._unmetered_left, self._namespace_prefix = unmetered or {}, UNMETERED_BUDGET, ""
         self._parent: Raw = {}
         self._stream = _JsonStream(chunks, allows_deep_json)

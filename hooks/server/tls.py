@@ -13,7 +13,7 @@ CERTIFICATE, KEY = "tls.crt", "tls.key"
 
 
 class CertificateReloader:
-    """`directory` contains `tls.crt` and `tls.key`. With `client_ca`, callers need a certificate of that CA."""
+    """Loads `tls.crt` and `tls.key` from `directory`. With `client_ca`, callers need a certificate of that CA."""
 
     def __init__(self, directory: Path, client_ca: Path | None = None) -> None:
         self._files = (directory / CERTIFICATE, directory / KEY, *([client_ca] if client_ca else []))

@@ -38,7 +38,7 @@ class SvgCanvas:
         self._parts.append(f'<path d="{path}" fill="none" stroke="#46526a" stroke-width="1.5" marker-end="url(#a)"/>')
 
     def to_svg(self, height: int) -> str:
-        """The background is opaque, because the page may be dark."""
+        """Returns the document. Its background is opaque, because the page may be dark."""
         head = [
             (
                 f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{height}" '

@@ -24,7 +24,7 @@ CHECKSUM_FILE = "SHA256SUMS"
 
 
 class ReleaseError(Exception):
-    """The message says what to do."""
+    """The release cannot be built. The message says what to do."""
 
 
 def build_release(root: Path, parent: Path, base: str | None = None, find: FindProgram = shutil.which) -> int:

@@ -20,7 +20,7 @@ CommandRunner = Callable[[Sequence[str]], tuple[str, str]]
 
 @dataclass
 class ScanResult:
-    """`checked`: packages that a service knows. `vulnerabilities`: known vulnerabilities. `service_errors`: services that failed."""
+    """The packages that a service has `checked`, their known vulnerabilities, and the errors of services."""
 
     checked: set[str] = field(default_factory=set)
     vulnerabilities: list[str] = field(default_factory=list)

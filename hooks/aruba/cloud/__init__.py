@@ -1,1 +1,4 @@
-"""The HTTP client for the Aruba Cloud API; `client.CloudClient` is the implementation of the engine's `CloudPort`."""
+"""The HTTP client for the Aruba Cloud API, with its tokens, rate limits and caches.
+
+The engine calls it through `CloudPort`. Start with `client`; a request then passes `session` and `transport`.
+"""

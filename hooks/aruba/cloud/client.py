@@ -1,4 +1,4 @@
-"""`CloudClient`, the engine's access to the Aruba Cloud API: it sends each request with the credential of its tenant."""
+"""`CloudClient`, the engine's access to the Aruba Cloud API. Each request uses the credential of its tenant."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ Result = TypeVar("Result")
 
 
 class ClientLimits(NamedTuple):
-    """`rate`: requests per second of one credential in this replica; `in_flight`: parallel requests of all tenants."""
+    """The limits of one replica: `rate` in requests per second of one credential, `in_flight` for all tenants."""
 
     rate: float = 50.0
     in_flight: int = 50
@@ -62,9 +62,9 @@ def ignore_age(collection: str, seconds: float) -> None:
 
 
 class CloudClient:
-    """Errors are returned as a `Failure`, not raised. This includes IDs that are not valid in a URL.
+    """Implements `CloudPort`. Errors are returned as a `Failure`, including IDs that are not valid in a URL.
 
-    `origin` returns the current URLs from the settings; `observe_age` receives the age of each listing that is used.
+    `endpoints` returns the current URLs from the settings; `observe_age` receives the age of each listing that is used.
     """
 
     def __init__(  # noqa: PLR0913 - the last three are optional
@@ -93,11 +93,11 @@ class CloudClient:
         """The pass of the running task. A shared read inherits it from the pass that starts it."""
 
     def begin_pass(self, requester: Requester) -> None:
-        """Says for whom the calling task makes its next requests."""
+        """Attributes the next requests of the calling task to this pass."""
         self._current_pass.set(PassTicket(requester))
 
     async def admit_write(self, tenant: str, deadline: Deadline) -> Failure | None:
-        """Asks for the turn to write. A failure is `BUSY` and says when to ask again."""
+        """Asks the scheduler to admit a write. A failure has the cause `BUSY` and a requeue time."""
         connection = await self._get_connection(tenant, deadline)
         # The write itself reports missing credentials, after the pass has checked that its object is not stale.
         return None if isinstance(connection, Failure) else await connection.session.admit_write()
@@ -174,7 +174,7 @@ class CloudClient:
         return self._shapes.parse(call.path, body if isinstance(body, dict) else {})
 
     async def download(self, tenant: str, path: str, deadline: Deadline) -> Raw | Failure:
-        """Reads something confidential, which no cache keeps and no other pass shares."""
+        """Reads confidential data, which is neither cached nor shared with other passes."""
 
         async def read(connection: _Connection) -> RawResponse | Failure:
             session, url = connection.session, paths.validate(path)
@@ -197,9 +197,9 @@ class CloudClient:
         operation: Callable[[_Connection], Awaitable[Result | Failure]],
         no_retry: bool = False,
     ) -> Result | Failure:
-        """Runs `operation` with the tenant's credential, and once more if that is rejected and has been replaced.
+        """Runs `operation` with the tenant's credential, and again if that is rejected and has been replaced.
 
-        `no_retry`: a create may have had an effect in spite of the 401, so it is not repeated.
+        `no_retry` is for a create, which may have had an effect in spite of the 401.
         """
         connection = await self._get_connection(tenant, deadline)
         if isinstance(connection, Failure):

@@ -1,6 +1,6 @@
-"""Stores the equal parts of a listing's rows once. Cached listings are the memory that grows with the objects.
+"""Deduplicates equal values in the rows of a listing, because cached listings dominate the memory at scale.
 
-Most of a row repeats its neighbour: location, project, category, account, billing plan. Nothing may modify a row.
+Most of a row repeats its neighbour: location, project, category, account, billing plan. Rows must not be modified.
 """
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ from itertools import pairwise
 from typing import Any
 
 MAX_DEPTH = 8
-"""Deeper members stay as they are, so that no response can exhaust the stack."""
+"""Deeper members are not deduplicated, so that no response can exhaust the stack."""
 
 
 def compact_rows(rows: list[Any]) -> None:
@@ -20,7 +20,7 @@ def compact_rows(rows: list[Any]) -> None:
 
 
 def _share_members(row: dict[str, Any], previous: dict[str, Any], depth: int) -> bool:
-    """Returns whether all members are shared. It does not compare containers with `==`, for which 1 equals true."""
+    """Shares equal members, and returns whether all were equal. It avoids `==` on containers, where 1 equals True."""
     same = row.keys() == previous.keys()
     for name, value in row.items():
         counterpart = previous.get(name)

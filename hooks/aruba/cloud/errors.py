@@ -108,7 +108,7 @@ def _cause_from_fields(errors: tuple[FieldError, ...]) -> Cause:
 
 
 def _parse_retry_after(headers: Mapping[str, str], now: datetime | None) -> float | None:
-    """Returns the pause in seconds, up to `MAX_RETRY_AFTER`. A date is compared with the server's own `Date` header."""
+    """Returns the throttle in seconds, up to `MAX_RETRY_AFTER`. A date is compared with the `Date` header."""
     text = headers.get("retry-after", "").strip()
     if text.isascii() and text.isdigit():
         return min(float(text[:6]), MAX_RETRY_AFTER)

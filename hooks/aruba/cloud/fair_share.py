@@ -8,21 +8,21 @@ from typing import NamedTuple
 from hooks.common.clock import Clock, Random
 
 DIVIDED_FRACTION = 0.8
-"""The part that present Namespaces divide. The rest stays free for one that arrives."""
+"""The fraction that active Namespaces divide. The rest is kept free for a new Namespace."""
 MIN_WINDOW_REQUESTS = 5
-"""Requests are counted for a second; at a low rate, for as long as this many take."""
+"""Requests are counted over one second or, at a low rate, over the time that this many take."""
 MAX_REQUEUE = 30.0
 
 
 class Flow(NamedTuple):
-    """The objects of one Namespace in one project."""
+    """The unit of fair sharing: the objects of one Namespace in one project."""
 
     namespace: str
     project: str
 
 
 class RateShare:
-    """Counts the recent requests of each lane."""
+    """A part of the rate limit. It counts the recent requests of each flow."""
 
     def __init__(self, clock: Clock, per_second: float) -> None:
         self._clock = clock
@@ -36,7 +36,7 @@ class RateShare:
         self._used.setdefault(flow.namespace, Counter())[flow.project] += 1
 
     def is_exhausted(self) -> bool:
-        """Whether all lanes together have used the whole share."""
+        """Whether all flows together have used the whole share."""
         self._expire()
         return len(self._recent) >= self._capacity
 
@@ -63,7 +63,7 @@ class RateShare:
 
 
 class RequeueSpreader:
-    """Spreads the passes that got no turn, so that about `per_second` of them return, from all lanes alike."""
+    """Spreads the requeues of rejected passes, so that about `per_second` return, equally from all flows."""
 
     def __init__(self, clock: Clock, rng: Random, per_second: float) -> None:
         self._clock = clock
@@ -74,7 +74,7 @@ class RequeueSpreader:
         self._expired_at = clock.monotonic()
 
     def schedule(self, flow: Flow, gap: float = 0.0) -> float:
-        """Returns the seconds after which a pass should return, at least `gap` after the last one of its lane."""
+        """Returns the seconds after which to requeue a pass, at least `gap` after the previous pass of its flow."""
         now = self._clock.monotonic()
         self._expire(now)
         projects = self._last_due.setdefault(flow.namespace, {})

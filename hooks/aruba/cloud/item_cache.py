@@ -44,7 +44,7 @@ class _SharedGet(NamedTuple):
 
 
 class ItemCache:
-    """Reads single resources with one credential."""
+    """Reads single resources with one credential, and caches the results."""
 
     def __init__(
         self,
@@ -62,7 +62,7 @@ class ItemCache:
         self._gets: MutableMapping[str, _SharedGet] = LRUCache(CACHE_SIZE)
 
     async def find(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> ItemRead | Failure:
-        """Finds a resource in any read that started at or after `since`. One that it does not find may still exist."""
+        """Looks for a resource in any read that started at or after `since`. A miss does not prove absence."""
         url = paths.item_path(path, resource_id)
         cached, listed = self._cached_read(url, since), self._listings.cached(path, since)
         if cached is not None and (listed is None or listed.started <= cached.started):

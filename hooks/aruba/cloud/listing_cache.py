@@ -28,8 +28,6 @@ READ_TIMEOUT = 60.0
 
 
 class _RunningRead(NamedTuple):
-    """A read that has not finished."""
-
     task: asyncio.Task[CollectionRead | Failure]
     started: timedelta
     proof: bool
@@ -43,7 +41,7 @@ class CachedListing(NamedTuple):
 
 
 class ListingCache:
-    """The collections of one credential. Callers that ask at about the same time share one read."""
+    """Caches the listings of one credential. Concurrent callers share one read."""
 
     def __init__(self, session: CloudSession, pager: Pager, tasks: DetachedTasks, clock: Clock) -> None:
         self._session = session

@@ -26,7 +26,7 @@ from hooks.common.http.pool import RawResponse
 PAGE_SIZE = 100
 MAX_PAGES = 500
 MAX_PAGE_WAIT = 10.0
-"""Longest wait in seconds of a page for its rate slot. It is long because giving up wastes the earlier pages."""
+"""Maximum seconds that a page waits for a rate slot. It is long because giving up wastes the earlier pages."""
 MAX_ROUNDS = 3
 """How often a collection of several pages is read, at most, until two reads return the same IDs."""
 
@@ -35,7 +35,7 @@ MAX_ROUNDS = 3
 class CollectionRead:
     """One read of a collection; `started` is in monotonic time.
 
-    `count_matches`: the number of resources equals `total`, which was the same on all pages. Without a `total`, the read
+    `count_matches`: the number of rows equals `total`, which was the same on all pages. Without a `total`, the read
     ended with an empty page. `confirmed`: two reads returned the same IDs. `missing`: the API returned 404, as it does
     for some empty collections.
     """

@@ -21,7 +21,7 @@ TICK = timedelta(microseconds=1)
 
 
 class VisibilityCheck:
-    """The check, for one credential."""
+    """Checks the visibility of projects with one credential."""
 
     def __init__(self, session: CloudSession, listings: ListingCache, items: ItemCache) -> None:
         self._session = session
@@ -50,7 +50,7 @@ class VisibilityCheck:
     async def _recheck_missing(
         self, path: str, resource_id: str, since: timedelta, deadline: Deadline
     ) -> Failure | None:
-        """Reads what was missing again, now that the project has answered."""
+        """Reads the missing resource again after the project has responded. Returns a failure if it exists now."""
         if resource_id:
             item = await self._items.get(path, resource_id, since, deadline)
             found = item if isinstance(item, Failure) else item.live
@@ -65,7 +65,7 @@ class VisibilityCheck:
     async def _check_lost_project(
         self, project: str, since: timedelta, deadline: Deadline
     ) -> ProjectVisibility | Failure:
-        """An account may delete its only project, but the API refuses that while the project contains anything."""
+        """Checks the other projects. An account may have deleted its only project, but only if that was empty."""
         others = await self._check_other_projects(project, since, deadline)
         return (
             ProjectVisibility.LAST_PROJECT_GONE

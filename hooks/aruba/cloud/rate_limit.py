@@ -9,11 +9,11 @@ from hooks.common.clock import Clock
 RESERVATION_TTL = 15.0
 """Seconds for which a slot stays reserved. The fenced PATCH takes place before the POST uses it (protocol §5)."""
 ADMITTED_BURST = 1.0
-"""Seconds of the rate that passes with a turn may use at once: requeued passes return together, after whole seconds."""
+"""Extra burst for admitted passes, in seconds of the rate. Requeued passes return together, after whole seconds."""
 
 
 class RateLimiter:
-    """Allows `per_second` requests on average, and a fifth of that number in a burst; with a turn, `ADMITTED_BURST` more."""
+    """Allows `per_second` requests on average, and a fifth of that in a burst. Admitted passes get a larger burst."""
 
     def __init__(self, clock: Clock, per_second: float) -> None:
         self._clock = clock
@@ -24,7 +24,7 @@ class RateLimiter:
         self._reserved: deque[float] = deque()
 
     def take_slot(self, max_wait: float, *, admitted: bool = False) -> float | None:
-        """Takes the next slot and returns the wait in seconds, or None, without a slot, if it exceeds `max_wait`."""
+        """Takes the next slot and returns the seconds to wait. Returns None and takes nothing beyond `max_wait`."""
         wait, now = self.next_slot_in(admitted=admitted), self._clock.monotonic()
         if wait > max_wait:
             return None
@@ -43,7 +43,7 @@ class RateLimiter:
         return max(0.0, due - self._burst - self._clock.monotonic())
 
     def has_spare_slot(self) -> bool:
-        """Whether a pass with a turn can take a slot and still leave a burst for others."""
+        """Whether an admitted pass can take a slot and still leave a burst for others."""
         return self._next_slot - ADMITTED_BURST < self._clock.monotonic()
 
     def reserve(self) -> None:

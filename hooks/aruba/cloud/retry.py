@@ -1,4 +1,4 @@
-"""Turns a bad response into a `Failure`, and decides whether the session may repeat the request at once."""
+"""Converts an error response to a `Failure`, and decides whether the session may repeat the request at once."""
 
 from __future__ import annotations
 

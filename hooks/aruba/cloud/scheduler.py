@@ -1,7 +1,7 @@
-"""Decides whether a pass may use the rate limit of a credential now (docs/design.md#fair-shares).
+"""Admits passes to the rate limit of a credential, or queues or requeues them (docs/design.md#fair-shares).
 
-Only a few passes wait for their turn: each blocks a worker of Metacontroller, and with it the objects behind it. A pass
-that has its turn keeps it, because giving up would waste its earlier requests.
+Only a few passes may wait in the queue, because each blocks a worker of Metacontroller. A pass remains admitted until
+it ends, because stopping it would waste its earlier requests.
 """
 
 from __future__ import annotations
@@ -22,17 +22,17 @@ from hooks.aruba.model.failure import Failure
 from hooks.common.clock import Clock, Random
 
 WORKING_FRACTION = 0.5
-"""The part of the rate that working objects get in equal parts. They also get whatever nobody else uses."""
+"""The fraction of the rate that working objects share equally. They also get whatever nobody else uses."""
 FAILING_FRACTION = 0.4
-"""The part of the rate that failing objects get at most."""
+"""The maximum fraction of the rate for failing objects."""
 FAILING_STREAK = 5
 """After this many failed writes in a row, all objects of the Namespace in that collection count as failing."""
 SLOW_FAILURE = 1.0
-"""If such writes take this many seconds to fail, only one starts in the time that the last one took."""
+"""If the writes of a streak take this many seconds to fail, they are sent one at a time."""
 MAX_QUEUE_WAIT = 2.0
-"""Seconds of the rate that waiting passes may fill. A requeue takes at least a second, and costs another pass."""
+"""Maximum seconds in the queue. Waiting is cheaper than a requeue, which takes a second and another pass."""
 MAX_QUEUED_PER_KIND = 16
-"""At most a third of this replica's rate, so that all replicas together leave some of 20 workers free."""
+"""Also capped at a third of this replica's rate, so that all replicas together leave some of 20 workers free."""
 MAX_QUEUED_PER_COLLECTION = 2
 QUEUED = busy_failure("the pass may wait for its turn")
 _MAX_STREAKS, _STREAK_TTL = 1024, 60.0
@@ -40,7 +40,7 @@ _MAX_STREAKS, _STREAK_TTL = 1024, 60.0
 
 @dataclass
 class PassTicket:
-    """One pass, and the share on which it got its turn; None if it uses what nobody else needs."""
+    """The scheduling state of one pass. `share` is the share that admitted it; None if it uses spare capacity."""
 
     asker: Requester
     admitted: bool = False
@@ -66,7 +66,7 @@ class _FailureStreak:
 
 
 class PassScheduler:
-    """The turns of one credential. `current_pass` returns the pass that asks; commands such as `import` have none."""
+    """Schedules the passes of one credential. `current_pass` returns None for commands such as `import`."""
 
     def __init__(
         self, clock: Clock, rng: Random, per_second: float, current_pass: Callable[[], PassTicket | None]
@@ -85,7 +85,7 @@ class PassScheduler:
         self._queued: Counter[object] = Counter()
 
     async def wait_in_queue(self) -> None:
-        """After `QUEUED`: gives the pass a turn that nobody else needs, or any turn after `MAX_QUEUE_WAIT`."""
+        """Admits a `QUEUED` pass as soon as the rate limit has a spare slot, or after `MAX_QUEUE_WAIT`."""
         ticket, until = self.current_pass(), self._clock.monotonic() + MAX_QUEUE_WAIT
         assert ticket is not None, "only a pass gets a place in the line"
         groups = Counter(self._queue_limits(ticket).keys())
@@ -101,7 +101,7 @@ class PassScheduler:
         ticket.admitted = True
 
     def _queue_limits(self, ticket: PassTicket) -> dict[object, float]:
-        """Returns how many passes may wait in each group that this one belongs to."""
+        """Returns the maximum number of queued passes for each group that this pass belongs to."""
         per_kind = min(self._per_second / 3, MAX_QUEUED_PER_KIND)
         return {
             ticket.collection: MAX_QUEUED_PER_COLLECTION,
@@ -110,12 +110,12 @@ class PassScheduler:
         }
 
     def admit_read(self) -> Failure | None:
-        """Gives the pass its turn, or says when to return. Objects at rest need none: one read serves many of them."""
+        """Admits the pass, or returns a failure. Objects at rest are exempt, because one read serves many of them."""
         ticket = self.current_pass()
         return None if ticket is None or ticket.asker.activity is Activity.AT_REST else self._admit(ticket)
 
     def admit_write(self) -> Failure | None:
-        """Gives the pass its turn, or says when to return."""
+        """Admits the pass, or returns a failure with a requeue time."""
         ticket, now = self.current_pass(), self._clock.monotonic()
         if ticket is None:
             return None
@@ -129,12 +129,12 @@ class PassScheduler:
         return failure
 
     def take_slot(self, max_wait: float) -> float | None:
-        """Takes a slot of the rate limit for one request, as `RateLimiter.take_slot` does, and counts it for the pass."""
+        """Takes a slot of the rate limit for one request, and counts it against the share of the pass."""
         ticket = self.current_pass()
         if ticket is None or not ticket.admitted:
             return self.limiter.take_slot(max_wait)
         ticket.requests += 1
-        if ticket.share is not None and ticket.requests > 1:  # the first was counted with the turn
+        if ticket.share is not None and ticket.requests > 1:  # the first was counted at the admission
             ticket.share.record_request(ticket.flow)
         return self.limiter.take_slot(max_wait, admitted=True)
 

@@ -28,7 +28,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.http.pool import RawResponse
 
 DEFAULT_THROTTLE = 5.0
-"""Pause in seconds after a 429 without `Retry-After`."""
+"""Seconds of throttle after a 429 without `Retry-After`."""
 SIGHTING_TTL = 900.0
 """Seconds for which a resource seen in a project proves that the project exists: the API deletes only empty ones."""
 SLOW_AFTER = 5.0
@@ -85,12 +85,12 @@ class CloudSession:
         """When a resource was last seen in each project."""
         self._deleted: LRUCache[str, bool] = LRUCache(_MAX_PROJECTS)
         self._unresponsive: LRUCache[str, float] = LRUCache(_MAX_PROJECTS)
-        """When the pause of each unresponsive project ends."""
+        """When the backoff of each unresponsive project ends."""
         self._pending_since: LRUCache[tuple[str, str], float] = LRUCache(_MAX_PROJECTS)
         """Since when a GET is running in each project and collection without any having ended."""
 
     def admit_read(self, path: str, *, joins: bool) -> Failure | None:
-        """Says why the pass must not start a read, or wait for the running one that it `joins`."""
+        """Returns a failure if the pass must not start a read or, with `joins`, wait for a running read."""
         project_id, now = project_of(path), self._clock.monotonic()
         if self._is_backing_off(project_id) or (joins and project_id and project_id in self._unresponsive):
             return _unresponsive_failure(project_id)
@@ -102,12 +102,12 @@ class CloudSession:
         return None if joins else self._throttles.check(path) or self._scheduler.admit_read()
 
     async def admit_write(self) -> Failure | None:
-        """Says why it is not the turn of the pass."""
+        """Returns a failure if the scheduler does not admit the write."""
         failure = self._scheduler.admit_write()
         return None if await self.wait_if_queued(failure) else failure
 
     async def wait_if_queued(self, result: object) -> bool:
-        """Waits for the turn of the pass if the result offers that."""
+        """Waits in the scheduler's queue if the result is `QUEUED`. Returns whether it waited."""
         if result is QUEUED:
             await self._scheduler.wait_in_queue()
         return result is QUEUED
@@ -138,7 +138,7 @@ class CloudSession:
         return await self._send(request._replace(deadline=self._read_deadline(deadline)))
 
     async def _read_if_responsive(self, request: _Request) -> RawResponse | Failure:
-        """Sends the GET unless its project is unresponsive. After the pause, only one caller at a time tries it."""
+        """Sends the GET unless its project is unresponsive. After the backoff, only one caller at a time tries again."""
         project_id, began = project_of(request.call.path), self._clock.monotonic()
         if self._is_backing_off(project_id):
             return _unresponsive_failure(project_id)
@@ -243,7 +243,7 @@ class CloudSession:
         call = request.call
         reserved = call.method != "GET" and self._limiter.use_reserved()
         failure = self._throttles.check(call.path)
-        if failure is None and not reserved:  # a pause may begin while the request waits
+        if failure is None and not reserved:  # a throttle may begin while the request waits
             failure = await self._take_slot(request.deadline, request.max_wait) or self._throttles.check(call.path)
         if failure is not None:
             return failure
@@ -257,7 +257,7 @@ class CloudSession:
         return await self._transport.exchange(message, request.deadline, project_of(call.path))
 
     def _handle_response(self, call: Call, response: RawResponse | Failure, tokens: list[str]) -> RawResponse | Failure:
-        """Returns the response, or its failure without secrets. A 429 also starts a pause."""
+        """Returns the response, or its failure without secrets. A 429 also starts a throttle."""
         if isinstance(response, RawResponse) and response.is_success and (response.complete or call.method != "GET"):
             self._throttles.record_success(call.path)
             if call.method == "POST":

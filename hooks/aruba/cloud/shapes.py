@@ -1,4 +1,4 @@
-"""Turns the bodies of responses into resources."""
+"""Converts response bodies to `Live` resources."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from hooks.aruba.model.live import Live
 
 
 class BodyParser:
-    """Knows the collections whose bodies are flat."""
+    """Parses response bodies, including those of collections that lack `metadata` and `properties`."""
 
     def __init__(self, collections: Iterable[Collection] = ()) -> None:
         self._flat = [(item, item.flat) for item in collections if item.flat]
 
     def parse(self, path: str, body: Mapping[str, Any]) -> Live:
-        """`path` is that of the collection."""
+        """Returns the resource in a body. `path` is the path of its collection."""
         return next((shape.live(path, body) for collection, shape in self._flat if collection.ids(path)), Live(body))
 
 

@@ -1,4 +1,4 @@
-"""Runs requests as tasks of their own, so that a cancelled hook call does not cancel its request.
+"""Runs requests as tasks of their own, so that a cancelled webhook call does not cancel its request.
 
 A cancelled POST would have an unknown outcome, and a request cancelled while it connects can damage the pool.
 """

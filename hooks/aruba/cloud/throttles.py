@@ -1,7 +1,7 @@
-"""The pauses that the API requests with a 429 (docs/design.md#fair-shares).
+"""Tracks the throttles that the API requests with a 429 (docs/design.md#fair-shares).
 
-A 429 does not say what is limited. It pauses its collection. If several collections of a project get one, and no
-request in the project succeeds in between, the project pauses too. The same holds for the projects of a credential.
+A 429 does not say what is limited, so it throttles its collection. If several collections of a project are throttled
+with no success in between, the whole project is throttled. Likewise, several projects throttle the credential.
 """
 
 from __future__ import annotations
@@ -11,25 +11,25 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.clock import Clock
 
 FIRST_WIDE_THROTTLE = 5.0
-"""Seconds for which two throttled parts pause the whole. Each further part doubles them, up to `Retry-After`."""
+"""Seconds for which two throttled parts throttle their scope. Each further part doubles it, up to `Retry-After`."""
 _MAX_DOUBLINGS = 7
 _SCOPE_NAMES = ("this API key", "this project", "this collection")
 
 Scope = tuple[str, ...]
-"""Nothing for the credential; a project; or a project and a collection."""
+"""An empty tuple for the credential, a project, or a project and a collection."""
 
 
 class Throttles:
-    """The pauses of one credential."""
+    """The throttles of one credential."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
         self._until: dict[Scope, float] = {}
         self._throttled: dict[Scope, dict[str, float]] = {}
-        """The parts of each scope that got a 429 since its last success, and when their pauses end."""
+        """The parts of each scope that got a 429 since its last success, and when their throttles end."""
 
     def check(self, path: str) -> Failure | None:
-        """Returns the failure for a request that must not be sent yet. Without a path, only the credential counts."""
+        """Returns a failure if a request to `path` is throttled. An empty path checks only the credential."""
         if not self._until:
             return None
         scope, now = _scope_of(path) if path else (), self._clock.monotonic()
@@ -49,7 +49,7 @@ class Throttles:
                 self._extend(scope[:depth], now + min(seconds, wide))
 
     def record_success(self, path: str) -> None:
-        """Forgets the evidence that the project or the credential is limited. Running pauses stay."""
+        """Forgets the evidence that the project or the credential is limited. Active throttles remain."""
         self._throttled.pop((), None)
         self._throttled.pop((project_of(path),), None)
 

@@ -59,7 +59,7 @@ class TokenCache:
         return await self.get(deadline)
 
     def record_second_rejection(self) -> None:
-        """Reports that the API rejected the new token too, so the token's age is not the reason."""
+        """Records that the API rejected the new token too, so that no further token is requested for a while."""
         self._replace_at = self._clock.monotonic() + REPLACE_BACKOFF
 
     async def _wait_for_token(self, deadline: Deadline) -> str | Failure:

@@ -18,7 +18,7 @@ from hooks.common.http.pool import RawResponse
 from hooks.common.text import one_line
 
 RENEWAL_MARGIN = 60.0
-"""A token is renewed in the background when less than this, or than a tenth of its life, is left."""
+"""A token is renewed in the background this many seconds before it expires, but at most a tenth of its lifetime."""
 MIN_LIFETIME = 5.0
 """Smallest assumed lifetime, so that short-lived tokens do not cost one token request per API request."""
 DEFAULT_LIFETIME = 300.0

@@ -22,7 +22,7 @@ from hooks.common.http.clients import OutboundClient
 from hooks.common.http.pool import RawResponse, RequestLimits
 
 MIN_REQUEST_TIME = 0.3
-"""No request starts with less than this time left, in seconds."""
+"""No request starts with fewer seconds than this before its deadline."""
 CONNECT_TIMEOUT = 5.0
 MAX_SLOT_WAIT = 2.0
 """Longest time in seconds that a request waits for a free slot."""

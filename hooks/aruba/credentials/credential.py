@@ -1,4 +1,4 @@
-"""`Credential`, an API key with its secret, and `CredentialSource`, the interface of every source of them."""
+"""`Credential`, an API key with its secret, and `CredentialSource`, the interface that provides it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Direct mode: one credential from the settings serves every tenant."""
+"""Provides one credential from the settings for every tenant."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from hooks.aruba.model.failure import Failure
 
 
 class StaticCredentials:
-    """`current` reads client ID and secret from the settings at each call, so a rotated file takes effect at once."""
+    """Reads client ID and secret from the settings at each call, so that a rotated file takes effect at once."""
 
     def __init__(self, read_api_key: Callable[[], tuple[str, str]]) -> None:
         self._read_api_key = read_api_key
-        self._build = lru_cache(1)(Credential)  # it keeps its digests
+        self._build = lru_cache(1)(Credential)  # reusing the instance keeps its cached digests
 
     async def get_credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
         client_id, client_secret = self._read_api_key()

@@ -1,7 +1,6 @@
-"""Vault mode: each tenant has its own credential, which is cached and read again when it is old or rejected.
+"""Caches the credential of each tenant from Vault, and reads it again when it is old or rejected.
 
-The lookup blocks, so `run` executes it in a worker thread. Tenants are independent of each other: a missing
-secret or a slow lookup affects only its own tenant.
+The lookup blocks, so it runs in a worker thread. A missing secret or a slow lookup affects only its own tenant.
 """
 
 from __future__ import annotations
@@ -22,13 +21,13 @@ from hooks.common.clock import Clock, wait_for_task
 
 MAX_TENANTS = 4096
 FAILED_BACKOFF = (5.0, 60.0)
-"""First and longest pause in seconds between two lookups that fail."""
+"""Initial and maximum backoff in seconds after a failed lookup."""
 REJECTED_BACKOFF = 10.0
 """Shortest time in seconds between two lookups that are due to a rejected credential."""
 
 
 class CacheAges(NamedTuple):
-    """After `refresh_after` seconds a credential is read again. If that fails, it stays in use for `expire_after` seconds in total."""
+    """Seconds after which a credential is read again, and after which it is dropped if those reads fail."""
 
     refresh_after: float = 300.0
     expire_after: float = 3600.0
@@ -94,7 +93,7 @@ class TenantCredentialCache:
         )
 
     def report_rejected(self, tenant: str, credential: Credential) -> None:
-        """Makes the next call of `credential` read Vault again, unless that happened a moment ago."""
+        """Makes the next `get_credential` read Vault again, unless it was read a moment ago."""
         entry = self._entries.get(tenant)
         now = self._clock.monotonic()
         if entry is None or entry.credential != credential:

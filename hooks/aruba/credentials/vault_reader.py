@@ -29,11 +29,11 @@ RENEWAL_FRACTION = 1 / 3
 EXPIRY_MARGIN = 0.5
 """A token is not used any more in the last seconds of its lifetime."""
 REFUSED_BACKOFF = (10.0, 300.0)
-"""First and longest pause in seconds after a refused login. Each attempt may use up the `secret_id`."""
+"""Initial and maximum backoff in seconds after a refused login. Each attempt may use up the `secret_id`."""
 NEW_LOGIN_AFTER = 300.0
 """If a read is denied, a valid token is replaced only if its login is older than this, in seconds."""
 REPLICATION_DELAY = 10.0
-"""Seconds in which a standby node may not know a new token yet. That is an outage, and no withdrawn access."""
+"""Seconds in which a standby node may not know a new token yet. A denial then counts as an outage."""
 UNKNOWN_TOKEN = "it does not know the token that it has just issued"  # noqa: S105 - a message
 DOWN_BACKOFF = 3.0
 """Seconds before the next attempt if Vault does not respond, or if a file cannot be read."""
@@ -70,7 +70,7 @@ class VaultApi(Protocol):
 
 
 class _Login(NamedTuple):
-    """A lease with its times in seconds of `Clock.monotonic`. `renew_at` and `expires_at` are None if it does not expire."""
+    """A lease with its times in monotonic seconds. `renew_at` and `expires_at` are None if it does not expire."""
 
     config: VaultConfig
     lease: VaultLease
@@ -82,7 +82,7 @@ class _Login(NamedTuple):
 
 
 class VaultReader:
-    """`current` returns the access settings at each call, so the next login uses a rotated `secret_id`."""
+    """Reads the configuration again at each lookup, so that the next login uses a rotated `secret_id`."""
 
     def __init__(self, vault: VaultApi, read_config: Callable[[], VaultConfig], clock: Clock) -> None:
         self._vault = vault
@@ -166,7 +166,7 @@ class VaultReader:
             except (
                 LoginRefusedError,
                 VaultDownError,
-            ):  # the old token is still valid; the other waiting threads must not retry in turn
+            ):  # the old token is still valid; the other waiting threads must not each retry
                 self._login = login._replace(renew_at=self._clock.monotonic() + DOWN_BACKOFF)
                 return self._login
 
@@ -180,7 +180,7 @@ class VaultReader:
         except (LoginRefusedError, VaultDownError) as error:
             self._error = error
             temporary = isinstance(error, VaultDownError | LoginFileError)
-            # Measured from the end of the attempt, so that the threads that waited for it do not retry in turn.
+            # Measured from the end of the attempt, so that the threads that waited for it do not each retry.
             self._next_login = self._clock.monotonic() + (DOWN_BACKOFF if temporary else self._backoff)
             if not temporary:
                 self._backoff = min(2 * self._backoff, REFUSED_BACKOFF[1])
@@ -205,7 +205,7 @@ def _has_expired(login: _Login, now: float) -> bool:
 
 
 def _build_login(config: VaultConfig, lease: VaultLease, now: float) -> _Login:
-    """Computes when to renew a token. One from a file is read again at each use, because an agent replaces it."""
+    """Returns the login with its renewal time. A token file is read at each use, because an agent replaces it."""
     login = _Login(config, lease, now, None, None, threading.Event())
     if config.auth == "token":
         return login._replace(renew_at=now)

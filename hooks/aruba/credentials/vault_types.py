@@ -1,4 +1,4 @@
-"""The types that the Vault modules share: access settings, token leases and errors."""
+"""The types that the Vault modules share: configuration, token leases and errors."""
 
 from __future__ import annotations
 

@@ -1,1 +1,4 @@
-"""Reconciles objects of every kind. `reconcile` shows one pass; each package holds one of its steps."""
+"""Reconciles the objects of every kind. The server calls it through `controllers`.
+
+Start with `reconcile`: one pass runs the packages `read`, `observe`, `decide`, `act` and `report` in this order.
+"""

@@ -1,4 +1,4 @@
-"""Offers the hooks `sync`, `finalize` and `customize` of every kind."""
+"""Builds the webhooks `sync`, `finalize` and `customize` of every kind."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def build_controllers(
 def _record_internal_error(parent: Parent, error: Exception, ports: Ports) -> None:
     """Records an Event about an unexpected exception, without its text, which may contain a secret.
 
-    The status stays: later passes rely on its reasons, and a reply from a stale view could remove a recorded ID.
+    The status is not changed: later passes rely on its reasons, and a reply to a stale call could remove a recorded ID.
     """
     text = (
         f"The operator failed with an internal error ({type(error).__name__}), so the status may be out of date. It "

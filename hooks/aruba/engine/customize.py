@@ -49,7 +49,7 @@ def related_rules(kind: Kind, catalog: Catalog, parent: Parent, requires_grants:
 def _dependent_rules(kind: Kind, catalog: Catalog, uid: str) -> Iterator[RelatedRule]:
     for child in catalog.children(kind):
         yield _label_rule(child, {f"{OWNER_LABEL}{kind.names.singular}": uid})
-    # Users further down in the family go before the children do, so their changes need no pass.
+    # Users among the descendants are deleted before the children, so their changes need no pass.
     yield from _user_rules(catalog.outside_users(kind), uid)
 
 

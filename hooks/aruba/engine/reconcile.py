@@ -1,4 +1,4 @@
-"""One pass over one object, from the hook call to the reply (protocol §2)."""
+"""Runs one pass over one object, from the webhook call to the reply (protocol §2)."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ LOOKUP_TIMEOUT = 10.0
 
 
 class ReplicaCache(NamedTuple):
-    """What a replica remembers between passes. It saves requests, and nothing is lost if it is forgotten."""
+    """What a replica caches between passes. It only saves requests, so a restart loses nothing."""
 
     replies: ReplyCache
     durations: JobDurationEstimator
@@ -145,9 +145,9 @@ async def _run_pass(
 async def _reject_stale_deletion(
     kind: Kind, call: SyncCall, ports: Ports, settings: EngineSettings, deadline: Deadline
 ) -> RetryLater | None:
-    """Rejects an old view before a deletion reads its whole tree. A broken watch repeats it every second.
+    """Rejects a stale call before a deletion reads its whole tree: a broken watch repeats the call every second.
 
-    An API server that fails gets no further requests in this pass, unless the object is being orphaned.
+    A failing API server gets no further requests in this pass, unless the object is being orphaned.
     """
     began = call.parent.metadata.deletionTimestamp
     if began is None or ports.clock.now() < began + max(settings.deletion_delay, timedelta(seconds=2)):

@@ -17,25 +17,25 @@ from hooks.common.webhook_api.replies import Reply, SyncReply
 from hooks.common.webhook_api.requests import SyncCall
 
 SHORT_DELAY = 0.2
-"""Seconds if the object may have work as soon as the cloud finishes a job."""
+"""Seconds of delay if the object may have work as soon as the cloud finishes a job."""
 LONG_DELAY = 0.6
-"""Seconds if it is at rest, or a related object has not even sent its request."""
+"""Seconds of delay if the object is at rest, or a related object has not sent its request yet."""
 BUSY_FACTOR = 5
-"""How many times longer both are while a third of the workers wait."""
+"""Multiplies both delays while a third of the workers are waiting."""
 DELAY_PER_OBJECT = 0.01
 """Seconds for each related object. The owner of thousands would otherwise take a whole core while they are deleted."""
 MAX_DELAY = 5.0
 MAX_POLL_WAIT = 0.6
-"""Seconds that a call waits in all for lookups that are about to be due."""
+"""Maximum total seconds that a call may block until the next polls."""
 MAX_POLL_WAITERS = 2
-"""Calls that may wait for a lookup. A crowd of new objects would otherwise hold all workers, and delay other users."""
+"""Maximum number of calls that may block until a poll. Many new objects would otherwise occupy all workers."""
 MAX_WAITING_WORKERS = 18
 """Metacontroller's workers of one kind that all replicas together may keep waiting; the docs ask for 20 or more."""
 _CHANGING_PHASES = (None, Phase.PENDING, Phase.DELETED, *TIMED)
 
 
 class ReplyDelayer:
-    """The delayed replies of one kind."""
+    """Delays the replies of one kind."""
 
     def __init__(self, sleep: Callable[[float], Awaitable[None]], replicas: int) -> None:
         self._sleep = sleep
@@ -51,14 +51,14 @@ class ReplyDelayer:
         return reply
 
     def delay(self, call: SyncCall, reply: Reply) -> Awaitable[object] | None:
-        """See `Controller.delay`."""
+        """Returns the wait before the reply is sent, or None. Implements `Controller.delay`."""
         seconds = (
             0.0 if _is_suspended(call) else _delay_for_related(call, reply, busy=self._waiting >= self._max_waiting / 3)
         )
         return self._wait(seconds, self._max_waiting) if seconds else None
 
     async def _wait(self, seconds: float, limit: int) -> bool:
-        """Waits, unless `limit` calls wait already: other objects need workers too. Returns whether it did."""
+        """Sleeps and returns True, unless `limit` calls are already waiting: other objects need workers too."""
         if not seconds or self._waiting >= min(limit, self._max_waiting):
             return False
         self._waiting += 1
@@ -70,7 +70,7 @@ class ReplyDelayer:
 
 
 def _is_suspended(call: SyncCall) -> bool:
-    """`undelete` writes the status of such an object, and a late reply would replace it."""
+    """Whether the object is suspended. Its reply is not delayed, as it could overwrite what `undelete` writes."""
     return condition_of(call.parent.status, "Suspended").get("status") == "True"
 
 
@@ -82,7 +82,7 @@ def _seconds_until_poll(call: SyncCall, reply: Reply) -> float:
 
 
 def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
-    """`busy`: many objects wait, so each step of a related object takes seconds, and only its last one is urgent."""
+    """Returns the delay while related objects change. If `busy`, only their last step is worth a quick reply."""
     status = call.parent.status or {}
     unchanged = (
         reply is RETRY_WHEN_STORED
@@ -107,7 +107,7 @@ def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
 
 
 def _is_changing(item: Raw, finalizing: bool) -> bool:
-    """A deletion counts only for another deletion. Other objects do not wait for it, and may be deleted next."""
+    """Whether a related object is changing. Its deletion counts only if this object is being deleted too."""
     phase = (item.get("status") or {}).get("phase")
     return (
         finalizing and phase != Phase.FAILED if item["metadata"].get("deletionTimestamp") else phase in _CHANGING_PHASES

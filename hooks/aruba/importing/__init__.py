@@ -1,7 +1,7 @@
 """Builds manifests that adopt the resources of an existing project, for the command `import`.
 
-`read_project` reads the project, `drafts` builds the specs, and `selection` accepts only manifests that the engine would
-adopt without a change. This package sends no requests and writes no files.
+Start with `selection`, which accepts only manifests that the engine would adopt without a change. `discovery` reads the
+project, and `drafts` builds the specs. This package sends no requests and writes no files.
 """
 
 from hooks.aruba.importing.discovery import ProjectContents, read_project

@@ -26,7 +26,7 @@ def _complete_resource(resource: FoundResource, found: Sequence[FoundResource]) 
 
 
 def _source_ids(copy: FoundResource, found: Sequence[FoundResource]) -> dict[str, Any]:
-    """Returns the ID of an original of which the copy shows only the name and the owner, as of a database."""
+    """Returns the ID of a copy's source if the copy shows only its name and owner, as for a database backup."""
     sources = {field.name: str(field.read(copy.live)) for field in copy.kind.references if field.source}
     return {
         name: item.key[1]
@@ -40,7 +40,7 @@ def _source_ids(copy: FoundResource, found: Sequence[FoundResource]) -> dict[str
 
 
 def _attached_ids(user: FoundResource, field: FieldSpec, found: Sequence[FoundResource]) -> Ids:
-    """Returns the resources that name the user. If it must have one and its VPC has only one, it is that."""
+    """Returns the IDs of the resources that link to the user. A required field defaults to the only one in the VPC."""
     others = [other for other in user.kind.references if other not in user.kind.attachments]
     linked = {
         linked_id for other in others for linked_id in as_set(other.read(user.live))

@@ -1,4 +1,4 @@
-"""Builds the specs: turns IDs into references and adds values that only related resources have."""
+"""Builds the specs: converts IDs to references and adds values that only related resources have."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def build_drafts(
 
 
 def _drop_scheduled_power_state(drafts: Drafts) -> None:
-    """A server that a job switches may be off only for the night, and must not stay so."""
+    """Drops `powerState` from servers that a job switches, because they may be off only for the night."""
     for key in drafts.keys() & {key for draft in drafts.values() for key in draft.targets.get("serverReference", ())}:
         drafts[key].values.pop("powerState", None)
 
@@ -101,7 +101,7 @@ def _draft_values(resource: FoundResource, allowed: tuple[str, ...], paths: Mapp
 
 
 def _naming_reference(resource: FoundResource, found: Sequence[FoundResource]) -> dict[str, tuple[ResourceKey, ...]]:
-    """Returns the reference that gives a resource its name, as the user does for a grant."""
+    """Returns the reference that determines the resource's name, such as the user of a grant."""
     field = resource.kind.by_name[by_name.field] if (by_name := resource.kind.collection.by_name) else None
     if field is None or field.to is None:
         return {}

@@ -1,4 +1,4 @@
-"""`FoundResource`, a resource of the project that is imported."""
+"""`FoundResource`, a cloud resource of the project that is imported."""
 
 from __future__ import annotations
 

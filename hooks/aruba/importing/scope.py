@@ -1,4 +1,4 @@
-"""Narrows an import: some resources have objects already, and users may ask for single ones."""
+"""Limits an import to the resources that have no object yet, or to those that the user has chosen."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from hooks.common.kube_types.objects import Raw
 
 
 def objects_by_resource(objects: Sequence[Raw]) -> dict[ResourceKey, Raw]:
-    """Returns the object of each resource. One that has the resource wins over one that only asks for it."""
+    """Returns the object of each resource. An object that owns it wins over an object that is still adopting it."""
     adopting = [(obj, (obj["metadata"].get("annotations") or {}).get(RESOURCE_ID)) for obj in objects]
     owning = [(obj, (obj.get("status") or {}).get("resourceID")) for obj in objects]
     return {(obj["kind"], id_.lower()): obj for obj, id_ in (*adopting, *owning) if id_}

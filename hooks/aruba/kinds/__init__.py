@@ -1,4 +1,7 @@
-"""The declarations of all kinds, one file each. To add a kind, add a file here and run `make generate`."""
+"""The declarations of all kinds, one file each. The operator and the commands load them with `discover`.
+
+Start with `vpc`, the simplest kind. To add a kind, add a file here and run `make generate`.
+"""
 
 from __future__ import annotations
 

@@ -52,7 +52,7 @@ class BlockStorageStatus(CommonStatus):
 
 
 def image_when_bootable(spec: BlockStorageSpec) -> str | None:
-    """A server cannot boot from a volume without an image."""
+    """Checks that a bootable volume has exactly one source of data, and that only a bootable volume has an image."""
     sources = [name for name in ("image", "snapshotReference", "backupReference") if getattr(spec, name)]
     if len(sources) > 1:
         return f"spec.{sources[0]} and spec.{sources[1]} both give the volume its data: remove one"
@@ -64,7 +64,7 @@ def image_when_bootable(spec: BlockStorageSpec) -> str | None:
 
 
 def hourly_only(spec: BlockStorageSpec) -> str | None:
-    """The schema also allows the periods that existing volumes may have, but the API does not (api §8.8)."""
+    """Checks the billing period. The schema allows more for existing volumes than the API accepts (api §8.8)."""
     if spec.billingPeriod == "Hour":
         return None
     return f"spec.billingPeriod {spec.billingPeriod} is not possible for a volume: the cloud accepts only Hour"

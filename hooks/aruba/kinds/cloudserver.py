@@ -115,19 +115,18 @@ class CloudServerStatus(CommonStatus):
 
 
 def boot_volume_is_no_data_volume(spec: CloudServerSpec) -> str | None:
-    """A volume cannot be attached twice."""
     if spec.bootVolumeReference in (spec.dataVolumeReferences or ()):
         return f"spec.dataVolumeReferences contains the boot volume {spec.bootVolumeReference}"
     return None
 
 
 def boot_volume_must_be_bootable(volume: Mapping[str, Any]) -> str | None:
-    """Otherwise the cloud refuses the server, or its creation never ends."""
+    """Checks the boot volume. If it is not bootable, the cloud refuses the server or never finishes creating it."""
     return None if volume.get("bootable") else "is not bootable: it needs spec.bootable: true and spec.image"
 
 
 def flavor_advice(spec: CloudServerSpec) -> str:
-    """The cloud names the flavor by an ID that users never see (api §10.3)."""
+    """Names the refused flavor, because the cloud's message has only an internal ID (api §10.3)."""
     return (
         f"This account may not use spec.flavorName {spec.flavorName}: choose another one, "
         "such as CSO1A2 for a trial account, or ask Aruba to enable it"

@@ -68,7 +68,7 @@ class DBaaSStatus(CommonStatus):
 
 
 def to_request(properties: Raw) -> Raw:
-    """The API takes references as plain texts, and needs the flag of autoscaling."""
+    """Converts references to plain URIs, and adds the flag that the API requires for autoscaling."""
     network = {name: raw_at(to, "uri") or to for name, to in properties.get("networking", {}).items()}
     scaling = {"enabled": True, **properties["autoscaling"]} if properties.get("autoscaling") else None
     if scaling and not scaling["enabled"]:
@@ -94,7 +94,7 @@ def from_response(live: Live) -> Live:
 
 
 def normalize(values: dict[str, Any]) -> dict[str, Any]:
-    """The numbers turn autoscaling on, and count only while it is on."""
+    """Normalizes autoscaling: `freeGB` enables it, and both numbers are ignored while it is disabled."""
     if values["autoscaling.enabled"] is False:
         return {**values, "autoscaling.freeGB": None, "autoscaling.stepGB": None}
     return {**values, "autoscaling.enabled": True} if values["autoscaling.freeGB"] else values

@@ -41,7 +41,7 @@ class DBaaSBackupStatus(CommonStatus):
 
 
 def to_request(properties: Raw) -> Raw:
-    """The API takes the name of the database, and not its path."""
+    """Replaces the path of the database with its name, as the API requires."""
     return {**properties, "database": {"name": unstamped(raw_at(properties, "database.name.uri")).rpartition("/")[2]}}
 
 

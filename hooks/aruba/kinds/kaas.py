@@ -24,7 +24,7 @@ _ACCESS = "apiServerAccessProfile"
 
 
 def allowed_ranges(live: Live) -> object:
-    """A profile without ranges is open to all, which must not pass for a value that the cloud hides."""
+    """Returns the allowed ranges. A profile without ranges gives an empty list, because None would mean hidden."""
     return None if live.get(_ACCESS) is None else live.get(f"{_ACCESS}.authorizedIpRanges") or []
 
 
@@ -103,7 +103,7 @@ def to_request(properties: Raw) -> Raw:
 
 
 def running_version(live: Live) -> Any:
-    """Returns None for a plan's resource after a PUT that repeats a scheduled upgrade, which has the later version."""
+    """Returns the running version; None if a plan's PUT has replaced it with that of a scheduled upgrade."""
     return None if live.get("kubernetesVersion.upgradeDate") else live.get("kubernetesVersion.value")
 
 
@@ -129,7 +129,7 @@ def from_response(live: Live) -> Live:
 
 
 def newer_version_note(spec: KaaSSpec, live: Live) -> str | None:
-    """The platform upgrades a cluster whose version has lost its support."""
+    """Warns if the cluster is newer than the spec: the platform upgrades versions that are no longer supported."""
     running = str(running_version(live) or "")
     if version_numbers(running) <= version_numbers(spec.kubernetesVersion):
         return None

@@ -39,7 +39,7 @@ class NodePool(Schema):
 
 
 def _raw_pools(live: Live) -> list[Any]:
-    """Aruba's SDK expects the second spelling."""
+    """Returns the pools of a response. Aruba's SDK expects the spelling `nodesPool`."""
     pools = live.get("nodePools") or live.get("nodesPool")
     return pools if isinstance(pools, list) else []
 
@@ -73,7 +73,7 @@ def _is_complete(pool: Raw) -> bool:
 
 
 def to_request(pool: Raw) -> Raw:
-    """The API needs the flag, and a count within the bounds."""
+    """Adds the flag `autoscaling`, and keeps the node count within the bounds, as the API requires."""
     if "maxCount" not in pool:
         return pool | {"autoscaling": False}
     return pool | {"autoscaling": True, "nodes": min(max(pool.get("nodes", 1), pool["minCount"]), pool["maxCount"])}

@@ -21,7 +21,7 @@ _OUTSIDE = "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
 
 
 def validate_range(name: str, text: str | None, *, private: bool = True) -> str | None:
-    """The cloud accepts no host bits, and for subnets only RFC 1918 (api §8.3). The schema checks only the format."""
+    """Returns why a range is invalid: the cloud accepts no host bits, and for subnets only RFC 1918 (api §8.3)."""
     if text is None:
         return None
     try:

@@ -36,13 +36,13 @@ def server_id(live: Live) -> str | None:
 
 
 def read_action(live: Live) -> str | None:
-    """The cloud writes `/poweroff` for `poweroff`."""
+    """Returns the action as the spec spells it. The cloud returns `/poweroff` for `poweroff`."""
     name = last_segment(_first_step(live).get("actionUri"))
     return ACTIONS.get(name, name) or None
 
 
 def single_run_time(live: Live) -> str | None:
-    """For a recurring job, `scheduleAt` is its start, which the spec does not have."""
+    """Returns the time of a one-shot job. For a recurring job, `scheduleAt` is its start, which the spec lacks."""
     return None if live.get("cron") else in_utc(live.get("scheduleAt"))
 
 
@@ -81,7 +81,7 @@ class ScheduledJobStatus(CommonStatus):
 
 
 def to_request(properties: Raw) -> Raw:
-    """A create has the server and the action. A PUT has the step as the cloud shows it."""
+    """Builds the job's single step: from the server and the action for a create, from the cloud's step for a PUT."""
     live = Live({"properties": properties})
     step = {
         "name": _first_step(live).get("name") or "power",

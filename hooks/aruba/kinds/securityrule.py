@@ -69,7 +69,7 @@ class SecurityRuleStatus(CommonStatus):
 
 
 def port_fits(spec: SecurityRuleSpec) -> str | None:
-    """A rule for TCP or UDP needs a port. A rule for ICMP or ALL must not have one."""
+    """Checks that a rule for TCP or UDP has a valid port, and that a rule for ICMP or ALL has none."""
     anything = spec.port.upper() in ("ALL", "*", "")
     if spec.protocol in ("ICMP", "ALL"):
         text = f"spec.port {spec.port!r} is not possible with {spec.protocol}: remove it or set it to ALL"
@@ -86,7 +86,7 @@ def port_fits(spec: SecurityRuleSpec) -> str | None:
 
 
 def target_fits(spec: SecurityRuleSpec) -> str | None:
-    """The value of an Ip target must be a CIDR. The cloud checks this only during the create."""
+    """Checks that the target is a CIDR or a named reference. The cloud checks this only during the create."""
     if spec.target.type != "Ip":
         group = spec.target.securityGroupReference
         named = spec.target.value is not None or (group is not None and group.name)

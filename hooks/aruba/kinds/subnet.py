@@ -113,7 +113,7 @@ def cidr_must_be_valid(spec: SubnetSpec) -> str | None:
 
 
 def dhcp_must_fit(spec: SubnetSpec) -> str | None:
-    """These settings cannot be corrected later, and the platform ignores them in a Basic subnet."""
+    """Checks the DHCP settings. They cannot be corrected later, and the platform ignores them in a Basic subnet."""
     dhcp = spec.dhcp or Dhcp()
     fields = [f"spec.dhcp.{name}" for name in ("range", "routes", "dns") if getattr(dhcp, name)]
     if fields and (spec.type == "Basic" or spec.cidr is None):
@@ -158,7 +158,7 @@ def ignored_settings_note(spec: SubnetSpec, live: Live) -> str | None:
 
 
 def cidr_must_not_overlap(spec: SubnetSpec, other: Live) -> str | None:
-    """Subnets of a VPC must not overlap. The cloud checks this only during the create."""
+    """Checks for an overlap with another subnet of the VPC. The cloud checks this only during the create."""
     if spec.cidr is None or spec.type == "Basic":
         return None
     try:

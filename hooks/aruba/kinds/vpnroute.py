@@ -14,7 +14,7 @@ _SHAPES = ("cloudSubnet", "cloudSubnet.cidr", "cloudSubnet.properties.network.ad
 
 
 def cloud_subnet(live: Live) -> str | None:
-    """Responses have the range, a reference with the range, or the whole subnet in one of two forms."""
+    """Returns the range. Responses have it as a string, in a reference, or in one of two forms of the subnet."""
     return next((value for value in map(live.get, _SHAPES) if value and isinstance(value, str)), None)
 
 

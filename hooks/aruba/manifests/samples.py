@@ -22,9 +22,9 @@ def samples(kind: Kind) -> dict[str, dict[str, Any]]:
 
 
 def stack_samples(catalog: Catalog, kind: Kind) -> dict[str, dict[str, Any]]:
-    """Returns this kind's part of a stack that fits together: an object for each name that the samples refer to.
+    """Returns this kind's objects in a consistent sample stack: one for each name that the samples refer to.
 
-    Of several objects, only those get the full sample whose user refuses the minimal one, such as a boot volume.
+    If there are several, only those whose user refuses the minimal sample get the full sample, such as a boot volume.
     """
     needs_full: dict[str, bool] = {}
     consents: dict[str, dict[str, Any]] = {}

@@ -1,4 +1,4 @@
-"""The rights for passwords and connection Secrets. They apply only in a Namespace that binds the ClusterRole."""
+"""The permissions for passwords and connection Secrets. They apply only in a Namespace that binds the ClusterRole."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ def secrets_role() -> Raw:
 
 
 def secrets_policy(is_operator: str) -> list[Raw]:
-    """Returns the policy and its binding. `is_operator` is a CEL condition on the request.
+    """Returns the admission policy and its binding. `is_operator` is a CEL condition on the request.
 
-    RBAC cannot limit a right to one type, and with `create` alone the hooks could get the token of any ServiceAccount.
+    RBAC cannot limit a permission to one type, and with `create` the webhooks could get any ServiceAccount's token.
     """
     writes = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE", "UPDATE", "DELETE"]}
     spec = {

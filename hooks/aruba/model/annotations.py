@@ -207,9 +207,9 @@ def restore_mark(meta: ObjectMeta, now: datetime, path: str | None) -> dict[str,
 
 
 def mark_refused(meta: ObjectMeta, now: datetime) -> dict[str, str | None]:
-    """Returns the annotation after an attempt that was refused or never left: only a lookup after this time counts.
+    """Returns the annotation after an attempt that was refused or never sent: only a lookup after this time counts.
 
-    The time is cut to milliseconds, so it is the next one.
+    The annotation has only milliseconds, so the time is rounded up.
     """
     return {CREATE_PENDING: f"none {format_precise(now + timedelta(milliseconds=1))} {meta.uid}"}
 
@@ -249,9 +249,9 @@ def created_id(meta: ObjectMeta) -> str:
 
 
 def recorded_path(meta: ObjectMeta, collection: Collection) -> str:
-    """Returns the path in the annotation `resource-path`. One that is not of this kind counts as missing.
+    """Returns the path in the annotation `resource-path`, or an empty text if it is not a path of this kind.
 
-    The author of an object can write it. Where no tag can prove its claim, only the status and the references count.
+    The author of an object can forge it. So it is ignored for kinds without tags, where nothing could confirm it.
     """
     recorded = recorded_value(meta, RESOURCE_PATH) or ""
     return recorded if collection.has(recorded) and not collection.by_name else ""

@@ -1,4 +1,4 @@
-"""Who asks for the requests of a pass, so that the client can share the rate limit fairly."""
+"""Identifies the object for which a pass makes requests, so that the cloud client can share the rate limit fairly."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 
 class Activity(Enum):
-    """How the last pass over the object ended."""
+    """How the last pass over the object ended. It selects the share of the rate limit that the next pass uses."""
 
     AT_REST = auto()
     WORKING = auto()

@@ -33,7 +33,7 @@ class ByName(NamedTuple):
         if not isinstance(name, str) or not name:
             return Live({"properties": body})
         date = format_time(created) if created else None  # a list and a GET may differ in the fraction
-        created_text = date or str(body.get("creationDate"))[:_SECONDS]  # without a zone it still tells two apart
+        created_text = date or str(body.get("creationDate"))[:_SECONDS]  # a time without a zone is still unique
         stamp = sha256(f"{unstamped(path)} {name} {created_text}".encode(errors="replace")).hexdigest()[:12]
         return Live({"metadata": {"id": f"{name}~{stamp}", "name": name, "creationDate": date}, "properties": body})
 

@@ -9,7 +9,7 @@ from hooks.aruba.model.kind import Kind
 
 
 class Catalog:
-    """An immutable set of kinds. Raises ValueError if a kind refers to one that is missing, or could be."""
+    """An immutable set of kinds. Raises ValueError if a kind refers to an unknown kind, or to one of another group."""
 
     def __init__(self, kinds: Iterable[Kind]) -> None:
         self._kinds = {kind.names.kind: kind for kind in kinds}

@@ -90,7 +90,7 @@ class FieldSpec(NamedTuple):
 
     @property
     def made_field(self) -> str:
-        """The status field with the items of a keyed list that the operator made."""
+        """The status field that lists the items of a keyed list that the operator created."""
         return f"{self.name}Made"
 
     def exceeds(self, value: Any, other: Any) -> bool:

@@ -50,9 +50,9 @@ def differences(field: FieldSpec, first: Items, second: Items) -> Iterator[tuple
 def request(
     field: FieldSpec, spec: BaseModel, cloud_items: Mapping[str, Raw], remove: Collection[str] = ()
 ) -> list[Raw]:
-    """Returns the list for a request: the cloud's items, with those of the spec over them.
+    """Returns the list for a request: the cloud's items merged with those of the spec, which take precedence.
 
-    It lacks the items of `remove` that the spec does not have.
+    The items in `remove` are left out, unless the spec has them.
     """
     wanted = _spec_items(field, spec)
     result = {key: row for key, row in cloud_items.items() if key not in remove or key in wanted}

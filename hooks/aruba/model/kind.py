@@ -90,9 +90,9 @@ class Put(NamedTuple):
     body: tuple[str, ...] = ()
     metadata: tuple[str, ...] = ("name", "tags", "location")
     doubtful: tuple[str, ...] = ()
-    """Fields that the cloud may accept and ignore. An accepted request is not repeated only for them."""
+    """Fields that the cloud may accept and then ignore. A difference in only these does not repeat the request."""
     if_changed: tuple[str, ...] = ()
-    """Fields outside of `body`, which only the request that changes them has."""
+    """Fields outside of `body`. A request contains such a field only if it changes it."""
     translated: bool = False
     """Responses have another shape than this request, so it is built with the kind's `Translation`."""
 
@@ -163,7 +163,10 @@ class Check(NamedTuple):
 
 
 class Impossible(NamedTuple):
-    """A warning at `kubectl apply`. `when` is a CEL condition on the spec, `self`. `text` has no quotation marks."""
+    """Describes values that cannot work, for a warning at `kubectl apply`.
+
+    `when` is a CEL condition on the spec, `self`. `text` must contain no quotation marks.
+    """
 
     when: str
     text: str
@@ -297,9 +300,12 @@ class Kind:
     recreate: bool = True
     """Whether a resource that was deleted in the cloud is created again by default. False if data would be missing."""
     precious: bool = False
-    """Only an annotation on the object itself creates a lost resource again, never a Namespace or a setting."""
+    """Requires an annotation on the object itself before a lost resource is created again. No default suffices."""
     patience: timedelta = timedelta()
-    """For this long after a phase began, a reading that shows the cloud at work counts as progress."""
+    """How long after the start of a phase a cloud job that is still running counts as progress.
+
+    A kind with such long jobs also reads its resource again before each PUT, because the cloud changes it meanwhile.
+    """
     cel: tuple[tuple[str, str, str], ...] = ()
     """Additional CEL rules for `spec`: rule, message, field path."""
     replace: Replace = Replace(())  # noqa: RUF009 - a tuple cannot change
@@ -310,15 +316,16 @@ class Kind:
     """Warnings about a resource that is ready. Each receives the spec and the resource."""
     refusals: tuple[Refusal, ...] = ()
     impossible: tuple[Impossible, ...] = ()
-    """Give one for each way to fail a check."""
+    """Warnings at `kubectl apply`. Declare one for each way in which a check can fail."""
     privileged: bool = False
-    """An object gives access to data or a server. So adoptions and references to other Namespaces need a grant."""
+    """Whether an object gives access to data or a server. Adoptions and cross-Namespace references then need a grant.
+    """
     goes_last: bool = False
-    """Its owner deletes it after all other children, because what stays of them may need it without a reference."""
+    """Whether its owner deletes it after all other children, which may need it without having a reference to it."""
     ends: tuple[str, ...] = ()
-    """Fields with the time after which the resource does nothing. Then it is neither created nor corrected."""
+    """Fields with the time after which the resource does nothing. After that, it is neither created nor corrected."""
     evidence: str = "OpenAPI"
-    """What our knowledge of the kind rests on, for the table of kinds."""
+    """The source of our knowledge about the kind, for the table of kinds."""
     stateless: bool = False
     """The resource holds no data of its own, although `recreate` is False: the data of a server is on its volumes."""
     prerequisites: tuple[Prerequisite, ...] = ()
@@ -379,7 +386,7 @@ class Kind:
         return tuple(f for f in self.fields if f.keyed is not None)
 
     def part_ids(self, live: Live) -> frozenset[str]:
-        """Returns the IDs of the resources that go with this one."""
+        """Returns the IDs of the resources that the cloud creates and deletes together with this one."""
         uris = (live.mirror, *(live.get(part.uri) for part in self.parts))
         return frozenset(map(last_segment, uris)) - {""}
 

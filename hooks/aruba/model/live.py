@@ -67,7 +67,7 @@ class Live(NamedTuple):
 
     @property
     def identifiers(self) -> tuple[str, ...]:
-        """What an object can recognise its resource by: the ID in lower case, the name and the tags."""
+        """The values by which an object can recognise its resource: the ID in lower case, the name and the tags."""
         return self.id.lower(), self.name, *self.tags
 
     @property

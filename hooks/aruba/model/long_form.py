@@ -72,7 +72,7 @@ def omitted(kind: Kind, spec: Mapping[str, Any]) -> list[FieldSpec]:
 
 
 def source_of(kind: Kind, field: FieldSpec, spec: Mapping[str, Any]) -> str:
-    """Returns the reference whose object supplies an inherited one. If the spec omits that too, it is the next."""
+    """Returns the reference from whose object a field is inherited. It follows the chain to one that the spec has."""
     while field.inherited is not None and spec.get(field.name) is None:
         field = kind.by_name[field.inherited.source]
     return field.name

@@ -70,10 +70,10 @@ class Within(NamedTuple):
 
 
 class Confidential(NamedTuple):
-    """Only the create has this text, or the value of this `SecretKey`: in base64, at this path in `properties`.
+    """The field is a secret value or a `SecretKey`. Only the create sends it: in base64, at this path in `properties`.
 
-    It is never compared and never shown. A Secret must have the `secret_type`, so that nobody can send the cloud one
-    that was made for another purpose. A `Rotate` sends later values.
+    It is never compared and never shown. A Secret must have the `secret_type`, so that nobody can send the cloud a
+    Secret that was made for another purpose. A `Rotate` sends later values.
     """
 
     path: str
@@ -91,7 +91,9 @@ class Column(NamedTuple):
 
 
 class Added(NamedTuple):
-    """Stored objects may be older than this field. While it is unset, their drift is still told from an edit."""
+    """Marks a field that stored objects may lack. Their spec digest omits it while it is unset, so that the new field
+    is not taken for an edit.
+    """
 
 
 class Grows(NamedTuple):
@@ -152,9 +154,9 @@ class Source(NamedTuple):
 
 
 class Seed(NamedTuple):
-    """The referenced resource gives a new one its first data. Once that is created, the reference counts no more.
+    """The referenced resource provides the initial data. The reference is ignored once the new resource exists.
 
-    So it holds no deletion and orders none, and two kinds may refer to each other.
+    It therefore neither blocks nor orders a deletion, and two kinds may refer to each other.
     """
 
 

@@ -20,10 +20,10 @@ class CloudPort(Protocol):
     """The Aruba Cloud API as the engine uses it. Errors are returned as a `Failure`, not raised."""
 
     def begin_pass(self, requester: Requester) -> None:
-        """Says for whom the calling task makes its next requests."""
+        """Tells the client for which object the calling task makes its next requests."""
 
     async def admit_write(self, tenant: str, deadline: Deadline) -> Failure | None:
-        """Asks for the turn to write. A failure is `BUSY` and says when to ask again."""
+        """Asks whether the pass may write now under its fair share. A failure is `BUSY` and says when to ask again."""
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""
@@ -58,7 +58,7 @@ class CloudPort(Protocol):
 
 
 class SecretsPort(Protocol):
-    """Single Secrets. A write is `Stale` unless the Secret is still missing, or still has the version `seen`."""
+    """Single Secrets. A write is `Stale` unless the Secret is still missing, or still has the version of `live`."""
 
     async def get(self, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None: ...
 

@@ -16,9 +16,9 @@ from hooks.common.kube_types.objects import ObjectMeta, Raw
 from hooks.common.times import format_time, parse_time
 
 MAX_DELETED_IDS = 8
-"""IDs of resources that are gone."""
+"""How many IDs of deleted resources are kept."""
 MAX_RECORDS = 50
-"""Words that are read. A person can write the annotation too."""
+"""How many records are read at most, because a person can write the annotation too."""
 
 
 class Replaced(NamedTuple):

@@ -51,10 +51,11 @@ class Listing(NamedTuple):
     account: str = ""
     """The account whose API key was used, as a digest."""
     finder: Callable[[set[str]], Iterable[Live]] | None = None
-    """Gives at least the rows with one of the words, in their order. It saves reading all rows."""
+    """An index that returns at least the rows with one of the identifiers, in their order. It saves reading all rows.
+    """
 
     def matching(self, *identifiers: str) -> list[Live]:
-        """Returns the rows that have one of these among their `identifiers`."""
+        """Returns the rows that have one of these identifiers: an ID, a name or a tag."""
         wanted = set(identifiers)
         return [
             row for row in (self.finder(wanted) if self.finder else self.rows) if not wanted.isdisjoint(row.identifiers)

@@ -1,7 +1,6 @@
-"""Simulates what applying manifests would do, for the command `plan`.
+"""Simulates what applying manifests would do, for the command `plan`. The real cluster and cloud are only read.
 
-The real engine runs on copies of the cluster (`shadow_cluster`) and of the cloud (`shadow_cloud`), and `simulate` simulates the time.
-The real ones are only read.
+Start with `simulation`, which runs the real engine in simulated time on `shadow_cluster` and `shadow_cloud`.
 """
 
 from hooks.aruba.planning.shadow_cloud import CloudReader, ShadowCloud

@@ -46,7 +46,7 @@ class TimeSource(Protocol):
 
 
 class _IndexedRows(dict[str, Live]):
-    """The resources of a collection by ID in lower case. `put` also records the words that find one."""
+    """The resources of a collection by ID in lower case. `put` also indexes them by name and tag."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -157,7 +157,7 @@ class ShadowCloud:
         return rows.put(self.last_change[1])
 
     async def _delete(self, tenant: str, kind: Kind, path: str, resource_id: str) -> Live | Failure:
-        """Refuses as the cloud does while the resource contains others."""
+        """Deletes a resource, but refuses as the cloud does while it contains others."""
         for name in (
             [kind.inventory] if kind.inventory else [child.collection.name for child in self._catalog.children(kind)]
         ):

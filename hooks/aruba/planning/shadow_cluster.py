@@ -105,7 +105,9 @@ class ShadowObjects(KubePort):
         return key
 
     def _is_same_spec(self, kind: str, spec: Raw, stored: Raw | None) -> bool:
-        """The API server fills in a default again that a manifest has dropped."""
+        """Whether two specs are equal with their defaults, which the API server fills in again if a manifest drops
+        them.
+        """
         model = self._catalog[kind].spec
         try:
             return spec == stored or model.model_validate(spec) == model.model_validate(stored)
@@ -139,7 +141,7 @@ class ShadowObjects(KubePort):
                 self.refused.pop(key, None)
 
     def stays_refused(self, key: ObjectKey) -> bool:
-        """Whether the object would repeat a request that the real cloud has refused. Its copy would accept it."""
+        """Whether the object would repeat a request that the real cloud refused, which the shadow cloud would accept."""
         meta = self._items[key]["metadata"]
         return key in self.refused and key not in self.deleted and self.refused[key] == meta.get("generation")
 
@@ -182,7 +184,7 @@ class ShadowObjects(KubePort):
             self._changed.add(entry)
 
     def with_referrers(self, applied: Iterable[ObjectKey]) -> list[ObjectKey]:
-        """Returns the applied objects and all that refer to one of them, directly or indirectly."""
+        """Returns the applied objects and all objects that refer to them, directly or indirectly."""
         found = dict.fromkeys(applied)
         waiting = {key: set(self._referenced_keys(key)) for key in self._items if key not in found}
         while more := [
@@ -215,7 +217,7 @@ class ShadowObjects(KubePort):
         return groups
 
     def pop_triggered(self) -> set[ObjectKey]:
-        """Returns the objects with a related one that has changed since their last pass."""
+        """Returns and forgets the objects whose related objects have changed since their last pass."""
         changed, self._changed = self._changed, set()
         return {key for entry in changed for key in self._watchers.pop(entry, ())}
 
@@ -358,13 +360,13 @@ def _resource_id(item: Raw) -> str:
 
 
 def _index_keys(key: ObjectKey, item: Raw) -> set[_IndexKey]:
-    """Every object has the empty label, as the empty selector selects all."""
+    """Returns the index keys of an object. They include the empty label, because the empty selector selects all."""
     labels = item["metadata"].get("labels") or {}
     return {key, (key[0], ""), *((key[0], f"{label}={value}") for label, value in labels.items())}
 
 
 def _rule_index_keys(rule: RelatedRule) -> list[_IndexKey]:
-    """A rule of the engine has names or one label."""
+    """Returns the index keys that a rule selects. A rule of the engine has names or one label."""
     if rule.names is not None:
         return [(rule.resource, rule.namespace or "", name) for name in rule.names]
     ((label, value),) = (rule.labelSelector or {})["matchLabels"].items()

@@ -99,7 +99,7 @@ class _WorkQueue:
             heapq.heappush(self._heap, (due, self.positions.setdefault(key, len(self.positions)), key))
 
     def wake(self, key: ObjectKey) -> None:
-        """Gives an object a pass in this round or, if its turn is over, in the next one."""
+        """Queues an object in this round or, if the round is already past its position, in the next round."""
         now, position = self._last
         self.add(key, now if self.positions.get(key, position + 1) > position else now + TICK)
 
@@ -114,8 +114,6 @@ class _WorkQueue:
 
 
 class PlanSimulation:
-    """One simulation."""
-
     def __init__(
         self,
         catalog: Catalog,
@@ -134,7 +132,7 @@ class PlanSimulation:
         self.planned: list[PlannedAction] = []
 
     async def run(self, keys: list[ObjectKey], on_pass: Callable[[], None]) -> None:
-        """Runs the passes when they are due. A change wakes its object and those that have it as a related one."""
+        """Runs the passes when they are due. A change queues its object and the objects that watch it."""
         queue, start, last = _WorkQueue(), self._clock.at, 0.0
         for key in (*keys, *self._objects.stamp_deletions(format_time(start))):
             queue.add(key, 0.0)

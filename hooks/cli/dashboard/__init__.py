@@ -1,4 +1,7 @@
-"""`dashboard`: serves a page on this machine that shows objects and Events as they change."""
+"""`dashboard`: serves a page on this machine that shows objects and Events as they change.
+
+Start with `board`, which holds the data; `server` serves it. `local` uses both, and `terminal`.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +25,7 @@ aruba-hooks dashboard
 aruba-hooks dashboard --context production -n shop --port 8090
 """
 TOKEN_CHECK_INTERVAL = 10.0
-"""Seconds between two checks for a refused token."""
+"""Seconds between two checks for a rejected token."""
 
 
 def add_arguments(parser: ArgumentParser) -> None:
@@ -65,7 +68,7 @@ async def _serve_until_stopped(args: Namespace) -> None:
 async def renew_token(
     board: Board, kube: AsyncClient, connect: Callable[[], Awaitable[tuple[AsyncClient, str]]], clock: Clock
 ) -> None:
-    """Replaces a refused token, because those of credential plugins expire within minutes."""
+    """Replaces the token whenever it is rejected, because tokens of credential plugins expire within minutes."""
     while True:
         await clock.sleep(TOKEN_CHECK_INTERVAL)
         if not board.is_unauthorized():

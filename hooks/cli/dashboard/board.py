@@ -1,4 +1,4 @@
-"""What the live page shows of a cluster: the objects of both operators as a tree, and their Events."""
+"""The data of the dashboard: the objects of both operators as a tree, and their Events."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of
 
 MAX_EVENTS = 100
-"""Number of Events, and of cloud calls, on the page."""
+"""Maximum number of Events, and of cloud calls, on the page."""
 MAX_ROWS = 500
-"""Objects on the page. The filter finds the others."""
+"""Maximum number of objects on the page. Users find the others with the filter."""
 STYLE_BY_PHASE = MappingProxyType(
     {"Failed": "bad", "Error": "bad", "Pending": "idle", "Active": "warn"}
     | dict.fromkeys(("Deleting", "Deleted", "DeletionPending"), "leaving")
@@ -56,12 +56,12 @@ class BoardRow(NamedTuple):
 
     @property
     def readiness_note(self) -> str:
-        """What the phase does not say."""
+        """A note for an object that is Active but not ready, which the phase alone does not show."""
         return "not ready" if self.style == "warn" else ""
 
 
 class Board:
-    """Follows one namespace, or all. Raises ValueError for an invalid one."""
+    """Watches the objects and Events of one namespace, or of all. Raises ValueError for an invalid namespace."""
 
     def __init__(self, kube: AsyncClient, clock: Clock, namespace: str = "") -> None:
         try:
@@ -74,7 +74,7 @@ class Board:
         self._without_crd: list[Informer[ObjectView]] = []
         self._rows: list[BoardRow] | None = None
         self._cached_views: dict[str, tuple[str, Raw]] = {}
-        """The parts of the last state that are still right, each with its filter."""
+        """The parts of the last state that are still valid, each with the filter that it was built for."""
         self._cloud_informers = [
             Informer(
                 kube,
@@ -104,11 +104,11 @@ class Board:
         self.source = kube.base_url.netloc.decode() + (f", namespace {namespace}" if namespace else "")
 
     async def run(self) -> None:
-        """Runs until it is cancelled."""
+        """Runs all informers until it is cancelled."""
         await asyncio.gather(self._poll_missing_crds(), *(informer.run(self._clock) for informer in self._informers))
 
     async def _poll_missing_crds(self) -> None:
-        """Finds the kinds without a CRD, whose lists the API server refuses to most users."""
+        """Tracks the kinds without a CRD. Listing them is forbidden for most users, which is no problem to report."""
         while True:
             served = await self._cluster.served_kinds(self._catalog)
             kinds = zip(self._catalog, self._cloud_informers, strict=True)
@@ -137,7 +137,7 @@ class Board:
         return self._rows
 
     def build_state(self, query: str = "") -> Raw:
-        """Returns the JSON for the page, with the objects and Events that have each word of `query`."""
+        """Returns the JSON for the page, with the objects and Events that contain each word of `query`."""
         loading = any(informer.status is None for informer in self._informers)
         state = {"source": self.source, "loading": loading, "problems": self._list_problems()}
         for part, view in (("objects", self._objects_view), ("events", self._events_view)):
@@ -162,7 +162,7 @@ class Board:
         return {"events": [event for _, event in heapq.nlargest(MAX_EVENTS, found, key=itemgetter(0))]}
 
     def _list_problems(self) -> list[str]:
-        """Returns what cannot be read. Users of one operator need no rights for the other."""
+        """Describes the collections that cannot be read. Users of one operator need no permission for the other."""
         operators: tuple[list[Informer[Any]], ...] = (self._cloud_informers, [self._component_informer])
         used = [item for group in operators if any(m.status not in (403, 404) for m in group) for item in group]
         relevant = (*(used or self._informers), *self._event_informers)
@@ -197,7 +197,7 @@ def _strip_object(obj: ObjectView) -> ObjectView:
 
 
 def _to_event_entry(event: Raw) -> tuple[str, Raw]:
-    """Returns a text to sort by, and what the page shows. The version orders the Events of one second."""
+    """Returns a sort key and the fields that the page shows. The resourceVersion orders Events within a second."""
     time = str(event.get("lastTimestamp") or meta(event)["creationTimestamp"])
     involved = {part: dig(event, "involvedObject", part) or "" for part in ("kind", "namespace", "name")}
     fields = involved | {part: event.get(part, "") for part in ("type", "reason", "message")} | {"time": time}

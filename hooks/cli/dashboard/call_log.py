@@ -7,11 +7,11 @@ from hooks.common.http import AsyncClient, HTTPError, InvalidURL
 from hooks.common.kube_types.objects import Raw
 
 SHOWN_FIELDS = ("n", "time", "method", "path", "status")
-"""Without bodies, because they can contain secrets."""
+"""The fields of a call that the page shows. Bodies are omitted because they can contain secrets."""
 
 
 class CallLogReader:
-    """Keeps reads and writes apart, so that the many reads do not displace the writes."""
+    """Fetches new calls. Limits reads and writes separately, so that the many reads do not displace the writes."""
 
     def __init__(self, http: AsyncClient, admin_url: str) -> None:
         self._http = http

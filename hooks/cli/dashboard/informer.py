@@ -1,4 +1,4 @@
-"""Keeps a copy of one collection of the Kubernetes API, with a list and a watch."""
+"""Caches one collection of the Kubernetes API, with a list and a watch."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from hooks.kube import KubeconfigError
 from hooks.kube.responses import to_failure
 
 WATCH_TIMEOUT = 300
-"""Seconds after which the server ends a watch. One that is silent for much longer has lost its connection."""
+"""Seconds after which the server ends a watch. A watch that is silent for much longer has lost its connection."""
 RETRY_DELAY = 2.0
 REFUSED_RETRY_DELAY = 30.0
 """Seconds between attempts for a kind that is not installed or not allowed."""
@@ -24,7 +24,10 @@ T = TypeVar("T")
 
 
 class Informer(Generic[T]):
-    """`items` have what `keep` makes of each object, by UID. They stay while `problem` says why they may be stale."""
+    """Holds the result of `transform` for each object in `items`, by UID.
+
+    After an error the items are kept, and `problem` says why they may be stale.
+    """
 
     def __init__(
         self,
@@ -44,10 +47,10 @@ class Informer(Generic[T]):
         self.items: dict[str, T] = {}
         self.problem = ""
         self.status: int | None = None
-        """That of the last response, 0 if there was none, and None during the first list."""
+        """The HTTP status of the last response, 0 if there was no response, and None during the first list."""
 
     async def run(self, clock: Clock) -> None:
-        """Runs until it is cancelled."""
+        """Lists and watches until it is cancelled."""
         while True:
             try:
                 if self._resource_version or await self._list():
@@ -86,7 +89,7 @@ class Informer(Generic[T]):
                         self._apply_event(json.loads(line))
 
     def _apply_event(self, event: Raw) -> None:
-        """Applies a change. After one of the type ERROR, the server ends the watch."""
+        """Applies a watch event. After an ERROR event, the server ends the watch."""
         item = event["object"]
         self._resource_version = "" if event["type"] == "ERROR" else item["metadata"]["resourceVersion"]
         if event["type"] == "DELETED":

@@ -20,7 +20,7 @@ from hooks.common.http import AsyncClient
 from hooks.server import Server
 
 ALLOWED_HOSTS = ("127.0.0.1", "localhost")
-"""Another site can point its own name at 127.0.0.1 (DNS rebinding), but the browser then sends that name."""
+"""Accepted Host headers. Another site can point its name at 127.0.0.1, but the browser then sends that name."""
 STATIC_FILES = (
     ("", "index.html", "text/html"),
     ("style", "page.css", "text/css"),
@@ -62,7 +62,7 @@ def create_app(board: Board, calls: CallLogReader | None) -> Starlette:
 
 @asynccontextmanager
 async def serve_dashboard(board: Board, simulator: str, port: int = 0) -> AsyncIterator[str]:
-    """Follows the cluster and yields the URL of the page. Raises `CannotListen`."""
+    """Serves the page while the block runs, and yields its URL. Raises `CannotListen`."""
     async with AsyncClient(timeout=10, trust_env=False) as http:
         server = Server(create_app(board, CallLogReader(http, simulator) if simulator else None), port=port)
         try:
@@ -75,7 +75,7 @@ async def serve_dashboard(board: Board, simulator: str, port: int = 0) -> AsyncI
 
 @asynccontextmanager
 async def run_in_background(coroutine: Coroutine[None, None, None]) -> AsyncIterator[None]:
-    """Runs `coroutine` until the block ends."""
+    """Runs the coroutine until the block ends."""
     task = asyncio.create_task(coroutine)
     try:
         yield

@@ -14,7 +14,7 @@ from hooks.common.clock import Clock
 
 
 async def show_phases(rows: Callable[[], list[BoardRow]], clock: Clock, console: Console | None = None) -> None:
-    """Runs until it is cancelled."""
+    """Prints the rows as they change, until it is cancelled."""
     console = console or Console()
     previous: list[BoardRow] = []
     with Live(console=console, auto_refresh=False, redirect_stderr=False) as live:

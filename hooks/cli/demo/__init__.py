@@ -1,7 +1,7 @@
 """`demo`: applies an example on this machine, waits until all of it is ready, deletes it, and prints a summary.
 
 It runs `local` in a process of its own and reads objects with the real kubectl. It needs no input, and exits with 0
-only if everything went as expected. The demo of an operator is the module with its name.
+only if everything went as expected. Each scenario is a module; start with `aruba`.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The demo of the Aruba operator: a full set of resources, from apply to Active, and away with their Project."""
+"""The demo of the Aruba operator: applies a full set of resources, and deletes them with their Project."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ def _display_name(item: Raw) -> str:
 
 
 def all_active(count: int) -> Predicate:
-    """Holds once there are this many objects and all are Active."""
+    """Returns the predicate that there are `count` objects and all are Active."""
 
     async def is_met(objects: list[Raw]) -> bool:
         return len(objects) == count and all(obj.get("status", {}).get("phase") == "Active" for obj in objects)
@@ -98,7 +98,7 @@ def _count_manifests() -> int:
 
 
 def all_deleted(endpoints: StackEndpoints) -> Predicate:
-    """Holds once neither objects nor cloud resources are left."""
+    """Returns the predicate that neither objects nor cloud resources are left."""
 
     async def is_met(objects: list[Raw]) -> bool:
         if objects:

@@ -93,13 +93,13 @@ def to_rows(components: list[Raw]) -> list[DemoRow]:
 
 
 def status_message(components: list[Raw]) -> str:
-    """Returns what the Component says about its progress."""
+    """Returns the message of the Component's first condition."""
     conditions = (condition for obj in components for condition in obj.get("status", {}).get("conditions", ()))
     return next((str(condition["message"]) for condition in conditions), "")
 
 
 def _ready_at_revision(revision: int) -> Predicate:
-    """Holds once the Component is Ready with this revision of the Blueprint. Checks the order of waves until then."""
+    """Returns the predicate that the Component is Ready at this revision. It also checks the order of waves."""
 
     async def is_met(components: list[Raw]) -> bool:
         status = components[0].get("status", {})

@@ -1,4 +1,4 @@
-"""Parts of the demo: the local stack as a process, the real kubectl, and the figures of the simulated cloud."""
+"""What all demos need: the local stack as a process, the real kubectl, and statistics of the simulated cloud."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from hooks.__main__ import main
 sys.exit(main())
 """
 PROGRAM = (sys.executable, "-P", "-c", _BOOTSTRAP, str(PACKAGE.parent))
-"""This program again. `python -m hooks` would import from the current folder, which may have its own hooks.py."""
+"""The command that starts this program. `python -m hooks` would import a hooks.py of the current folder."""
 
 
 class DemoFailed(Exception):
@@ -103,7 +103,7 @@ def _tail(log: Path, lines: int = 15) -> str:
 
 
 class Kubectl:
-    """The real kubectl, restricted to the given kubeconfig. `shown` are the resources that the demo shows."""
+    """The real kubectl, restricted to the given kubeconfig. `resources` are those that the demo shows."""
 
     def __init__(self, kubeconfig: str, resources: str = "aruba") -> None:
         bundled = Path(sys.executable).parent / "kubectl"
@@ -139,7 +139,7 @@ class Kubectl:
 
 
 class RunStatistics(NamedTuple):
-    """Figures of the whole run, as the simulated cloud recorded them."""
+    """Statistics of the whole run, as the simulated cloud recorded them."""
 
     methods: Counter[str]
     refused: int
@@ -182,7 +182,7 @@ def _overlap(left: Raw, right: Raw) -> bool:
 
 
 async def sum_metrics(endpoints: StackEndpoints, pattern: str) -> int:
-    """Adds up the hooks' metrics whose names and labels match the pattern."""
+    """Adds up the webhooks' metrics whose names and labels match the pattern."""
     async with AsyncClient(timeout=30, trust_env=False) as http:
         metrics = (await http.get(endpoints.metrics)).text
     lines = [line for line in metrics.splitlines() if re.match(pattern, line)]

@@ -28,7 +28,7 @@ TenantKeys = Mapping[str, tuple[str, str]]
 
 @asynccontextmanager
 async def run_openbao(folder: Path, keys: TenantKeys, clock: Clock, rng: Random) -> AsyncIterator[dict[str, str]]:
-    """Runs the server while the block runs, and yields the hooks' settings for it."""
+    """Runs the server while the block runs, and yields the operator's settings for it."""
     address, root = f"127.0.0.1:{_find_free_port()}", f"root-{rng.getrandbits(128):032x}"
     args = ["server", "-dev", f"-dev-listen-address={address}", f"-dev-root-token-id={root}", "-dev-no-store-token"]
     with (folder / "bao.log").open("wb") as log:

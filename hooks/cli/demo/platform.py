@@ -115,7 +115,7 @@ async def _read_secret(kubectl: Kubectl, name: str) -> dict[str, str]:
 
 
 async def _connect_to_new_cluster(kubectl: Kubectl, folder: Path) -> Kubectl:
-    """Uses the kubeconfig that the KaaS has written."""
+    """Returns a kubectl for the new cluster, with the kubeconfig that the KaaS has written."""
     file = folder / "shop.kubeconfig"
     file.write_text((await _read_secret(kubectl, "shop-kubeconfig"))["value"], encoding="utf-8")
     return Kubectl(str(file))
@@ -147,7 +147,7 @@ async def _check_password(kubectl: Kubectl, remote: Kubectl, endpoints: StackEnd
 
 
 async def _change_password(kubectl: Kubectl, remote: Kubectl, folder: Path, clock: Clock, timeout: float) -> float:
-    """Returns the seconds until the new cluster has the password. A file keeps it out of the list of processes."""
+    """Changes the password, and returns the seconds until it arrives. A file keeps it out of the process list."""
     password, patch = f"{secrets.token_hex(6)}aA1!", folder / "password.json"
     patch.write_text(json.dumps({"stringData": {"password": password}}), encoding="utf-8")
     start = clock.monotonic()
@@ -160,7 +160,7 @@ async def _change_password(kubectl: Kubectl, remote: Kubectl, folder: Path, cloc
 
 
 async def _wait_until_deleted(kubectl: Kubectl, names: tuple[str, ...], clock: Clock) -> None:
-    """The garbage collector may need a moment."""
+    """Waits until the garbage collector has deleted the objects. Raises `DemoFailed` after a timeout."""
     deadline = clock.monotonic() + PROPAGATION_TIMEOUT
     while leftovers := await kubectl("get", *names, "--ignore-not-found", "-o", "name"):
         if clock.monotonic() > deadline:

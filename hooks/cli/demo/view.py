@@ -79,7 +79,7 @@ class DemoView:
             self._console.print(Text(f"  {name:<{width}} {value}".rstrip()))
 
     async def wait_until(self, kubectl: Kubectl, predicate: Predicate, start: float, failure: str) -> list[Raw]:
-        """Shows the phases until the condition holds, and returns the objects."""
+        """Shows the phases until the predicate is true, and returns the objects."""
         with self._live_table():
             while True:
                 objects = await kubectl.list_objects()

@@ -1,4 +1,7 @@
-"""`deploy`: turns a chart, a kustomization or plain files into a Blueprint and a Component, and applies them."""
+"""`deploy`: turns a chart, a kustomization or plain files into a Blueprint and a Component, and applies them.
+
+The steps are `packing` (select the files), `bundle` (build the objects), `apply`, and the wait for the result.
+"""
 
 from __future__ import annotations
 
@@ -128,7 +131,7 @@ async def _deploy(
     args: Namespace,
     cluster: ApiClient,
 ) -> int:
-    """`build` returns the bundle with the given files in the Secret."""
+    """Applies the bundle and waits for the Component. `build` returns a bundle with the given files in the Secret."""
     namespace = args.namespace or cluster.namespace
     print(one_line(f"Component {namespace}/{built.name} at {cluster.server}: {built.summary}"), flush=True)
     try:

@@ -25,22 +25,22 @@ FIELD_MANAGER = "aruba-hooks-deploy"
 API_PATH = f"/apis/{API_VERSION}"
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _PRECONDITION_FIELDS = ("uid", "generation")
-"""Not the resourceVersion, which each status changes."""
+"""The metadata that a patch tests. It omits the resourceVersion, which changes with each status update."""
 
 
 class DeployError(Exception):
-    """The text says why, and what to do."""
+    """The objects cannot be applied. The message says why, and what to do."""
 
 
 class WriteRequest(NamedTuple):
     kind: str
     path: str
     content: Raw | list[Raw]
-    """A new object, or the operations for an existing one."""
+    """A new object, or the JSON patch for an existing object."""
 
 
 async def has_secret_files(name: str, namespace: str, cluster: ApiClient) -> bool:
-    """Says whether the last run has kept files in a Secret. Raises `DeployError`."""
+    """Whether the last run has kept files in a Secret. Raises `DeployError`."""
     return bool(
         dig(await _get_object(cluster, f"{_collection_paths(namespace)[0]}/{name}"), "spec", "secretFilesDigest")
     )
@@ -49,7 +49,10 @@ async def has_secret_files(name: str, namespace: str, cluster: ApiClient) -> boo
 async def apply_bundle(
     bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool, notify: Callable[[str], None]
 ) -> Raw:
-    """Returns the stored Component. `templates_chosen`: the user has said whether the files are templates. Raises `DeployError`."""
+    """Writes the objects and returns the stored Component. Raises `DeployError`.
+
+    `templates_chosen` is true if the user has passed --templates or --no-templates.
+    """
     collections = _collection_paths(namespace)
     blueprint, component = [await _get_object(cluster, f"{collection}/{bundle.name}") for collection in collections]
     _check_ownership(bundle.name, namespace, blueprint, component)
@@ -58,7 +61,7 @@ async def apply_bundle(
             "the files have been templates until now: add --templates, or --no-templates to apply {{ as it is"
         )
     new_blueprint, new_component = bundle.objects(namespace)
-    if history := bundle.component.get("rollback"):  # its other fields stay
+    if history := bundle.component.get("rollback"):  # the other fields of spec.rollback are kept
         new_component["spec"] = bundle.component | {"rollback": (dig(component, "spec", "rollback") or {}) | history}
     blueprint_write = _build_write(
         collections[0], new_blueprint, blueprint, ("files", "binaryFiles", "secretFilesDigest")
@@ -80,7 +83,7 @@ async def apply_bundle(
     if component is None:
         await secret.update(await _send_write(cluster, blueprint_write), blueprint, notify)
         return await _send_write(cluster, component_write)
-    # With its new digest, the Component waits for the new files. It may have had no digest, so it goes first.
+    # With its new digest, the Component waits for the new files. It may have had no digest, so it is written first.
     stored = await _send_write(cluster, component_write)
     try:
         owner = await _send_write(cluster, blueprint_write)
@@ -102,7 +105,7 @@ async def apply_bundle(
 
 
 class _FilesSecretWriter:
-    """The Secret with the secret files. The Blueprint owns it, so Kubernetes deletes both together."""
+    """Writes the Secret with the secret files. The Blueprint owns it, so Kubernetes deletes both together."""
 
     def __init__(self, bundle: Bundle, namespace: str, cluster: ApiClient) -> None:
         self._desired = bundle.secret(namespace)
@@ -112,7 +115,7 @@ class _FilesSecretWriter:
         self._path = f"{self._collection}/{self._name}"
 
     async def dry_run(self) -> None:
-        """Finds out before any write whether the Secret can be written. Raises `DeployError`."""
+        """Checks before any write that the Secret can be written. Raises `DeployError`."""
         if self._desired:
             await _send_write(self._cluster, await self._build_write(self._desired, []), dryRun="All")
 
@@ -146,7 +149,7 @@ class _FilesSecretWriter:
         return WriteRequest("Secret", self._path, operations)
 
     async def _delete(self) -> bool:
-        """Returns False if a Secret with files may be left."""
+        """Deletes the Secret. Returns False if it may still exist."""
         try:
             live = await _get_object(self._cluster, self._path)
         except DeployError:
@@ -166,7 +169,7 @@ def _collection_paths(namespace: str) -> list[str]:
 
 
 def _check_ownership(name: str, namespace: str, blueprint: Raw | None, component: Raw | None) -> None:
-    """Other files would make the operator delete the objects of the present ones."""
+    """Refuses to overwrite a foreign or terminating Component or Blueprint. Its objects would be pruned."""
     for live in (component, blueprint):
         if live and dig(live, "metadata", "deletionTimestamp"):
             raise DeployError(
@@ -186,14 +189,14 @@ def _check_ownership(name: str, namespace: str, blueprint: Raw | None, component
 
 
 def _loses_templates(bundle: Bundle, live: Raw) -> bool:
-    """The text of a template would replace a generated password."""
+    """Whether templates would now be applied literally, so that their text would replace a generated password."""
     is_new = bundle.component.get("skipTemplates") and not dig(live, "spec", "skipTemplates")
     texts = (*bundle.blueprint.get("files", {}).values(), *map(as_text, bundle.secret_files.values()))
     return bool(is_new) and any("{{" in text for text in texts)
 
 
 def _build_write(collection: str, desired: Raw, live: Raw | None, fields: tuple[str, ...]) -> WriteRequest:
-    """Of the `fields`, those that are not wanted are removed."""
+    """Builds the create or the patch for an object. The patch removes those of `fields` that `desired` lacks."""
     if live is None:
         return WriteRequest(desired["kind"], collection, desired)
     spec = {name: value for name, value in (live.get("spec") or {}).items() if name not in fields} | desired["spec"]

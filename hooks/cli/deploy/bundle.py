@@ -1,4 +1,4 @@
-"""Makes the Blueprint, its Secret and the Component for packed files. No I/O."""
+"""Builds the Blueprint, its Secret and the Component for packed files. No I/O."""
 
 from __future__ import annotations
 
@@ -28,17 +28,17 @@ MANAGED_LABEL = f"{PREFIX}from-folder"
 MANAGED_FIELDS = ("sourceRef", "digest", "path", "values", "skipTemplates")
 """The part of a Component's spec that each run replaces or removes. The rest belongs to the user."""
 _NON_TEXT_CHARS = re.compile("[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
-"""What a YAML file cannot hold as it is."""
+"""Characters that a YAML file cannot contain unescaped."""
 
 
 class PackedFiles(NamedTuple):
     kind: str
-    """For people, such as `a chart`."""
+    """A description for messages, such as `a chart`."""
     files: Mapping[str, bytes]
     notes: Sequence[str] = ()
     path: str = ""
     literal: bool = False
-    """The files are no templates."""
+    """Whether the files are used as they are, and not as templates."""
 
 
 class Bundle(NamedTuple):
@@ -68,9 +68,9 @@ class Bundle(NamedTuple):
 def build_bundle(
     name: str, source: PackedFiles, values: Raw, extra_spec: Raw | None = None, secret_paths: Collection[str] = ()
 ) -> Bundle:
-    """The Component names the digest of its files. So no files ever meet the values of another run.
+    """Builds the objects, with the files in `secret_paths` in the Secret. Raises `BadInput`.
 
-    `extra_spec` has further fields of its spec. The files in `secret_paths` go into the Secret. Raises `BadInput`.
+    The Component pins the digest of its files, so they are never rendered with the values of another run.
     """
     if values and source.literal:
         raise BadInput(f"values have no effect on {source.kind}: add --templates, or leave the values out")
@@ -129,7 +129,7 @@ def _without_secret_files(files: Mapping[str, bytes], hidden: Mapping[str, bytes
 
 
 def _stored_size(path: str, text: str) -> int:
-    """Go escapes the characters of HTML, and managedFields repeat the path."""
+    """Estimates a file's size in etcd, where Go escapes HTML characters and managedFields repeat the path."""
     return len(json.dumps([path, f"f:{path}", text])) + 5 * sum(map(text.count, "<>&"))
 
 

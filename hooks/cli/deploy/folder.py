@@ -1,4 +1,4 @@
-"""The files of a folder on this machine."""
+"""Reads the files of a folder on this machine."""
 
 from __future__ import annotations
 
@@ -12,18 +12,17 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text
 
 MAX_READ_BYTES = 64 << 20
-"""More is not even read."""
 
 
 class FolderReader:
-    """Names files by their path below `root`. Follows links, as Helm and kubectl do, but never into `.git`."""
+    """Reads files by their path below `root`. Follows links, as Helm and kubectl do, but never into `.git`."""
 
     def __init__(self, root: Path) -> None:
         self.root = root
         self._bytes_left = MAX_READ_BYTES
 
     def walk(self, folder: str = "", parents: tuple[str, ...] = ()) -> Iterator[str]:
-        """Yields a folder that cannot be listed with a slash at its end. That is a fault only if it is needed."""
+        """Yields all file names, and unlistable folders with a final slash. These are an error only if they are read."""
         real = os.path.realpath(self.path(folder))
         try:
             entries = None if real in parents else sorted(self.path(folder).iterdir())
@@ -41,7 +40,7 @@ class FolderReader:
                 yield name
 
     def path(self, name: str) -> Path:
-        """Names are UTF-8, whatever the locale is."""
+        """Returns the path of a file. Names are UTF-8, whatever the locale is."""
         return self.root / os.fsdecode(as_bytes(name))
 
     def display_path(self, name: str) -> str:
@@ -52,12 +51,12 @@ class FolderReader:
         return ".git" in (*real.parts, *name.split("/"))
 
     def has_file(self, name: str) -> bool:
-        """A broken link counts, so that it is reported and not taken for a file that was removed."""
+        """Whether the file exists. A broken link counts, so that it is reported and not taken for a removed file."""
         path = self.path(name)
         return os.path.lexists(path) and not os.path.isdir(path) and not self.is_in_git(name)  # noqa: PTH112 - as above
 
     def read(self, names: Iterable[str]) -> dict[str, bytes]:
-        """Raises BadInput with all files that cannot be read. Without them, the operator would delete their objects."""
+        """Reads the files. Raises BadInput for unreadable ones, because skipping them would prune their objects."""
         files, problems = {}, []
         for name in names:
             try:

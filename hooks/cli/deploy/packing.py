@@ -82,7 +82,7 @@ def _filter_ignored(reader: FolderReader, names: Sequence[str]) -> list[str]:
 
 
 def _manifest_candidates(names: Iterable[str]) -> list[str]:
-    """A folder that cannot be listed may contain manifests."""
+    """Returns the files that may be manifests, and the unlistable folders, which may contain some."""
     return [
         name
         for name in names
@@ -111,7 +111,7 @@ def _pack_manifests(location: Path, files: Mapping[str, bytes]) -> PackedFiles:
 
 
 def _read_templates(reader: FolderReader, names: Sequence[str], used: Sequence[str]) -> dict[str, bytes]:
-    """Adds the ignored files that a template names: they are ignored so that only `readFile` reads them."""
+    """Reads the templates, and the ignored files that they name. Those are ignored so that only `readFile` uses them."""
     files = reader.read(used)
     calling_read_file = b"\n".join(content for content in files.values() if b"readFile" in content)
     needed = (
@@ -121,7 +121,7 @@ def _read_templates(reader: FolderReader, names: Sequence[str], used: Sequence[s
 
 
 def _pack_with_bases(folder: Path, kept: Sequence[str], templates: Mapping[str, bytes] | None = None) -> PackedFiles:
-    """Takes the nearest folder above as the top that contains all bases. They must be in the same repository."""
+    """Packs from the nearest ancestor folder that contains all bases. They must be in the same git repository."""
     ancestors = [folder, *folder.parents]
     last = max(
         (level for level, root in enumerate(ancestors) if os.path.lexists(root / ".git")), default=len(ancestors)
@@ -193,7 +193,7 @@ def _read_include(reader: FolderReader, target: str, rendered: bool) -> dict[str
 
 
 def _note_omitted(reason: str, names: Iterable[str], kept: Collection[str]) -> list[str]:
-    """Names a whole folder once."""
+    """Returns a note on the omitted files. A folder that is omitted entirely is named once."""
     kept_names = set(kept)
     used = {name.partition("/")[0] for name in kept_names}
     omitted = (name.partition("/") for name in names if name not in kept_names)
@@ -202,7 +202,7 @@ def _note_omitted(reason: str, names: Iterable[str], kept: Collection[str]) -> l
 
 
 def _note_outside_files(reader: FolderReader, source: PackedFiles) -> list[str]:
-    """Whoever may read the Blueprint can read these files, so the user must know that bases and links bring them."""
+    """Returns a note on files that bases and links bring in, because all readers of the Blueprint can read them."""
     root = FolderReader(reader.root.parents[source.path.count("/")] if source.path else reader.root)
     real = (Path(os.path.realpath(root.path(name))) for name in source.files)
     outside = [os.path.relpath(file) for file in real if not file.is_relative_to(reader.root)]

@@ -58,7 +58,7 @@ _WORTH_PARSING = re.compile(r"""(?i)kind["']?\s*:\s*["']?Secret|(secret|configMa
 
 
 def find_secrets(files: Mapping[str, bytes], templates: bool, levels: int = MAX_NESTING) -> dict[str, str]:
-    """Returns for each file with a secret what it contains. `templates`: the files can have Go template actions."""
+    """Returns a description for each file with a secret. With `templates`, files can have Go template actions."""
     scanner = _Scanner({path: normalize_text(content) for path, content in files.items()}, templates)
     for path, text in scanner.texts.items():
         if not path.lower().endswith(".md"):  # a README has examples
@@ -71,7 +71,7 @@ def find_secrets(files: Mapping[str, bytes], templates: bool, levels: int = MAX_
 
 
 def has_private_key(text: str) -> bool:
-    """Recognises a key also inside another document. An example whose body is left out or shortened does not count."""
+    """Whether the text has a private key, also inside a document. Examples with a shortened body do not count."""
     bodies = (re.sub(r"\\[nr]|[\s#]", "", body) for body in _PEM_BODY.findall(text))
     if _PEM_FILE.match(text) or _OTHER_KEYS.search(text):
         return True
@@ -95,7 +95,7 @@ def _scan_archive(content: bytes, levels: int) -> str | None:
 
 
 class _Scanner:
-    """Collects the results, because a kustomization decides about other files than itself."""
+    """Scans files and collects the findings in one place, because a kustomization can mark other files as secret."""
 
     def __init__(self, texts: Mapping[str, str], templates: bool) -> None:
         self.texts = texts
@@ -170,7 +170,7 @@ class _Scanner:
         return path if path in self.texts else None
 
     def _is_unencrypted(self, path: str) -> bool:
-        """Says whether a file has content that SOPS has not encrypted."""
+        """Whether a file has content that SOPS has not encrypted."""
         text = self.texts[path]
         return bool(text.strip()) and not ("lastmodified" in text and _SOPS_MAC.search(text))
 
@@ -193,7 +193,7 @@ def _scan_document(leaves: Sequence[Leaf], is_template: bool) -> str | None:
 
 
 def _is_secret_value(key: str, value: str, is_template: bool) -> bool:
-    """Judges a value in a Secret. In a template, constants such as the type of a database stand beside the values."""
+    """Whether a value in a Secret is confidential. Templates also have harmless constants, such as a port."""
     if not is_template:
         return _is_literal(value)
     if PLACEHOLDER in value or "\n" in value.strip() or _HARMLESS_KEY.fullmatch(key):

@@ -16,7 +16,7 @@ from hooks.common.parsing.text import decode_text, find_bad_encoding
 
 MAX_INDEX = 65536
 MAX_DEPTH = 30
-"""Both as in Helm."""
+"""Both limits are those of Helm."""
 
 _KEY = re.compile(r"((?:\\.|[^\\=\[,.])+)((?:\[[^\]]*\])*)([.=])", re.DOTALL)
 """A name, its indexes, and what follows them."""
@@ -30,7 +30,7 @@ KeyPath = list[str | int]
 def merge_values(
     files: Sequence[str], set_args: Sequence[str], set_string_args: Sequence[str], set_file_args: Sequence[str]
 ) -> Raw:
-    """Later arguments win, in whatever order the options stand on the command line. Raises `InvalidFileError`."""
+    """Merges the values in Helm's order: files, --set, --set-string, --set-file. Raises `Unreadable`."""
     names = [part for name in files for part in ([name] if Path(name).exists() else name.split(","))]
     values = read_values(read_files(names))
     for flag, lines, convert in (
@@ -48,7 +48,7 @@ def merge_values(
 
 
 def note_large_numbers(lines: Sequence[str]) -> Iterator[str]:
-    """Yields notes. Helm's `--set` makes integers, but the values of a Component reach templates as floats."""
+    """Yields a note for each large integer. Unlike in Helm, such values reach templates as floats."""
     for steps, value in (item for line in lines for item in _parse_assignments(_decode_argument(line), _parse_scalar)):
         if any(
             isinstance(item, int) and abs(item) >= 10**6 for item in (value if isinstance(value, list) else [value])
@@ -132,7 +132,7 @@ def _unescape(text: str) -> str:
 
 
 def _parse_scalar(text: str) -> Any:
-    """Fractions, and numbers with a leading zero, stay texts."""
+    """Converts integers, booleans and null as Helm does. Fractions and numbers with a leading zero remain strings."""
     if re.fullmatch(r"[-+][0-9]+|[1-9][0-9]*", text) and len(text) < 100 and -(2**63) <= int(text) < 2**63:
         return int(text)
     return dict(_LITERALS).get(text.lower(), text)

@@ -20,7 +20,7 @@ def ready_condition(live: Raw) -> Raw:
 
 
 def default_timeout(applied: Raw) -> timedelta:
-    """Leaves time for each attempt, and for the rollback."""
+    """Returns how long `deploy` waits without --timeout: long enough for each attempt and for the rollback."""
     component = read_component(applied)
     if isinstance(component, Component) and component.spec and (policy := component.spec.rollback) and policy.automatic:
         return max(DEFAULT_WAIT, (policy.retries + 2) * (component.timeout + 2 * FAILURE_GRACE))
@@ -28,7 +28,7 @@ def default_timeout(applied: Raw) -> timedelta:
 
 
 def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
-    """Says whether waiting is of no use. `unchanged_for` is the time since the state or an object has changed."""
+    """Whether further waiting is useless. `unchanged_for` is the time since the state or an object has changed."""
     reason, component = ready_condition(live).get("reason"), read_component(live)
     text = ready_condition(live).get("message", "").lower()
     if reason == Reason.SUSPENDED or not isinstance(component, Component):
@@ -47,7 +47,7 @@ def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
 
 
 def _will_remediate(component: Component) -> bool:
-    """Says whether the operator will try the upgrade again or roll it back, if the error lasts."""
+    """Whether the operator will retry the upgrade or roll it back, if the error lasts."""
     policy, operation = component.spec.rollback if component.spec else None, component.status.operation
     if not (policy and policy.automatic and operation):
         return False

@@ -19,7 +19,7 @@ from hooks.kube.transport import path_of
 POLL_INTERVAL = 0.5
 """Seconds between two reads."""
 SILENCE_LIMIT = 10.0
-"""Seconds without news after which the reason for the wait is printed."""
+"""Seconds without output after which the reason for the wait is printed."""
 EXIT_FAILED, EXIT_TIMED_OUT = 1, 3
 _PENDING_PHASES = (None, Phase.SCHEDULED_FOR_APPLICATION, Phase.SCHEDULED_FOR_COMPLETION, Phase.SCHEDULED_FOR_DELETION)
 
@@ -28,7 +28,7 @@ InventoryRows = dict[Key, tuple[str, str, str]]
 
 
 class _ProgressPrinter:
-    """Prints what is new. Times are those of the monotonic clock."""
+    """Prints the changes of a Component. Times are those of the monotonic clock."""
 
     def __init__(self, applied: Raw, now: float) -> None:
         self._rows, self._remediation, self._in_error, self._last_message = (
@@ -66,7 +66,7 @@ class _ProgressPrinter:
 
 
 async def wait_for_component(applied: Raw, cluster: ApiClient, timeout: timedelta) -> tuple[int, str]:
-    """Returns the exit code and a last sentence. `applied` is the Component as it was written."""
+    """Polls the Component until it is Ready or has failed. Returns the exit code and a final message."""
     meta, clock = applied["metadata"], cluster.clock
     path = path_of(API_PATH, COMPONENT.plural, meta["namespace"], meta["name"])
     deadline, progress = clock.monotonic() + timeout.total_seconds(), _ProgressPrinter(applied, clock.monotonic())
@@ -94,12 +94,12 @@ async def wait_for_component(applied: Raw, cluster: ApiClient, timeout: timedelt
 
 
 def _is_current(live: Raw) -> bool:
-    """An earlier Ready or Error says nothing about this version."""
+    """Whether the status is that of the current generation. An earlier Ready or Error says nothing about it."""
     return bool(dig(live, "status", "observedGeneration") == live["metadata"]["generation"])
 
 
 def _describe_remediation(live: Raw) -> str:
-    """Reads the operation, because the messages about a retry and a rollback may last only for a moment."""
+    """Describes a retry or rollback from `status.operation`, because their messages may last only for a moment."""
     operation = dig(live, "status", "operation") or {}
     if revision := dig(operation, "rollback", "to"):
         return f"rolling back to revision {revision}"
@@ -108,7 +108,7 @@ def _describe_remediation(live: Raw) -> str:
 
 
 def _inventory_rows(live: Raw) -> InventoryRows:
-    """In the order in which the operator works: hooks before and after the waves, and deletions last."""
+    """Returns the inventory in the operator's order: pre-hooks, waves, deletions, post-hooks."""
     rows = []
     for item in dig(live, "status", "inventory") or ():
         key, hook = Key(*(item.get(part, "") for part in Key._fields)), item.get("hook")

@@ -34,7 +34,7 @@ class Leaf(NamedTuple):
 
 
 def mask_actions(template: str) -> str:
-    """Replaces the actions of a Go template. A constant stays, and the text of all branches is kept."""
+    """Replaces the actions of a Go template. A constant is kept, and the text of all branches is kept."""
 
     def replace_action(action: re.Match[str]) -> str:
         if constant := _CONSTANT.fullmatch(action[1]):

@@ -1,6 +1,7 @@
 """`doctor`: checks an installation and prints one line for each result, with a fix for each problem.
 
-It only reads. Objects that the user has no right to read cause warnings, not failures.
+It only reads. A missing permission causes a warning, not a failure. Each module checks one subject; start with
+`installation`, which has the checks that both operators share.
 """
 
 from __future__ import annotations
@@ -114,7 +115,7 @@ def _run_checks(
 async def _check_operator_downgrade(
     operator: str, operators: list[str], cluster: ApiClient, older_crds: list[Raw]
 ) -> AsyncIterator[Finding]:
-    """A path with the CRDs of only one of two installed operators is no failure: they can go back separately."""
+    """Checks the downgrade of one operator. It is no failure if the path has only the other operator's CRDs."""
     current = {name: crds(discover()) if name == "aruba" else component_crds() for name in operators}
     if not has_crd(current[operator], older_crds) and any(has_crd(others, older_crds) for others in current.values()):
         fix = "if it goes back too, name the whole checkout of the older version"

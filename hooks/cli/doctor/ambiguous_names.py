@@ -10,7 +10,7 @@ from hooks.cli.shared.cluster import ApiClient, dig
 
 
 async def check_ambiguous_names(cluster: ApiClient, expected: ExpectedManifests) -> list[Finding]:
-    """Returns one warning for each such name. A group that does not answer is passed over, as kubectl does."""
+    """Returns one warning for each such name. A group that does not respond is skipped, as kubectl does."""
     own_group = expected.names.group
     listed = dig(await cluster.get("/apis"), "groups") or ()
     versions = [

@@ -17,7 +17,7 @@ MAX_NAMED = 3
 
 
 class ObjectReport(NamedTuple):
-    """Findings, objects with the Go operator's finalizer (`with_go_finalizer`), and the number of objects of each readable kind."""
+    """Findings, the objects with the Go operator's finalizer, and the number of objects of each readable kind."""
 
     findings: list[Finding]
     with_go_finalizer: list[str]

@@ -1,4 +1,4 @@
-"""Checks that the settings are complete and that the addresses in them answer."""
+"""Checks that the settings of the Aruba operator are complete and that the addresses in them respond."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _DEFAULTS = Settings()
 async def check_aruba_settings(
     cluster: ApiClient, direct: AsyncClient, namespace: str, workload: Workload | None, peers: Mapping[str, str]
 ) -> list[Finding]:
-    """Reports missing and invalid keys, and addresses that do not answer. `peers` are the hooks' connection states."""
+    """Reports missing and invalid keys, and unreachable addresses. `peers` are the operator's connection states."""
     sources, findings = await read_sources(cluster, namespace, workload)
     if sources is None:
         return findings
@@ -71,7 +71,7 @@ async def _check_addresses(direct: AsyncClient, sources: SettingsSources, peers:
 
 
 async def _check_address(direct: AsyncClient, key: str, url: str, peer_state: str) -> Finding:
-    """Accepts a response with any status. An address may be open to the hooks and closed to this machine."""
+    """Checks that a URL responds, with any status. It may be open to the operator and closed to this machine."""
     response = await fetch_url(direct, url)
     if not isinstance(response, KubeFailure):
         return ok(f"{key} is reachable: {url} answered {response.status_code}")

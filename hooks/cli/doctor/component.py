@@ -61,7 +61,7 @@ async def check_component_operator(
 
 
 async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperator, settings: Settings) -> list[Finding]:
-    """Checks the least that the hooks need, and that Metacontroller may watch what they ask it to."""
+    """Checks the minimal permissions of the webhooks, and that Metacontroller may watch what they ask for."""
     names = installed.expected.names
     rules = narrow_rules(names)
     roles: list[Raw] = [
@@ -109,7 +109,7 @@ async def _check_impersonation(
 async def _check_without_default_account(
     cluster: ApiClient, account: tuple[str, str], items: list[Raw]
 ) -> list[Finding]:
-    """Checks an installation without a default account, in which Components can use the rights of the hooks."""
+    """Checks an installation without a default ServiceAccount, where Components get the operator's permissions."""
     fix = "set default-service-account (docs/how-to/component-rights.md)"
     is_admin = await review_access(cluster, account, Permission("*", "*", "*"))
     if is_admin is True:

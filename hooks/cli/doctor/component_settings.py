@@ -12,7 +12,7 @@ from hooks.component.settings import Settings
 
 
 async def check_settings(cluster: ApiClient, workload: Workload | None) -> tuple[Settings | None, list[Finding]]:
-    """Returns the settings of the hooks if they are known and valid."""
+    """Returns the operator's settings if they are readable and valid, and findings about them."""
     if workload is None:
         return None, [warn("settings not checked: the Deployment of the hooks was not found", "see above")]
     sources, findings = await read_sources(cluster, workload.namespace, workload, Settings.PREFIX, ())

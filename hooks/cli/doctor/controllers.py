@@ -80,7 +80,7 @@ def _check_controller(expected: ExpectedManifests, plural: str, found: list[Raw]
 
 
 def webhook_url(hook: Any) -> str:
-    """Returns the URL of a hook, given as `url` or as `service` and `path` (mc §1.3), without `?edition=`."""
+    """Returns the URL of a webhook, given as `url` or as `service` and `path`, without `?edition=`."""
     webhook = dig(hook, "webhook")
     service = dig(webhook, "service")
     if not isinstance(service, dict):

@@ -13,7 +13,7 @@ from hooks.common.kube_types.results import KubeFailure
 
 
 def has_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
-    """Says whether the older files have any CRD of this operator."""
+    """Whether the older files have any CRD of this operator."""
     return any(crd["metadata"]["name"] in _crds_by_name(older) for crd in crds)
 
 
@@ -59,7 +59,7 @@ def _spec_schema(crd: Raw) -> Any:
 
 
 def _find_incompatibilities(value: Any, schema: Any, old: Any, path: str) -> Iterator[str]:
-    """A new field with its default value is no fault, because nobody has asked for it."""
+    """Yields what the old schema rejects or ignores. A new field is accepted while it has its default value."""
     if isinstance(value, list):
         for index, child in enumerate(value):
             yield from _find_incompatibilities(child, dig(schema, "items"), dig(old, "items"), f"{path}[{index}]")

@@ -21,7 +21,7 @@ from hooks.component.sources.resolve import blueprint_of
 
 
 def runs_hooks_as_waves(crd: Raw) -> bool:
-    """Says whether this is the Component CRD of such an operator."""
+    """Whether this is the Component CRD of an operator without `status.operation`."""
     status = dig(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", "status", "properties") or {}
     return dig(crd, "spec", "names", "kind") == "Component" and "operation" not in status
 
@@ -50,7 +50,7 @@ def _runs_again(record: Item, component: Component) -> bool:
 
 
 def _has_skipped_events(component: Component) -> bool:
-    """Says whether the older operator expects an installation or upgrade whose hooks have left no records."""
+    """Whether the older operator expects an installation or upgrade whose hooks have left no records."""
     operation = component.status.operation
     assert operation is not None, "the caller has checked that"
     is_upgrade = operation.type is OperationType.UPGRADE
@@ -58,7 +58,7 @@ def _has_skipped_events(component: Component) -> bool:
 
 
 async def _may_have_hooks(component: Component, cluster: ApiClient) -> bool:
-    """Only the text files of a Blueprint can be searched from here."""
+    """Whether the source may have Helm hooks. Only the text files of a Blueprint can be searched from here."""
     blueprint = blueprint_of(component.namespace, component.spec.sourceRef) if component.spec else None
     if blueprint is None or not all(map(OBJECT_NAME.fullmatch, blueprint)):
         return True

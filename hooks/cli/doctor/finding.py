@@ -26,7 +26,7 @@ class Finding(NamedTuple):
     fix: str = ""
 
     def __str__(self) -> str:
-        """Removes control characters: the text may come from any object in the cluster."""
+        """Formats the finding without control characters, because its text may come from any object in the cluster."""
         line = f"{self.level:<4}  {one_line(self.what)}"
         return f"{line}  — {one_line(self.fix)}" if self.fix else line
 

@@ -1,4 +1,4 @@
-"""The checks that are the same for all operators: Kubernetes API, CRDs, controllers, Metacontroller and hooks."""
+"""The checks that are the same for all operators: Kubernetes API, CRDs, controllers, Metacontroller, webhooks."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from hooks.common.kube_types.results import KubeFailure
 
 
 class InstalledOperator(NamedTuple):
-    """What the cluster has of an operator. `metacontroller` is Metacontroller."""
+    """The parts of an operator that were found in the cluster."""
 
     expected: ExpectedManifests
     controllers: ControllerReport
@@ -41,7 +41,7 @@ class InstalledOperator(NamedTuple):
 
     @property
     def account(self) -> tuple[str, str] | None:
-        """Namespace and name of the hooks' service account; None if they run outside the cluster."""
+        """Namespace and name of the webhooks' ServiceAccount; None if they run outside the cluster."""
         if any(server.service is None for server in self.servers):
             return None
         workload = self.workload
@@ -54,7 +54,7 @@ class InstalledOperator(NamedTuple):
     async def check_rbac(
         self, cluster: ApiClient, for_webhooks: Sequence[Permission], for_metacontroller: Sequence[Permission]
     ) -> list[Finding]:
-        """Checks the rights of the hooks, and those of Metacontroller if it was found."""
+        """Checks the permissions of the webhooks, and those of Metacontroller if it was found."""
         if self.account is None:
             return [skip("rights of the hooks not checked: the hooks run outside the cluster")]
         findings = await check_permissions(
@@ -75,7 +75,7 @@ class InstalledOperator(NamedTuple):
 async def check_installation(
     cluster: ApiClient, direct: AsyncClient, expected: ExpectedManifests, namespace: str
 ) -> tuple[list[Finding], InstalledOperator | None]:
-    """Returns no installation if the Kubernetes API does not answer. `direct` is for URLs outside of it."""
+    """Runs the shared checks. Returns None as the operator if the Kubernetes API does not respond."""
     version = await cluster.get("/version")
     if not isinstance(version, dict):
         reason = "there is no Kubernetes API at this address" if version is None else version.text

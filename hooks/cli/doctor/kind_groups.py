@@ -35,7 +35,7 @@ async def find_enabled_kinds(cluster: ApiClient, catalog: Catalog) -> Catalog:
 async def check_kind_groups(
     cluster: ApiClient, catalog: Catalog, enabled_groups: tuple[str, ...], installed: InstalledOperator
 ) -> AsyncIterator[Finding]:
-    """Reports on the groups that are enabled in only some places. `enabled_groups` are those with CompositeControllers."""
+    """Reports groups that are enabled in only some places. `enabled_groups` are those with CompositeControllers."""
     setting = await _read_groups_setting(cluster, installed)
     disabled_kinds = [
         kind for kind in await cluster.served_kinds(catalog) if kind.group and kind.group not in enabled_groups
@@ -63,7 +63,7 @@ async def check_kind_groups(
 
 
 async def _read_groups_setting(cluster: ApiClient, installed: InstalledOperator) -> tuple[str, ...] | None:
-    """Returns None if the setting is unknown. The check of the settings says why."""
+    """Returns the setting `kind-groups`, or None if it is unknown. The check of the settings reports why."""
     if installed.workload is None:
         return None
     sources, unread = await read_sources(cluster, installed.namespace, installed.workload)

@@ -1,4 +1,4 @@
-"""Checks that the service accounts have the rights of the generated roles, by SubjectAccessReviews."""
+"""Checks that the service accounts have the permissions of the generated roles, by SubjectAccessReviews."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class Permission(NamedTuple):
 
 
 def permissions_in(objects: Iterable[dict[str, Any]]) -> list[Permission]:
-    """Returns all rights that the generated roles grant."""
+    """Returns all permissions that the generated roles grant."""
     return [
         Permission(group, resource, verb, name, dig(item, "metadata", "namespace") or "")
         for item in objects
@@ -44,10 +44,10 @@ def permissions_in(objects: Iterable[dict[str, Any]]) -> list[Permission]:
 async def check_permissions(
     cluster: ApiClient, subject: str, account: tuple[str, str], required: Sequence[Permission], fix: str
 ) -> list[Finding]:
-    """Reports which of the required rights a service account (namespace, name) lacks."""
+    """Reports which of the required permissions a service account (namespace, name) lacks."""
     label = f"service account {'/'.join(account)} of {subject}"
     first = await review_access(cluster, account, required[0])
-    if not isinstance(first, bool):  # without the right to create reviews, all others would fail too
+    if not isinstance(first, bool):  # without permission to create reviews, all others would fail too
         return [not_checked(f"rights of {label}", first)]
     rest = await asyncio.gather(*(review_access(cluster, account, permission) for permission in required[1:]))
     missing = [
@@ -62,7 +62,7 @@ async def check_permissions(
 async def review_access(
     cluster: ApiClient, account: tuple[str, str], permission: Permission
 ) -> bool | KubeFailure | None:
-    """Asks whether a service account has a right. None: the API server does not serve reviews."""
+    """Asks whether a service account has a permission. None: the API server does not serve reviews."""
     namespace, name = account
     resource, _, subresource = permission.resource.partition("/")
     attributes = {"group": permission.group, "resource": resource, "subresource": subresource, "verb": permission.verb}

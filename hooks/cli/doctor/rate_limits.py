@@ -1,4 +1,4 @@
-"""Checks that Metacontroller's rate limits and workers suffice for the number of objects (mc §6)."""
+"""Checks that Metacontroller's rate limits and workers suffice for the number of objects."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Turns the response of the hooks' `/readyz` into findings."""
+"""Turns the response of the webhooks' `/readyz` into findings."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ async def fetch_url(direct: AsyncClient, url: str) -> Response | KubeFailure:
 
 
 def check_readyz(address: str, response: Response | KubeFailure, fix: str) -> tuple[list[Finding], dict[str, str]]:
-    """Returns the findings and the state of each connection of the hooks."""
+    """Returns the findings and the state of each connection of the webhooks."""
     if isinstance(response, KubeFailure):
         return [fail(f"hooks at {address} do not answer: {response.text}", fix)], {}
     report = json_body(response)
@@ -36,7 +36,7 @@ def check_readyz(address: str, response: Response | KubeFailure, fix: str) -> tu
 
 
 def _report_unexpected_response(address: str, response: Response, fix: str) -> Finding:
-    """Reports a response that is not from the hooks but from the API server's proxy or another program."""
+    """Reports a response that is not from the webhooks but from the API server's proxy or another program."""
     if response.status_code in (401, 403):
         return not_checked(f"hooks at {address}", to_failure(response))
     reason = to_failure(response).text if json_body(response) else f"another program answered {response.status_code}"

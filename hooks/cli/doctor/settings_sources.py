@@ -1,4 +1,4 @@
-"""Reads the settings that the hooks' Deployment mounts and sets, or else the Go operator's ConfigMap and Secret.
+"""Reads the settings that the operator's Deployment mounts and sets, or else the Go operator's ConfigMap and Secret.
 
 Values of a Secret are validated and never printed.
 """
@@ -17,7 +17,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.text import normalize_bytes
 
 GO_OPERATOR_NAMES = ("operator-config", "aruba-controller-manager")
-"""Names of the Go operator's ConfigMap and Secret (go §3.1)."""
+"""Names of the Go operator's ConfigMap and Secret."""
 _REFERENCE_PATHS = (
     ("ConfigMap", "configMap", "name"),
     ("Secret", "secret", "secretName"),
@@ -40,7 +40,7 @@ class MountedObject(NamedTuple):
 
 
 class SettingsSources(NamedTuple):
-    """All values that are readable. `unreadable` are the keys of the others; `origin` names the objects in messages."""
+    """The readable settings, the keys of the `unreadable` ones, and their `origin` for messages."""
 
     config: Mapping[str, str]
     secret: Mapping[str, str]
@@ -49,7 +49,7 @@ class SettingsSources(NamedTuple):
     origin: str
 
     def value(self, key: str) -> str:
-        """Returns the value as the hooks of the Aruba operator read it, or an empty string."""
+        """Returns the value as the Aruba operator reads it, or an empty string."""
         variable = f"ARUBA_{key.upper().replace('-', '_')}"
         return (self.config.get(key) or self.secret.get(key) or self.environ.get(variable) or "").strip()
 
@@ -63,7 +63,7 @@ async def read_sources(
 ) -> tuple[SettingsSources | None, list[Finding]]:
     """Returns the settings, or None if nothing is readable, and findings about the objects that hold them.
 
-    `prefix` is that of the variables. The objects with the `default_names` names count if the workload mounts none.
+    `prefix` is that of the variables. The objects with the `default_names` are read if the workload mounts none.
     """
     environ, references = _read_environment(workload, prefix)
     mounted = tuple(dict.fromkeys(_mounted_objects(workload)))

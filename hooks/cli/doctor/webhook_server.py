@@ -1,4 +1,4 @@
-"""Checks that the hooks answer at the URLs in the CompositeControllers.
+"""Checks that the webhooks respond at the URLs in the CompositeControllers.
 
 Services are called through the API server's proxy, so that the check works outside the cluster. Other URLs are called
 directly.
@@ -24,7 +24,7 @@ _SERVICE_HOST = re.compile(r"([a-z0-9][-a-z0-9]*)\.([a-z0-9][-a-z0-9]*)\.svc(\.[
 
 
 class ServiceAddress(NamedTuple):
-    """The Service in a hook's URL."""
+    """The Service in a webhook's URL."""
 
     namespace: str
     name: str
@@ -43,7 +43,7 @@ class ServiceAddress(NamedTuple):
 
 
 class ServerReport(NamedTuple):
-    """Findings, the workload and Service behind a base URL, and the hooks' connection states."""
+    """Findings, the workload and Service behind a base URL, and the webhooks' connection states."""
 
     findings: list[Finding]
     workload: Workload | None = None
@@ -96,9 +96,7 @@ async def check_server(
 
 
 async def _find_metrics_service(cluster: ApiClient, service: ServiceAddress) -> ServiceAddress | None:
-    """Returns the Service for metrics, or None. It serves `/readyz` too, to any client: the port of the hooks may
-    require a client certificate or accept only Metacontroller.
-    """
+    """Returns the metrics Service, which serves `/readyz` to any client. The webhook port may refuse us."""
     name = f"{service.name}-metrics"
     raw = await cluster.get(f"/api/v1/namespaces/{service.namespace}/services/{name}")
     port = dig(raw, "spec", "ports", 0, "port")

@@ -1,4 +1,7 @@
-"""`graph`: prints all objects with their owners and references as Mermaid or Graphviz source."""
+"""`graph`: prints all objects with their owners and references as Mermaid or Graphviz source.
+
+This module reads the objects, and `drawing` simplifies and formats the graph.
+"""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ from hooks.common.text import one_line
 
 MISSING, UNREAD = "missing", "not readable"
 MAX_SEARCHED_EDGES = 500
-"""Lines that the search for a longer way follows. Without a limit, its time would grow with the square of all."""
+"""Limits the search for a longer path, whose time would otherwise grow with the square of the edges."""
 FILL_COLOURS = MappingProxyType(
     {
         "active": "#d1e7dd",
@@ -59,9 +59,9 @@ class ObjectGraph(NamedTuple):
 
 
 def remove_transitive_edges(graph: ObjectGraph, attached: Container[str]) -> ObjectGraph:
-    """Leaves out each line whose ends a longer way connects, such as that from a server to the VPC of its subnet.
+    """Removes each edge whose ends a longer path connects, such as that from a server to the VPC of its subnet.
 
-    Lines run from shared objects to their users, and from there to the `attached` kinds. So a volume is drawn next to
+    Edges run from shared objects to their users, and from there to the `attached` kinds. So a volume is drawn next to
     its server.
     """
     edges = {
@@ -97,7 +97,7 @@ def _order_depth_first(graph: ObjectGraph, edges: list[GraphEdge]) -> list[Objec
 
 
 def _predecessors(key: ObjectKey, incoming: dict[ObjectKey, dict[GraphEdge, None]]) -> Iterator[ObjectKey]:
-    """Yields the start of each line that leads to this node, the nearest first."""
+    """Yields the start of each edge that leads to this node, the nearest first."""
     found, queue = {key}, deque([key])
     while queue:
         for edge in incoming[queue.popleft()]:

@@ -1,6 +1,7 @@
 """`import`: writes manifests that adopt the resources of an existing cloud project.
 
-It only reads the cloud and the cluster. Resources that cannot be adopted unchanged are left out, with the reason.
+It only reads the cloud and the cluster. Resources that cannot be adopted unchanged are left out, with the reason. The
+logic is in `hooks.aruba.importing`; this package does the I/O.
 """
 
 from __future__ import annotations

@@ -60,7 +60,7 @@ def format_commands(
 
 
 def _annotate_commands(grant: Grant, namespaces: Namespaces) -> Iterator[str]:
-    """Keeps the entries that the annotation has. If they are unknown, kubectl refuses to replace them."""
+    """Yields the commands that add a grant to the existing entries. kubectl refuses to replace unknown entries."""
     present = str(dig(namespaces.get(grant.namespace), "metadata", "annotations", grant.annotation) or "")
     entries = [entry for part in present.split(",") if (entry := part.strip())]
     if "*" in entries or grant.entry in map(str.lower, entries):

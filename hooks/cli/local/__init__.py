@@ -1,4 +1,7 @@
-"""`local`: runs the operators on this machine, to try them with kubectl."""
+"""`local`: runs the operators on this machine, against fakes, to try them with kubectl.
+
+Start with `running`, which starts and stops the parts.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,7 @@
 """`plan`: prints what applying or deleting manifests would do in Aruba Cloud, and the plans of Components.
 
-It changes neither the cluster nor the cloud: the engine runs on copies of both in memory (hooks.aruba.planning).
+It changes neither the cluster nor the cloud: the engine runs on copies of both in memory (hooks.aruba.planning). Start
+with `plan_aruba` here, or with the module `components`.
 """
 
 from __future__ import annotations
@@ -52,7 +53,7 @@ from hooks.kube import KubeconfigError
 from hooks.server import _stack
 
 USAGE_ERROR = 1
-"""A pipeline must not mistake a wrong option for a plan with changes."""
+"""The exit code for invalid arguments. It is not 2, which a pipeline would mistake for a plan with changes."""
 EXAMPLES = """
 %(prog)s -f shop.yaml
 %(prog)s -f shop.yaml --delete           # what would go with these objects?
@@ -217,7 +218,7 @@ async def plan_aruba(
 
 
 def _warn_of_rejections(manifests: list[Raw], planned: list[PlannedAction], objects: ShadowObjects) -> Iterator[str]:
-    """Says why the real cloud may refuse a request that its copy has accepted."""
+    """Yields the reasons why the real cloud may reject a request that its in-memory copy has accepted."""
     verbs = {(step.kind, step.path, step.verb) for step in planned}
     for item in manifests:
         kind, path = item["kind"], path_name(item)

@@ -17,14 +17,13 @@ from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON, MERGE_PATCH, path_of
 
 MAX_CONCURRENCY = 8
-"""Dry runs at the same time."""
 _QUOTED = r'"((?:[^"\\]|\\.)*)"'
 
 
 async def check_admission(
     cluster: ApiClient, objects: ShadowObjects, manifests: Sequence[Raw], namespaces: Collection[str], *, delete: bool
 ) -> list[str]:
-    """Returns notes. Raises `CannotPlan` with all refusals. `namespaces` are those that the same files create."""
+    """Returns notes, or raises `CannotPlan` with all rejections. `namespaces` are created by the same files."""
     notes, refusals = [], []
     unchecked: dict[str, list[str]] = {}
     async for item, response in _run_dry_runs(cluster, objects, manifests, namespaces, delete):
@@ -112,6 +111,6 @@ def _unchecked_reason(response: Response) -> str:
 
 
 def _error_message(response: Response) -> str:
-    """Leaves out the quoted patch, which has the whole object with its userData."""
+    """Returns the API server's message without the quoted patch, which has the whole object with its userData."""
     text = str(json_body(response).get("message") or f"status {response.status_code}")
     return re.sub(rf"^.*?patch: Invalid value: {_QUOTED}: ", "", text)

@@ -14,7 +14,7 @@ from hooks.cli.plan.output import PlanReport
 from hooks.common.kube_types.objects import Raw
 
 SIGNS = MappingProxyType({PlanVerb.ADD: "+", PlanVerb.CHANGE: "~", PlanVerb.DESTROY: "-"})
-"""The other verbs leave the cloud as it is."""
+"""The prefix of a line, for the verbs that change the cloud."""
 MAX_VALUE_LENGTH = 90
 """Characters of a new resource's value in the text."""
 

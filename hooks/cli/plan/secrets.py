@@ -31,7 +31,7 @@ def secrets_in_manifests(items: Iterable[Raw], namespace: str) -> dict[SecretNam
 async def load_secrets(
     cluster: ApiClient, objects: ShadowObjects, keys: list[ObjectKey], from_files: dict[SecretName, Raw]
 ) -> list[str]:
-    """Gives `objects` the Secrets that these objects follow. Returns notes about those whose value is unknown."""
+    """Adds the Secrets that the objects in `keys` watch to `objects`. Returns notes on those with unknown values."""
     unknown: dict[str, list[str]] = {}
     for name, followers in objects.followed_secrets(keys).items():
         live = await cluster.get(path_of("/api/v1", "secrets", *name))

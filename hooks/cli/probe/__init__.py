@@ -1,6 +1,7 @@
-"""`run_probe`: checks with a real account which of the operator's assumptions about the cloud hold.
+"""`probe`: checks with a real account which of the operator's assumptions about the cloud hold.
 
-It needs no cluster. It only reads, unless an option lets it create a project of its own.
+It needs no cluster. It only reads, unless an option lets it create a project of its own. Start with `findings`, which
+lists the assumptions.
 """
 
 from __future__ import annotations
@@ -134,7 +135,7 @@ async def run_probe(
             _log(str(error))
         finally:
             _warn_of_leftovers(args)
-    if findings.is_empty:  # an earlier report stays
+    if findings.is_empty:  # keep an earlier report
         return 2
     print(*findings.format_lines(), sep="\n")
     try:
@@ -191,7 +192,7 @@ async def _read_key_digest(account: AccountReader) -> str:
 
 
 async def _clean_up_journal(account: AccountReader, file: Path, settings: Settings, timeout: timedelta) -> bool:
-    """Removes the journal only if nothing is left."""
+    """Deletes the project that a journal names. Removes the journal and returns True only if nothing is left."""
     try:
         journal = ProbeJournal.load(file)
     except InvalidFileError as error:

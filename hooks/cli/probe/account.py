@@ -18,7 +18,7 @@ T = TypeVar("T")
 
 
 class ProbeError(Exception):
-    """Why the probe cannot go on."""
+    """The probe cannot continue. The message says why."""
 
 
 def or_raise(result: T | Failure) -> T:

@@ -16,7 +16,7 @@ from hooks.cli.probe.journal import ProbeJournal
 
 
 async def clean_up(account: AccountReader, journal: ProbeJournal, window: timedelta, timeout: timedelta) -> list[str]:
-    """Returns what is left after `timeout`. It first waits until lists must show the last create."""
+    """Deletes the project, and returns what is left after `timeout`. First waits until lists show the last create."""
     clock = account.clock
     await clock.sleep(max(0.0, min(window, journal.last_create + window - clock.now()).total_seconds()))
     deadline = clock.now() + timeout
@@ -30,7 +30,7 @@ async def clean_up(account: AccountReader, journal: ProbeJournal, window: timede
             return [f"{item} {refusals.get(item.item_path, '')}".strip() for item in remaining]
         if isinstance(survey, Failure):
             refusals[projects[0].item_path] = survey.text
-        elif not survey.warnings:  # a list that lacks a snapshot would let its volume go first
+        elif not survey.warnings:  # a list that lacks a snapshot would have its volume deleted first
             for found in _find_deletable(remaining):
                 refusals[found.item_path] = await _delete(account, found)
         await clock.sleep(POLL_INTERVAL)
@@ -38,7 +38,7 @@ async def clean_up(account: AccountReader, journal: ProbeJournal, window: timede
 
 
 def _blocks_cleanup(found: FoundResource) -> bool:
-    """A deleted job may show `Deleting` for ever, and must not keep its billed server."""
+    """Whether cleanup waits for a resource. A job may show `Deleting` for ever, and must not keep its billed server."""
     ended = found.kind.states is States.SWITCHED and found.live.state.lower() == "deleting"
     return not (found.live.unremovable or ended)
 
@@ -53,7 +53,7 @@ def _find_deletable(remaining: Sequence[FoundResource]) -> list[FoundResource]:
 
 
 async def _delete(account: AccountReader, found: FoundResource) -> str:
-    """Returns the refusal, if any. The cloud keeps a default resource, so that first loses its flag."""
+    """Deletes a resource and returns the error, if any. Clears its default flag first, or the cloud would keep it."""
     kind = found.kind
     put = next((item for item in kind.changes if isinstance(item, Put) and "default" in item.body), None)
     if put is not None and kind.owner is not None and found.live.get("default") is True:

@@ -27,7 +27,7 @@ connect: Connect = partial(client_for, user_agent="aruba-hooks-probe")
 NODE_CIDR, DATABASE_PORT = "172.16.0.0/24", "3306"
 NODE_POOL = {"flavorName": "K2A4", "zone": "ITBG-1", "nodes": 1}
 MIN_LOGIN_LIFETIME = timedelta(days=2)
-"""The operator downloads the kubeconfig daily, and one download may fail."""
+"""The operator downloads the kubeconfig daily, and its login must outlast one failed download."""
 WORKLOAD_TIMEOUT, DELETION_TIMEOUT = 600.0, 300.0
 NAMESPACE_PATH = "/api/v1/namespaces/default"
 EXIT_UNREACHABLE = 7
@@ -37,7 +37,7 @@ EXIT_UNREACHABLE = 7
 async def probe_cluster(
     session: ProbeSession, net: TrialNetwork, dbaas: CreatedResource, versions: tuple[str, str], connect: Connect
 ) -> None:
-    """`versions` has the version of the cluster, and a later one for which an upgrade is scheduled."""
+    """Creates, probes and deletes a KaaS. `versions` are its Kubernetes version and the target of an upgrade."""
     version, later_version = versions
     rule = {
         "protocol": "TCP",
@@ -69,7 +69,7 @@ async def probe_cluster(
 
 
 async def _list_resources(session: ProbeSession, net: TrialNetwork) -> set[tuple[str, str]]:
-    """Load balancers have no kind, since they can only be read."""
+    """Returns kind and ID of the project's resources, including load balancers, for which we have no kind."""
     found = or_raise(await session.account.survey_project(net.project.found)).found
     balancers = await session.account.cloud.list_resources(
         f"{net.project.found.item_path}/providers/Aruba.Network/loadBalancers"
@@ -124,7 +124,7 @@ async def _download_kubeconfig(session: ProbeSession, kaas: CreatedResource) -> 
 
 
 def _probe_login(session: ProbeSession, kubeconfig: str) -> RestConfig | None:
-    """Reads it as the Component operator does."""
+    """Parses the kubeconfig as the Component operator does, and records the type and lifetime of its login."""
     if not kubeconfig:
         return None
     try:
@@ -144,7 +144,7 @@ def _probe_login(session: ProbeSession, kubeconfig: str) -> RestConfig | None:
 
 
 def login_expiry(access: RestConfig) -> datetime | None:
-    """Returns the end of the certificate or the JWT. Another token does not tell it."""
+    """Returns when the certificate or the JWT expires, or None for any other token."""
     with suppress(ValueError, LookupError, TypeError, OverflowError, OSError):
         if not access.certificate:
             claims = json.loads(urlsafe_b64decode(str(access.token).split(".")[1] + "=="))
@@ -182,7 +182,7 @@ async def _probe_from_inside(session: ProbeSession, kube: AsyncClient, address: 
 
 
 def _test_objects(address: str) -> dict[str, tuple[str, Raw]]:
-    """A second Pod has the volume, so that the first one runs without it too. The load balancer selects no Pod."""
+    """Returns the test objects. A second Pod has the volume, so that the first Pod also runs without it."""
     call = (
         f'for try in 1 2 3 4 5 6; do nc -z -w 10 "$0" {DATABASE_PORT} && exit; sleep 5; done; exit {EXIT_UNREACHABLE}'
     )

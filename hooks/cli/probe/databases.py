@@ -37,7 +37,7 @@ class DatabaseLogin(NamedTuple):
 
 
 async def probe_dbaas(session: ProbeSession, net: TrialNetwork) -> CreatedResource:
-    """Returns the DBaaS. It has no public address, and no rule lets anybody in."""
+    """Creates, probes and returns a DBaaS. It has no public address, and no rule lets anybody in."""
     dbaas = await session.create("DBaaS", "probe-dbaas", DBAAS_SPEC, *net)
     login = await _create_user(session, dbaas, net.project)
     await _probe_passwords(session, login)
@@ -132,7 +132,7 @@ async def _probe_password_rules(session: ProbeSession, login: DatabaseLogin) -> 
 
 
 def _record_time_zone(session: ProbeSession, live: Live, start: datetime) -> None:
-    """A date without a zone counts as UTC, as it does for the operator."""
+    """Records whether the creation date is in UTC. A date without a zone counts as UTC, as for the operator."""
     if (created := parse_time(live.get("creationDate"))) is not None:
         offset = (created - min(max(created, start), session.account.clock.now())).total_seconds()
         session.findings.record("date-zone", f"{offset / 3600:+.1f} hours" if abs(offset) > MAX_CLOCK_SKEW else "")

@@ -92,21 +92,21 @@ ASSUMPTIONS = MappingProxyType(
         "database-backup-tags": "the backup of a database keeps its tags",
     }
 )
-"""By a key that reports use, and that must not change."""
+"""The assumptions, by a key that reports use and that must not change."""
 _WORD = re.compile(r"[A-Za-z]{1,40}")
 _PUBLIC_FIELDS = ("state", "type", "kind", "protocol", "direction", "billingPeriod")
 _MAX_DEPTH = 12
 
 
 class ProbeFindings:
-    """One contradiction outweighs any number of confirmations."""
+    """Collects a verdict for each assumption. One contradiction outweighs any number of confirmations."""
 
     def __init__(self) -> None:
         self._observed: dict[str, str] = {}
         self._shapes: dict[str, list[Any]] = {}
 
     def record(self, key: str, contradiction: str = "") -> None:
-        """`contradiction` is what was seen against the assumption. It goes into the report, so it quotes no response."""
+        """Confirms an assumption, or records what contradicts it. That text is published, so it quotes no response."""
         assert key in ASSUMPTIONS
         self._observed[key] = self._observed.get(key) or contradiction
 

@@ -1,4 +1,4 @@
-"""The file from which a cleanup can go on after a crash. It is written before each create."""
+"""The file from which a cleanup can continue after a crash. It is written before each create."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class ProbeJournal(BaseModel):
 
     @classmethod
     def load(cls, file: Path) -> Self:
-        """Raises `InvalidFileError`."""
+        """Reads a journal file. Raises `Unreadable`."""
         try:
             return cls.model_validate(read_map(str(file), read_file(file)))
         except ValidationError as error:

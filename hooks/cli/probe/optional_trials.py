@@ -143,7 +143,7 @@ async def _probe_keys(session: ProbeSession, net: TrialNetwork) -> None:
 
 
 async def _probe_registry(session: ProbeSession, net: TrialNetwork) -> None:
-    """Its group lets no address of the internet in."""
+    """Probes a container registry. Its security group admits no address of the internet."""
     rule = {"protocol": "TCP", "port": "443", "direction": "Ingress", "target": {"type": "Ip", "value": "10.20.0.0/16"}}
     await session.create("SecurityRule", "probe-https", rule, *net)
     egress = {"protocol": "ALL", "direction": "Egress", "target": {"type": "Ip", "value": "0.0.0.0/0"}}
@@ -164,7 +164,7 @@ async def _probe_registry(session: ProbeSession, net: TrialNetwork) -> None:
 
 
 async def _probe_password_reset(session: ProbeSession, registry: CreatedResource) -> None:
-    """The published request has only metadata. The report shows whether the response has a member for a password."""
+    """Probes resetAdminPassword, whose published request has only metadata. The report has the response's shape."""
     metadata = (await session.build_put(registry, {}, "tags"))["metadata"]
     result = await session.send(Call("PUT", f"{registry.found.item_path}/resetAdminPassword", {"metadata": metadata}))
     if isinstance(result, Failure):
@@ -202,7 +202,7 @@ async def _probe_database_backup(session: ProbeSession, net: TrialNetwork) -> No
 
 
 async def _compare_with_spec(session: ProbeSession, net: TrialNetwork, *resources: CreatedResource) -> None:
-    """Compares as the operator does, which would report each difference as drift for ever."""
+    """Compares resources with their spec as the operator does, which would report any difference as endless drift."""
     await probe_project(session.account, net.project.found, session.findings)
     for created in resources:
         kind = created.found.kind
@@ -222,7 +222,7 @@ async def _record_deletion(
 
 
 def _error_status(result: object) -> str:
-    """A failure without a response says nothing about the cloud."""
+    """Returns `HTTP 4xx` or the like for a failure. Stops the probe if there was no response, which proves nothing."""
     if isinstance(result, Failure) and not result.status:
         raise ProbeError(result.text)
     return f"HTTP {result.status}" if isinstance(result, Failure) else ""

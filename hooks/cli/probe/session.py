@@ -24,7 +24,7 @@ from hooks.cli.probe.journal import ProbeJournal
 from hooks.common.kube_types.objects import ObjectMeta, Raw
 
 MAX_ATTEMPTS = 20
-"""Of a write that the cloud refuses for the moment."""
+"""Attempts of a write that the cloud rejects for the moment."""
 RETRIED_CAUSES = (Cause.NOT_READY, Cause.THROTTLED, Cause.BUSY)
 
 
@@ -36,7 +36,7 @@ class CreatedResource(NamedTuple):
 
 
 class ProbeSession:
-    """Every wait is endless: the caller sets one time limit for all."""
+    """Sends the probe's writes and records findings. Methods have no timeout; the caller sets one for the probe."""
 
     def __init__(
         self,
@@ -69,8 +69,8 @@ class ProbeSession:
     ) -> CreatedResource | Failure:
         """Creates a resource and waits until it is ready. Each reference gets the first of `parents` that fits.
 
-        `secret` has the values that an object takes from Secrets. `body` replaces that of the operator. `by_field` has
-        resources for single references.
+        `secret` has the values that an object takes from Secrets. `body` replaces the operator's request body.
+        `by_field` has the resources for particular references.
         """
         kind = self.account.catalog[kind_name]
         objects = [
@@ -144,7 +144,7 @@ class ProbeSession:
     async def wait_ready(
         self, found: FoundResource, predicate: Callable[[Live], bool] = lambda _: True, polls: int = -1
     ) -> FoundResource:
-        """Waits until the resource is ready and as wanted. After `polls` ready reads, it is taken as it is."""
+        """Waits until the resource is ready and `predicate` is true, but for at most `polls` reads of a ready resource."""
         while True:
             live = await self.account.read(found)
             state = classify_state(found.kind.states, live.state) if live else StateClass.GONE
@@ -157,7 +157,7 @@ class ProbeSession:
             await self.account.clock.sleep(POLL_INTERVAL)
 
     async def send(self, call: Call) -> Live | Failure:
-        """Repeats a write only if the cloud says that it is too early for it."""
+        """Sends a write, and repeats it only if the cloud says that it is too early."""
         attempts = MAX_ATTEMPTS
         while True:
             if call.method == "POST":
@@ -209,7 +209,7 @@ class ProbeSession:
         return await self.send(Call("POST", f"{found.item_path}/{action.name}", body))
 
     async def delete(self, created: CreatedResource, **query: str) -> None:
-        """Waits until the resource is gone, and notes how the cloud shows that."""
+        """Deletes a resource, waits for that, and records how the cloud shows a deleted resource."""
         found = await self.wait_ready(created.found)
         self.log(f"deleting {found.kind} {found.live.name}")
         call = delete_request(found.kind, found.item_path)

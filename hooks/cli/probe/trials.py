@@ -19,7 +19,7 @@ MANAGED_RESOURCES = (
     "a DBO1A2 database server and a cluster of two K2A4 nodes with a volume and a load balancer, all BILLED by the hour"
 )
 PUBLIC_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK1JJzKh0a81UmVv6+Qy/MZcV+5Vr9yXbUB2w2qxuBWT probe"
-"""Random bytes, so nobody has the private key."""
+"""An SSH key of random bytes, so nobody has its private key."""
 POWER_OFF = "#cloud-config\npower_state: {mode: poweroff}\n"
 """Shows in the server's state whether cloud-init ran, so no port needs to be open."""
 BOOT_TIMEOUT = 600.0
@@ -113,7 +113,7 @@ async def probe_server(session: ProbeSession, net: TrialNetwork) -> TrialServer:
 
 
 async def probe_deletion(session: ProbeSession, created: TrialServer) -> None:
-    """The snapshot goes first, in case the server takes its volumes with it."""
+    """Deletes the server and its volumes. The snapshot is first, in case the volumes are deleted with the server."""
     record = session.findings.record
     await session.delete(created.snapshot)
     await session.delete(created.server)
@@ -144,7 +144,7 @@ def _record_default(session: ProbeSession, created: CreatedResource) -> bool:
 
 
 def rejection_of(result: object) -> str:
-    """Any other failure than a refusal leaves it open whether the request had an effect."""
+    """Returns `HTTP 4xx` for a rejection, or "". Any other failure stops the probe, because its effect is unknown."""
     if not isinstance(result, Failure):
         return ""
     if result.cause not in (Cause.SEMANTIC, Cause.CONFLICT, Cause.NOT_READY):

@@ -1,4 +1,4 @@
-"""Releases a single object. Used by `release`."""
+"""Removes the operator's metadata from a single object."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, app
 
 
 def _refusal_message(operator: ActiveOperator) -> str:
-    """The operator would restore the metadata, or delete the resource of an object that other finalizers keep."""
+    """Explains a refusal. The operator would restore the metadata, or delete the resource of a terminating object."""
     return f"refused, because {operator.name} would manage it again at once: {operator.stop_hint}, or use --force"
 
 

@@ -1,1 +1,4 @@
-"""What several commands use. Every other name in `hooks.cli` is a command, and this package imports none of them."""
+"""Code that several commands use. It imports no command.
+
+Start with `cluster` (the Kubernetes client) and `views` (the objects of both operators, as commands see them).
+"""

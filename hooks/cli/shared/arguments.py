@@ -1,4 +1,4 @@
-"""Names objects and namespaces on the command line, as kubectl does."""
+"""Parses the names of objects and namespaces on the command line, as kubectl does."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def add_timeout(parser: ArgumentParser) -> None:
 def run_with_objects(
     command: str, args: Namespace, action: Callable[[ObjectClient, str, Namespace], Awaitable[int]]
 ) -> int:
-    """Runs `action` with the chosen namespace, which is empty for all."""
+    """Connects and runs `action` with the chosen namespace, which is empty for all. Returns the exit code."""
 
     async def run_action(cluster: ApiClient) -> int:
         namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
@@ -71,14 +71,14 @@ def describe_scope(namespace: str) -> str:
 
 
 def is_component_plugin(args: Namespace) -> bool:
-    """Says whether the command was called as `kubectl component`."""
+    """Whether the command was called as `kubectl component`."""
     return getattr(args, "program", "") == "kubectl component"
 
 
 def select_cloud_objects(
     catalog: Catalog, objects: Iterable[ObjectView], arguments: Sequence[str], namespace: str, *, unique: bool = False
 ) -> list[ObjectView]:
-    """Returns the cloud objects that the words name. `unique`: refuses a name that several objects have."""
+    """Returns the cloud objects that the arguments name. With `unique`, it refuses an ambiguous name."""
     in_scope = [obj for obj in objects if namespace in ("", obj.key.namespace)]
     selected: dict[ObjectKey, ObjectView] = {}
     for kind, name in parse_object_names(catalog, arguments):
@@ -89,7 +89,7 @@ def select_cloud_objects(
 
 
 def parse_object_names(catalog: Catalog, arguments: Sequence[str], default: str = "") -> Iterator[tuple[str, str]]:
-    """`default` is the kind of a bare name. With one, the name of another kind is a name like any other."""
+    """Yields kind and name of each object. A bare name has the kind `default`, even if it is the name of a kind."""
     if len(arguments) > 1 and (first := _resolve_kind(catalog, arguments[0])) and default in ("", first):
         arguments = [f"{arguments[0]}/{name}" for name in arguments[1:]]
     for argument in arguments:
@@ -107,7 +107,7 @@ def parse_object_names(catalog: Catalog, arguments: Sequence[str], default: str 
 def find_by_name(
     objects: Iterable[ObjectView], kind: str, name: str, namespace: str, *, unique: bool
 ) -> list[ObjectView]:
-    """Returns the objects with this name, of which there must be one. An empty kind stands for any."""
+    """Returns the objects with this name, or raises `CommandError` if there is none. An empty kind matches any."""
     candidates = [obj for obj in objects if kind in ("", obj.key.kind)]
     found = [obj for obj in candidates if obj.key.name == name]
     if not found:

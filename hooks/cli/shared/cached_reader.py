@@ -1,4 +1,4 @@
-"""Reads objects of any kind for one command, each at most once. What cannot be read is not taken for absent."""
+"""Reads objects of any kind for one command, each at most once. A failed read never counts as an absent object."""
 
 from __future__ import annotations
 
@@ -36,10 +36,10 @@ class ObjectListing(NamedTuple):
     by_key: dict[ObjectKey, ObjectView]
     """Components come first."""
     failures: dict[str, KubeFailure]
-    """By the name of the kind."""
+    """The failed lists, by the name of the kind."""
     installed: bool
     incomplete: bool
-    """Something is unread, and not only because the user has the rights for just one of the operators."""
+    """Whether a list failed, other than because the user has permission for only one of the operators."""
 
     @property
     def problems(self) -> list[str]:
@@ -84,7 +84,7 @@ class CachedReader:
         return ObjectListing(views, failures, bool(used or failures), incomplete)
 
     async def _list_operator(self, collections: list[ObjectKey], version: str) -> dict[str, ListResult]:
-        """Lists the kinds of one operator. The API server refuses a list before it looks whether the kind exists."""
+        """Lists the kinds of one operator. Checks a 403 against discovery, because it can mean that no CRD exists."""
         found = await asyncio.gather(*map(self.list_collection, collections))
         if _all_forbidden(found) and await self._cluster.get(f"/apis/{version}") is None:
             return {}

@@ -1,6 +1,6 @@
-"""Access to the Kubernetes API for `doctor`, `release`, `graph` and `plan`.
+"""Access to the Kubernetes API for all commands.
 
-Unlike the hooks, these commands read objects of any kind and find the kubeconfig as kubectl does. Methods of `ApiClient`
+Unlike the webhooks, commands read objects of any kind and find the kubeconfig as kubectl does. Methods of `ApiClient`
 return None for a 404 and `KubeFailure` for other errors.
 """
 
@@ -122,7 +122,7 @@ class ApiClient:
         )
 
     async def served_kinds(self, catalog: Catalog) -> Catalog:
-        """Leaves out the groups of kinds that have no CRD. A list of such a kind would be refused, and not missing."""
+        """Returns the catalog without the groups that have no CRD. Listing such a kind would return 403, and not 404."""
         found = await self.get(ARUBA_API) if catalog.groups else None
         if isinstance(found, KubeFailure):
             return catalog

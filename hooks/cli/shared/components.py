@@ -19,7 +19,7 @@ COMPONENT_NAME_FORMS = "NAME, component/NAME or component NAME"
 
 
 def is_component_kind(word: str) -> bool:
-    """Says whether a word names the kind, as kubectl reads it."""
+    """Whether a word names the kind, as kubectl reads it."""
     return word.lower().removesuffix(f".{COMPONENT.group}") in (COMPONENT.kind.lower(), COMPONENT.plural)
 
 
@@ -28,13 +28,13 @@ def component_path(namespace: str, name: str | None = None) -> str:
 
 
 async def find_component(cluster: ApiClient, arguments: Sequence[str], namespace: str) -> Raw:
-    """Returns the one Component that the words name. An empty namespace means all. Raises `CommandError`."""
+    """Returns the one Component that the arguments name. An empty namespace means all. Raises `CommandError`."""
     kind, _, name = "/".join(arguments).rpartition("/")
     if kind and not is_component_kind(kind):
         raise CommandError(
             f"{' '.join(arguments)!r} is not one Component: write {COMPONENT_NAME_FORMS}, and -n for the namespace"
         )
-    if namespace and OBJECT_NAME.fullmatch(name):  # the right to list is not needed
+    if namespace and OBJECT_NAME.fullmatch(name):  # the permission to list is not needed
         found = await cluster.get(component_path(namespace, name))
         if isinstance(found, KubeFailure):
             raise CommandError(f"cannot read Component {namespace}/{name}: {found.text}")

@@ -22,7 +22,7 @@ def terminal_width() -> int:
 
 
 def shorten_message(message: str, max_width: int) -> str:
-    """Fits a message into one cell. One that is too long starts at its field and its cause."""
+    """Fits a message into one cell. A message that is too long loses its preamble first, to keep field and cause."""
     text, before = one_line(message, 4096), ""
     while len(text) > max_width and text != before:
         text, before = _PREAMBLE.sub("", text), text
@@ -36,7 +36,7 @@ def format_state(obj: ObjectView) -> str:
 
 
 def wrap_message(text: str, indent: str = "  ") -> list[str]:
-    """Breaks a message into lines. A command at its end stays on one line, so that it can be copied."""
+    """Breaks a message into lines. A command at its end is kept on one line, so that it can be copied."""
     prose, found, command = one_line(text, 4096).partition(": kubectl ")
     max_width = max(40, terminal_width() - len(indent))
     lines = textwrap.wrap(prose + found[:1], max_width, break_long_words=False, break_on_hyphens=False)

@@ -20,7 +20,7 @@ _NOT_READY = re.compile(
 """An object in a Component's message, and what it waits for."""
 _AND_MORE = re.compile(r"; and \d+ more")
 _PAST_FAILURE = ". The failure: "
-"""In a rollback, what follows is about the upgrade that was given up."""
+"""In the message of a rollback, this starts the part about the upgrade that was given up."""
 
 
 class InventoryEntry(NamedTuple):
@@ -32,7 +32,7 @@ class InventoryEntry(NamedTuple):
     reason: str
     message: str
     started: bool
-    """The operator has written or deleted it. The others wait for their turn."""
+    """Whether the operator has written or deleted the object. Otherwise it waits for its wave."""
 
 
 def inventory_of(component: ObjectView) -> list[InventoryEntry]:
@@ -48,7 +48,7 @@ def _parse_entry(item: Raw, cluster: str, messages: dict[str, str]) -> Inventory
         str(item.get(part) or "") for part in ("kind", "namespace", "name", "group", "phase", "status")
     )
     key = ObjectKey(kind, namespace, name, group, cluster)
-    # The phase stays Ready when the object fails later.
+    # The phase remains Ready when the object fails later.
     ready = phase == Phase.COMPLETED or (phase == Phase.READY and state in ("", Readiness.CURRENT))
     ready = ready or dig(item, "hook", "result") == HookResult.SUCCEEDED
     started = bool(phase) and not phase.startswith("Scheduled")

@@ -23,7 +23,7 @@ Variables = Mapping[str, str]
 
 
 def default_state_dir(environ: Mapping[str, str]) -> Path:
-    """The same in every folder. The current one could be a chart, or a repository."""
+    """Returns the state directory. It is not below the current folder, which could be a chart or a repository."""
     xdg_home = Path(environ.get("XDG_STATE_HOME", ""))
     base = xdg_home if xdg_home.is_absolute() else Path(environ.get("HOME") or "/") / ".local" / "state"
     return base / "aruba-hooks" / "local"
@@ -50,7 +50,7 @@ def lock_state_dir(state: Path) -> Iterator[Callable[[Variables], None]]:
 
 
 def find_running(state: Path) -> Variables | None:
-    """Returns None if no `local` runs there. Waits for one that is starting."""
+    """Returns the variables of the `local` that runs in this directory, or None. Waits for one that is starting."""
     try:
         with (state / "starting").open() as starting, (state / "running").open(encoding="utf-8") as running:
             flock(starting, LOCK_SH)
@@ -60,7 +60,7 @@ def find_running(state: Path) -> Variables | None:
 
 
 def select_cluster(args: Namespace, environ: MutableMapping[str, str]) -> str:
-    """Leads a command to the local cluster: with `--local`, or if nothing else is configured. Returns what is wrong."""
+    """Points `environ` at the local cluster, with `--local` or if nothing else is configured. Returns an error or ""."""
     if args.local and (args.kubeconfig or args.context):
         return "--local excludes --kubeconfig and --context: remove one of them"
     if not args.local and (args.kubeconfig or args.context or environ.get("KUBECONFIG")):
@@ -80,7 +80,7 @@ def select_cluster(args: Namespace, environ: MutableMapping[str, str]) -> str:
 
 
 def _is_configured(args: Namespace, environ: Mapping[str, str]) -> bool:
-    """The settings of a cloud count for commands that read one: the simulated cloud must not take its place."""
+    """Whether the user has configured a cluster, or a cloud, which the fake cloud must not silently replace."""
     cloud = hasattr(args, "secret_dir") and (
         args.secret_dir or args.config_dir or any(name.startswith("ARUBA_") for name in environ)
     )

@@ -38,7 +38,7 @@ async def find_named_objects(
 
 
 async def list_installed(reader: CachedReader, namespace: str) -> ObjectListing:
-    """Returns the objects of both operators, of which one must be installed."""
+    """Lists the objects of both operators. Raises `CommandError` if neither is installed."""
     survey = await reader.list_all(namespace)
     if not survey.installed:
         server = reader.objects.cluster.server

@@ -27,7 +27,7 @@ class CommandError(Exception):
 
 
 class ObjectClient:
-    """The objects of one cluster. `timeout`: the seconds after which one wait for the operator fails."""
+    """Reads and patches the objects of one cluster. `timeout` limits each wait for the operator, in seconds."""
 
     def __init__(self, cluster: ApiClient, catalog: Catalog, timeout: float) -> None:
         self.cluster = cluster
@@ -35,7 +35,7 @@ class ObjectClient:
         self.timeout = timeout
 
     def supports(self, key: ObjectKey) -> bool:
-        """Says whether the object is one of our operators', in this cluster."""
+        """Whether the object belongs to one of our operators, in this cluster."""
         return key.is_component or (key.group == GROUP and not key.cluster and self.catalog.get(key.kind) is not None)
 
     def path(self, key: ObjectKey) -> str:
@@ -70,7 +70,7 @@ class ObjectClient:
         await self.patch(obj, lambda live: {"metadata": desired} if (desired := metadata(live)) else {}, FIELD_MANAGER)
 
     async def patch(self, obj: ObjectView, change: Callable[[ObjectView], Raw], manager: str) -> None:
-        """Merges what `change` returns for the live object into that very version, unless the object is gone."""
+        """Sends what `change` returns for the live object as a fenced merge patch. Skips a deleted object."""
         for _ in range(MAX_ATTEMPTS):
             live = await self.get(obj.key)
             if live is None or live.uid != obj.uid or not (desired := change(live)):
@@ -93,7 +93,7 @@ class ObjectClient:
         return {_reconcile_annotation_key(key): format_precise(self.cluster.clock.now())}
 
     async def wait_until(self, key: ObjectKey, is_done: Callable[[ObjectView], bool]) -> ObjectView | None:
-        """Returns the object as soon as `is_done` holds for it, or None if it is gone."""
+        """Returns the object as soon as `is_done` is true for it, or None if it is deleted."""
         clock = self.cluster.clock
         deadline = clock.monotonic() + self.timeout
         while (live := await self.get(key)) is not None and not is_done(live):
@@ -105,9 +105,9 @@ class ObjectClient:
 
 
 def is_reconciled(obj: ObjectView) -> bool:
-    """Whether the status is from the pass that `reconcile_annotation` asked for, or from a later one.
+    """Whether the status is from the pass that `reconcile_annotation` requested, or from a later pass.
 
-    A Component takes several passes: it is through when it is no longer Processing, or only waits for its objects.
+    A Component takes several passes. It is done when it is no longer Processing, or only waits for its objects.
     """
     if not _is_request_handled(obj):
         return False
@@ -127,7 +127,7 @@ def _reconcile_annotation_key(key: ObjectKey) -> str:
 
 
 def _timeout_hint(obj: ObjectView) -> str:
-    """A Component always has a message, but an old one says nothing about the delay."""
+    """Returns advice after a timeout. An old message of a Component is left out: it does not explain the delay."""
     if obj.key.is_component and not _is_request_handled(obj):
         return "Run: kubectl component doctor"
     return f"Its status says: {obj.message}" if obj.message else "Run: kubectl aruba doctor"

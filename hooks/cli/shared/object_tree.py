@@ -15,7 +15,7 @@ class TreeNode(NamedTuple):
     item: ObjectView | InventoryEntry
     parent: ObjectKey | None
     is_last: tuple[bool, ...]
-    """For each level below the root, whether the way here takes the last branch."""
+    """For each level below the root, whether the path to this node takes the last branch."""
 
     @property
     def depth(self) -> int:
@@ -23,7 +23,7 @@ class TreeNode(NamedTuple):
 
 
 class ObjectTree:
-    """Shows each member once. An object of a Component that is no member is shown as its record."""
+    """Contains each object once. A dependent that is not among `objects` appears as its inventory entry."""
 
     def __init__(
         self, objects: Iterable[ObjectView], inventory: Callable[[ObjectView], list[InventoryEntry]] = inventory_of
@@ -41,7 +41,7 @@ class ObjectTree:
             self._children[key].sort(key=lambda obj: obj.key)
 
     def _find_components(self, inventories: dict[ObjectKey, list[InventoryEntry]]) -> dict[ObjectKey, ObjectKey]:
-        """Returns the Component of each member. If two list it, its own annotation decides."""
+        """Returns the Component of each object. If two Components list an object, its annotation decides."""
         components: dict[ObjectKey, ObjectKey] = {}
         for key, entries in inventories.items():
             for obj in (
@@ -58,7 +58,7 @@ class ObjectTree:
         if roots is None:
             top_level = [obj for obj in self._children[None] if isinstance(obj, ObjectView)]
             roots = (*top_level, *self._objects.values())  # Components that contain each other have no top
-        else:  # one that is below another one is shown there
+        else:  # a root that is below another root is shown there
             positions = {
                 node.item.key: position
                 for position, node in enumerate(self.walk())

@@ -1,4 +1,4 @@
-"""Asks the operators for something with a patch, and waits for their answer in the status."""
+"""Requests a reconcile, suspension or resumption with a patch, and waits for the operator's status."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.model.resources import COMPONENT
 
 FIELD_MANAGER = "aruba-hooks"
-"""A Component removes what `kubectl` has added to its objects. With that name, a suspension would not last."""
+"""Not `kubectl`: a Component removes that manager's changes from its objects, so a suspension would not last."""
 
 
 def add_arguments(parser: ArgumentParser) -> None:
@@ -70,7 +70,7 @@ async def patch_and_wait(
     *,
     suspend: bool | None = None,
 ) -> int:
-    """Patches all objects, and prints the state of each as soon as `is_done` holds. Returns the exit code."""
+    """Patches all objects, and prints the state of each as soon as `is_done` is true. Returns the exit code."""
     for obj in selected:
         await objects.patch(obj, lambda live: build_patch(objects, live, suspend=suspend), FIELD_MANAGER)
     for obj in selected:

@@ -18,7 +18,7 @@ class OperatorInfo(NamedTuple):
     """What commands need to know about an operator before they import it."""
 
     first_steps: tuple[str, ...]
-    """Commands for a first try in local mode. `{folder}` is that of this module."""
+    """Commands for a first try in local mode. `{folder}` is that of `hooks.cli`."""
     extra_banner: str = ""
     """A line about what local mode runs for this operator only, with names of endpoints."""
     required_modules: tuple[str, ...] = ()
@@ -58,7 +58,6 @@ BOTH_INFO = OPERATORS["aruba"]._replace(
 
 
 def add_operator(parser: ArgumentParser, *extra_choices: str) -> None:
-    """Adds the option `--operator`. `extra_choices` are further choices."""
     parser.add_argument(
         "--operator", choices=(*OPERATORS, *extra_choices), default="aruba", help="default: %(default)s"
     )
@@ -70,7 +69,7 @@ def import_operator_module(operator: str, module: str) -> ModuleType:
 
 
 def check_installed(operator: str) -> str:
-    """Returns what to install before the operator can run, or an empty text."""
+    """Returns a message about what to install before the operator can run, or an empty string."""
     if operator == BOTH:
         return "; ".join(filter(None, map(check_installed, OPERATORS)))
     missing = [name for name in OPERATORS[operator].required_modules if find_spec(name) is None]

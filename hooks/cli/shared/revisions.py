@@ -10,7 +10,7 @@ from hooks.component.model.status import Revision
 
 
 def require_history(raw: Raw) -> Component:
-    """Raises `CommandError` if the Component has no history and asks for none."""
+    """Parses a Component. Raises `CommandError` if it has no history and asks for none."""
     component, name = read_component(raw), f"Component {raw['metadata']['namespace']}/{raw['metadata']['name']}"
     if not isinstance(component, Component):
         raise CommandError(f"{name}: {component.text}")
@@ -27,7 +27,7 @@ def kept_revisions(component: Component) -> list[Revision]:
 
 
 def current_revision(component: Component) -> Revision | None:
-    """Returns None during an upgrade."""
+    """Returns the revision that is in use, or None during an upgrade."""
     operation = component.status.operation
     if operation is None:
         return None

@@ -8,7 +8,7 @@ from io import TextIOWrapper
 
 
 def use_utf8() -> None:
-    """May start the program again: Python has chosen the encoding of arguments and file names before it gets here."""
+    """Switches to UTF-8. May restart the program, because Python has already chosen the encoding of file names."""
     if sys.getfilesystemencoding() == "ascii" and sys.orig_argv[1:3] != ["-X", "utf8"]:
         os.execv(sys.executable, [sys.executable, "-X", "utf8", *sys.orig_argv[1:]])  # noqa: S606 - this program
     for stream in (sys.stdout, sys.stderr):

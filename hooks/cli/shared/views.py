@@ -109,7 +109,7 @@ class ObjectView(NamedTuple):
 
 
 class OwnerIndex:
-    """Objects by key. One whose owner is not among them is a root. Objects of unknown kinds are skipped."""
+    """Cloud objects by key and by owner. An object whose owner is absent is a root. Unknown kinds are skipped."""
 
     def __init__(self, catalog: Catalog, objects: Iterable[Raw]) -> None:
         found = [parse_cloud_object(kind, raw) for raw in objects if (kind := catalog.get(str(raw.get("kind"))))]
@@ -133,7 +133,6 @@ class OwnerIndex:
 
 
 def parse_cloud_object(kind: Kind, raw: Raw) -> ObjectView:
-    """Reads a cloud object."""
     data, spec, status = (_mapping(raw.get(part)) for part in ("metadata", "spec", "status"))
     key = ObjectKey(kind.names.kind, str(data.get("namespace", "")), str(data.get("name", "")))
     references = tuple(

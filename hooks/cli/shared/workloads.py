@@ -9,7 +9,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 
 GO_LABEL, GO_IMAGE = ("control-plane", "controller-manager"), "arubacloud-resource-operator"
-"""Pod label and image of the Go operator's Deployment (go §3.5)."""
+"""Pod label and image of the Go operator's Deployment."""
 GO_CHART = "<its chart> --version <as installed> --reuse-values --set controller.replicas=0"
 
 
@@ -53,7 +53,7 @@ class Workload(NamedTuple):
 
     @property
     def replicas(self) -> int:
-        """Desired replicas."""
+        """The desired number of replicas."""
         replicas = dig(self.raw, "spec", "replicas")
         return replicas if isinstance(replicas, int) else 1
 
@@ -81,7 +81,7 @@ class Workload(NamedTuple):
 
 
 async def list_workloads(cluster: ApiClient) -> list[Workload] | KubeFailure | None:
-    """Returns all of them, or None if the API server does not serve these kinds, as in local mode."""
+    """Returns all workloads, or None if the API server does not serve these kinds, as in local mode."""
     found: list[Workload] = []
     for kind in ("Deployment", "StatefulSet"):
         items = await cluster.list_items(f"/apis/apps/v1/{kind.lower()}s")

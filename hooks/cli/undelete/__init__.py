@@ -1,4 +1,7 @@
-"""`undelete`: takes back a deletion whose DELETE has not been sent to the cloud."""
+"""`undelete`: takes back a deletion whose DELETE has not been sent to the cloud.
+
+It first pauses the deletion (`pause_deletion`), saves the objects (`journal`), and recreates them (`recreate`).
+"""
 
 from __future__ import annotations
 
@@ -111,7 +114,7 @@ async def _replace_held(objects: ObjectClient, file: Path, held: list[ObjectView
 
 
 async def _relabel_users(objects: ObjectClient, old: ObjectView) -> None:
-    """The operator does this for all dependents except those that are suspended or being deleted."""
+    """Relabels the users that are suspended or being deleted. The operator relabels all others."""
     index = await list_visible_objects(objects, old.key.namespace)
     for user in index.users(old.key):
         if (user.suspended or user.deleting) and old.key in index.by_key:

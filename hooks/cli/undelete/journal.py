@@ -47,7 +47,7 @@ class UndeleteJournal:
         file.unlink(missing_ok=True)
 
     def save(self, held: list[ObjectView], replacing: Path | None = None) -> Path:
-        """Writes the whole file or none. Only the user can read it."""
+        """Writes the objects atomically, to a file that only the user can read, and returns its path."""
         try:
             self._folder.mkdir(parents=True, exist_ok=True)
             with NamedTemporaryFile("w", dir=self._folder, delete=False) as file:

@@ -65,7 +65,7 @@ async def hold_deletions(objects: ObjectClient, target: ObjectView) -> tuple[lis
 
 
 async def try_hold(objects: ObjectClient, deleting: list[ObjectView]) -> dict[ObjectKey, ObjectView]:
-    """Puts these on hold, and returns those for which no DELETE was sent. The others continue."""
+    """Puts deletions on hold, and returns the objects for which no DELETE was sent. The other deletions continue."""
     for obj in deleting:
         await objects.patch_metadata(obj, lambda live: _hold_metadata(live, objects.reconcile_annotation(live.key)))
     held: dict[ObjectKey, ObjectView] = {}
@@ -107,6 +107,6 @@ def annotations_before_hold(obj: ObjectView) -> dict[str, str | None]:
     """Returns the annotations that restore the policies from before the hold."""
     try:
         before = dict(json.loads(obj.annotations.get(UNDELETE, "")))
-    except (ValueError, TypeError):  # edited by hand: the hold stays, which is the safe choice
+    except (ValueError, TypeError):  # edited by hand: the hold is kept, which is the safe choice
         return {UNDELETE: None}
     return {UNDELETE: None, **{name: before.get(name) for name in HOLD_ANNOTATIONS}}

@@ -25,7 +25,7 @@ COPIED_STATUS_SUFFIXES = ("ID", "IDs", "Reference")
 
 
 async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
-    """Makes sure that the old object can go, and that rights, schema and admission allow the new one."""
+    """Checks that the old object can be removed, and that RBAC, schema and admission allow the new one."""
     if others := read_metadata(objects.catalog[old.key.kind], old.raw).foreign_finalizers:
         raise CommandError(f"{old.key} has finalizers of other programs: remove {', '.join(others)} first")
     await _create(objects, old, dryRun="All")
@@ -70,7 +70,7 @@ def _without_finalizers(live: ObjectView) -> Raw:
 
 
 async def _create(objects: ObjectClient, old: ObjectView, **query: str) -> ObjectView | None:
-    """Returns the new object, or None if the name is taken. The API server checks the name last.
+    """Creates the new object, suspended. Returns None if the name is taken, which the API server checks last.
 
     Kubernetes' own owner references are left out: if such an owner is gone, the new object would be deleted at once.
     """

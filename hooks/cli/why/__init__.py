@@ -1,4 +1,7 @@
-"""`why`: follows waiting and failure from an object to the root causes, and says what to do."""
+"""`why`: follows waiting and failure from an object to the root causes, and says what to do.
+
+Start with `find_root_causes`. The modules `cloud`, `component` and `workload` each diagnose one type of object.
+"""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext, 
 from hooks.common.kube_types.results import KubeFailure
 
 WAITING_REASONS = frozenset({"WaitingForReferences", "DependencyFailed", "ChildrenExist", "InUse", "Timeout"})
-"""Reasons whose message names the objects that one waits for."""
+"""Reasons whose message names the objects that are waited for."""
 IN_PROGRESS_REASONS = frozenset({"Creating", "Created", "Provisioning", "Updating", "Deleting", "Deleted"})
 
 
@@ -42,7 +42,7 @@ def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
 
 
 def _is_blocked_by(obj: ObjectView, other: ObjectView) -> bool:
-    """An Active reference holds nobody up, even if it is not Ready, unless the operator says so."""
+    """Whether a reference blocks the object. An Active reference does so only if the operator's message names it."""
     is_mentioned = str(other.key) in objects_in_message(obj.message)
     return (
         obj.reason in WAITING_REASONS

@@ -52,7 +52,7 @@ def _advice(obj: ObjectView) -> str:
 
 
 async def _source_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
-    """A source that the message does not name holds nothing up: the operator may work with its last version."""
+    """Returns the source if it is a cause. Unless the message names it, the operator may work with its last version."""
     key = source_of(obj)
     if key is None or str(key) not in obj.message:
         return []
@@ -80,7 +80,7 @@ async def _dependency_causes(context: SearchContext, obj: ObjectView) -> list[Ca
 
 
 async def _deletion_blockers(context: SearchContext, obj: ObjectView) -> list[Cause]:
-    """Returns the Components that must go first. They can be in any namespace, so the message tells where to look."""
+    """Returns the Components that must be deleted first. They can be in any namespace; the message names them."""
     causes: list[Cause] = []
     for name in dict.fromkeys(_NAMESPACED_NAME.findall(obj.message) if obj.phase == State.DELETION_PENDING else ()):
         other = await context.reader.get_view(component_key(*name))
@@ -92,7 +92,7 @@ async def _deletion_blockers(context: SearchContext, obj: ObjectView) -> list[Ca
 
 
 async def _dependent_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
-    """Returns the objects that it waits for. After an error such as a bad template, they are not what holds it up."""
+    """Returns the dependents that the Component waits for. After an error such as a bad template, they are no cause."""
     waiting = [entry for entry in inventory_of(obj) if entry.started and not entry.ready and entry.key != obj.key]
     if obj.deleting:
         waiting = [entry for entry in waiting if entry.phase == Phase.DELETING or entry.reason == "Hook"]

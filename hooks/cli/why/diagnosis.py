@@ -41,7 +41,7 @@ def diagnosis_of(obj: ObjectView, advice: str, causes: list[Cause]) -> Diagnosis
 
 
 def unreadable_diagnosis(key: ObjectKey, failure: KubeFailure, message: str = "") -> Diagnosis:
-    """`message` is what others say about the object."""
+    """Returns the diagnosis of an object that cannot be read. `message` is what other objects report about it."""
     return Diagnosis(key, UNREADABLE, message=f"{message} ({failure.text})" if message else failure.text)
 
 
@@ -53,7 +53,7 @@ class SearchContext:
         self._suggestions: dict[ObjectKey, str] = {}
 
     async def diagnose_missing(self, key: ObjectKey, field: str, user: ObjectKey) -> Diagnosis:
-        """Returns the finding for an object that a field of another one names in vain."""
+        """Returns the diagnosis of an object that does not exist, although a field of `user` names it."""
         if key not in self._suggestions and len(self._suggestions) < MAX_SUGGESTIONS:
             self._suggestions[key] = await self._suggest_name(key)
         advice = f"Create it, or correct {field} of {user}.{self._suggestions.get(key, '')}"

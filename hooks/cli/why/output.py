@@ -1,4 +1,4 @@
-"""Writes the findings of `why` for people and for programs."""
+"""Writes the diagnoses of `why` for people and for programs."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 
 MAX_INDENT = 12
-"""Levels of indentation. A long chain of dependencies goes on at the last one."""
+"""Levels of indentation. A long chain of dependencies continues at the last level."""
 
 
 def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> Raw:
-    """The list is flat, because causes can be shared and can form a cycle."""
+    """Returns the diagnoses as a flat list, because causes can be shared and can form a cycle."""
     objects = [
         item.key.as_json()
         | {
@@ -79,7 +79,7 @@ def _format_headline(item: Diagnosis) -> str:
 
 
 def _format_details(item: Diagnosis, indent: str) -> Iterator[str]:
-    """Leaves out what the causes repeat. Only a Component and a Pod say more than they do."""
+    """Yields message and advice, without what the causes repeat. Only a Component and a Pod say more than those."""
     if item.causes and item.key.is_component:
         yield from wrap_message(strip_object_states(item.message), indent)
     elif not item.causes or item.key.kind == "Pod":

@@ -37,7 +37,7 @@ class PodProblem(NamedTuple):
 
 
 def blocks_workload(pod: Raw, *, job: bool) -> bool:
-    """Says whether its workload waits for the Pod. Only a Job minds a failed one: the others have replaced it."""
+    """Whether the workload waits for the Pod. A failed Pod matters only to a Job: other workloads have replaced it."""
     phase = dig(pod, "status", "phase")
     if phase in ("Succeeded", "Failed"):
         return job and phase == "Failed"
@@ -126,7 +126,7 @@ def _oom_advice(terminated: Raw) -> str:
 
 
 def pvcs(pod: Raw) -> list[tuple[str, str]]:
-    """Returns the kind and the name of each claim. That of an ephemeral volume is named after the Pod."""
+    """Returns the kind and the name of each PVC. That of an ephemeral volume is named after the Pod."""
     names = (
         f"{dig(pod, 'metadata', 'name')}-{item.get('name')}"
         if item.get("ephemeral")

@@ -1,4 +1,4 @@
-"""Examines any other object. From a workload, it goes on to the Pods and to what they need."""
+"""Examines any other object. From a workload, it continues with the Pods and to what they need."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
         return diagnosis._replace(message=f"{diagnosis.message}. The search ends here, because {causes.text}")
     if causes:
         return diagnosis._replace(causes=tuple(causes))
-    # The volume controller reports a claim without a volume in Events of the type Normal.
+    # The volume controller reports a PVC without a volume in Events of the type Normal.
     events = await _list_events(context, obj, only_warnings=kind != PVC)
     message = ". ".join([diagnosis.message, *(f"Last Event: {event.get('message')}" for event in events[:1])])
     return diagnosis._replace(message=message, advice=f"For more, run: {_kubectl_command('describe', key)}")
@@ -83,7 +83,7 @@ async def _find_causes(context: SearchContext, obj: Candidate) -> list[Cause] | 
 
 
 async def _replica_set_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
-    """Returns the newest ReplicaSet that is not ready. What is wrong with the older ones goes with them."""
+    """Returns the newest ReplicaSet that is not ready. The problems of older ones end when they are scaled down."""
     collection = obj.key._replace(kind="ReplicaSet", name="")
     owned = await context.reader.list_related(collection, obj.raw)
     if isinstance(owned, KubeFailure):
@@ -95,7 +95,7 @@ async def _replica_set_causes(context: SearchContext, obj: Candidate) -> list[Ca
 
 
 async def _pod_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
-    """Returns the newest Pod for each kind of trouble."""
+    """Returns the newest Pod for each kind of problem."""
     collection, job = ObjectKey("Pod", obj.key.namespace, "", ""), (obj.key.group, obj.key.kind) == JOB
     owned = await context.reader.list_related(collection, obj.raw)
     if isinstance(owned, KubeFailure):
@@ -127,7 +127,7 @@ async def _diagnose_pod(context: SearchContext, obj: Candidate, similar: list[Ca
 
 
 async def _reference_causes(context: SearchContext, obj: Candidate, reason: str, message: str) -> list[Cause]:
-    """Returns what the Pod refers to in vain, as far as that can explain its state."""
+    """Returns the Pod's missing or unready references, as far as they can explain its state."""
     if reason in pod.PULL_ERRORS:
         needed = pod.pull_secrets(obj.raw) if _DENIED.search(message) else []
     elif reason == "Unschedulable":
@@ -148,7 +148,7 @@ async def _reference_causes(context: SearchContext, obj: Candidate, reason: str,
 
 
 async def _list_events(context: SearchContext, obj: Candidate, *, only_warnings: bool = True) -> list[Raw]:
-    """Returns the Events about an object, the newest first. They only add detail, so the right to list is optional."""
+    """Returns the Events about an object, the newest first. They only add detail, so a failed list is ignored."""
     found = await context.reader.list_related(ObjectKey("Event", obj.key.namespace or "default", "", ""), obj.raw)
     events = [] if isinstance(found, KubeFailure) else found
     return sorted((item for item in events if item.get("type") == "Warning" or not only_warnings), key=_event_time)[

@@ -1,4 +1,8 @@
-"""The only import of the HTTP library, so that it can be replaced in one place (docs/design.md#http)."""
+"""HTTP for all other packages. Only this module imports the HTTP library, so that it can be replaced in one place.
+
+`pool` is a cheaper transport for frequent requests, `clients` connects it to the library, and `proxies` applies the
+proxy variables (docs/design.md#http).
+"""
 
 from httpx2 import (
     URL,

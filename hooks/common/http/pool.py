@@ -24,7 +24,7 @@ from httptools import HttpParserError, HttpParserUpgrade, HttpResponseParser
 from hooks.common.http import URL, ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, WriteError
 
 MAX_HEADERS = 200
-"""Further headers of a response are ignored."""
+"""The most headers that are read of a response. Further ones are ignored."""
 COMPRESSED = ("gzip", "x-gzip", "deflate")
 BROKEN_RESPONSE = "the connection ended without a complete and valid response"
 _PLAIN_TARGET = re.compile(r"(?:/[\w~%-][\w.~%:-]*)+(?:\?[\w.~%=&+-]+)?", re.ASCII)
@@ -118,7 +118,7 @@ class ConnectionPool:
             self._idle.pop().close()
 
     def _idle_connection(self, check_closed: bool) -> _Connection | None:
-        """`check_closed`: the request cannot be repeated, so it is worth a system call to find a connection just closed."""
+        """Returns a usable idle connection. `check_closed` spends a system call, for a request that cannot be repeated."""
         while self._idle:
             connection = self._idle.pop()
             if connection.is_usable(self._idle_time) and not (check_closed and connection.is_readable()):
@@ -144,7 +144,7 @@ class ConnectionPool:
 
 
 async def _dial(host: str, port: int) -> socket.socket:
-    """Tries the addresses of a host side by side, so that a dead route, as for IPv6, only costs a moment."""
+    """Tries the addresses of a host concurrently, so that a dead route, as for IPv6, only costs a moment."""
     if port >= 1 << 16:  # the resolver would use its last 16 bits
         raise OSError(f"{port} is not a port")
     loop = asyncio.get_running_loop()

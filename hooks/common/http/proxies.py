@@ -44,7 +44,7 @@ def _matches_no_proxy(entry: str, url: URL) -> bool:
 
 
 class ProxyTransport(AsyncBaseTransport):
-    """Reads a proxy's address at first use, so that an invalid one fails only the requests that need it."""
+    """Chooses the proxy for each request. An invalid proxy address fails only the requests that need that proxy."""
 
     def __init__(self, environ: Mapping[str, str]) -> None:
         self._environ = environ

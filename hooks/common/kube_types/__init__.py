@@ -1,1 +1,4 @@
-"""Kubernetes types as small immutable values, without I/O and without a clock."""
+"""Kubernetes types as small immutable values, without I/O and without a clock.
+
+`hooks.kube` returns them and both engines read them. Start with `objects` and `results`.
+"""

@@ -1,4 +1,4 @@
-"""Object metadata as Kubernetes sends it. Fields that the operators do not use are ignored."""
+"""`Raw`, an object as plain JSON, and `ObjectMeta`, the metadata fields that the operators use."""
 
 from __future__ import annotations
 

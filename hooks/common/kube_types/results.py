@@ -23,6 +23,6 @@ class KubeFailure(NamedTuple):
     text: str
     retry_after: float | None = None
     permanent: bool = False
-    """The server will refuse the same call again: because of rights, admission or a schema."""
+    """The server will refuse the same call again: because of permissions, admission or a schema."""
     throttled: bool = False
     """The server has too many requests (429). Nothing is wrong with the call, and nothing was changed."""

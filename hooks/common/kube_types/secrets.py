@@ -1,4 +1,4 @@
-"""One value of a Secret, with what tells it from earlier ones."""
+"""One value of a Secret, with the version that distinguishes it from earlier values."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ class SecretValue(NamedTuple):
 
 
 def secret_value_of(secret: Raw, key: str, secret_type: str) -> SecretValue | None:
-    """Returns None unless the Secret has this type and key."""
+    """Returns the value of the key, or None unless the Secret has this type and key."""
     encoded, meta = (secret.get("data") or {}).get(key), secret["metadata"]
     if encoded is None or secret.get("type") != secret_type:
         return None

@@ -1,4 +1,4 @@
-"""What passes get to see of other objects. The rest is most of the text, and takes most of the time and memory."""
+"""Reduces related objects to the fields that passes read. The other fields take most of the time and memory."""
 
 from __future__ import annotations
 

@@ -47,7 +47,10 @@ def read_objects(
 def find_objects(
     files: Mapping[str, Content], note: Callable[[str], None] | None = None, parse: Parse = _parse
 ) -> ParsedFiles:
-    """Opens Lists. With `note`, it reports but accepts the files of other tools, and objects that run together."""
+    """Returns the objects in the files, with Lists flattened, and all faults.
+
+    With `note`, the files of other tools and objects without a separator are reported to it and accepted.
+    """
     result = ParsedFiles([], [])
     for name, content in files.items():
         try:
@@ -141,7 +144,7 @@ def _decode(name: str, content: Content) -> str:
 
 
 def _parse_document(document: str, parse: Parse, secret: bool = False) -> Raw | ParseFault:
-    """Accepts another encoding in comments. In a value, kubectl would damage the text without a word."""
+    """Parses one document. Only comments may have another encoding: in a value, kubectl would silently damage it."""
     bad_encoding = find_bad_encoding(document)
     found = parse(NOT_UTF8.sub(_UNDECODABLE, document) if bad_encoding else document)
     if isinstance(found, ParseFault):

@@ -1,4 +1,4 @@
-"""What can be wrong with a file."""
+"""The errors of reading a file, and their messages."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from hooks.common.text import MAX_LISTED
 
 
 class InvalidFileError(Exception):
-    """Each argument is one fault, with the file, the line if it is known, and the cause."""
+    """Files cannot be read. Each argument is one fault, with the file, the line if it is known, and the cause."""
 
     def __str__(self) -> str:
         more = f"; and {len(self.args) - MAX_LISTED} more" if len(self.args) > MAX_LISTED else ""

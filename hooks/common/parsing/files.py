@@ -12,7 +12,7 @@ STDIN = "-"
 
 
 def read_file(name: str | Path) -> bytes:
-    """The text `-` is the standard input."""
+    """Returns the content of a file, or of the standard input if the name is `-`."""
     try:
         return sys.stdin.buffer.read() if name == STDIN else Path(name).read_bytes()
     except OSError as error:
@@ -20,7 +20,7 @@ def read_file(name: str | Path) -> bytes:
 
 
 def read_files(names: Iterable[str | Path]) -> dict[str, bytes | InvalidFileError]:
-    """Returns a fault in place of a content, so that `documents` reports it together with those of other files."""
+    """Returns the content of each file, or its error, so that `documents` can report all errors together."""
     found: dict[str, bytes | InvalidFileError] = {}
     for name in names:
         try:

@@ -1,4 +1,4 @@
-"""Names the mistakes that an editor does not show, or that the words of a parser hide."""
+"""Explains syntax errors whose cause an editor does not show, or that the parser describes badly."""
 
 from __future__ import annotations
 

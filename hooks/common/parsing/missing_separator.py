@@ -32,7 +32,7 @@ def find_missing_separator(document: str, parse: Parse) -> ParseFault | None:
 
 
 def _may_repeat_keys(document: str) -> bool:
-    """Saves most documents the second parsing."""
+    """Returns whether a document may repeat an identifying key. Most do not, and need no second parsing."""
     first = _FIRST_CONTENT.search(document)
     if first is None or first[2] in "{&!":
         return first is not None

@@ -40,7 +40,7 @@ def parse(text: str) -> dict[str, Any] | ParseFault:
 
 
 def _error_mark(error: yaml.MarkedYAMLError) -> Any:
-    """Without a closing quote or a colon, the parser notices only later that something is wrong."""
+    """Returns where the error is. After a missing quote or colon, that is before the place at which parsing stops."""
     early = "end of stream" in str(error.problem) or "expected ':'" in str(error.problem)
     return (early and error.context_mark) or error.problem_mark
 

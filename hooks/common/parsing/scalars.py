@@ -27,7 +27,7 @@ _TYPES = {"bool": (bool,), "int": (int,), "float": (int, float), "null": (type(N
 
 
 def resolve_scalar(text: str, tag: str | None, *, quoted: bool) -> Any:
-    """Raises ValueError with a sentence that does not quote the text."""
+    """Returns the value of a scalar. Raises ValueError with a message that does not quote the text."""
     if tag is None:
         return text if quoted else _resolve_plain(text)
     name = tag.removeprefix(TAG)
@@ -44,7 +44,7 @@ def resolve_scalar(text: str, tag: str | None, *, quoted: bool) -> Any:
 
 
 def to_json_value(scalar: Any) -> Any:
-    """JSON does not tell 1.0 from 1."""
+    """Converts a whole float to an integer, because JSON does not distinguish 1.0 from 1."""
     if not isinstance(scalar, float):
         return scalar
     if not math.isfinite(scalar):

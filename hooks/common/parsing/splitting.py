@@ -27,7 +27,7 @@ def _has_content(row: str) -> bool:
 
 
 def json_documents(text: str, line: int = 1) -> list[tuple[int, str]]:
-    """Returns nothing if the text is no JSON."""
+    """Returns the JSON documents in a text as YAML, with their first lines. The list is empty if the text is no JSON."""
     documents: list[tuple[int, str]] = []
     previous = end = 0
     while (blanks := _BLANKS.match(text, end)) and (start := blanks.end()) < len(text):
@@ -43,12 +43,12 @@ def json_documents(text: str, line: int = 1) -> list[tuple[int, str]]:
 
 
 def _string_to_yaml(string: re.Match[str]) -> str:
-    """YAML needs the colon on the line of its key."""
+    """Converts a JSON string to YAML, which needs the colon on the line of its key."""
     return _ESCAPE.sub(_escape_for_yaml, string[1]) + (f":{string[2]}" if string[2] else "")
 
 
 def _escape_for_yaml(found: re.Match[str]) -> str:
-    """YAML lacks the escapes of a slash and of pairs of surrogates, and needs one for some characters."""
+    """Converts one character or escape. YAML lacks escapes for slashes and surrogates, and needs some that JSON lacks."""
     if len(found[0]) == 1:
         return f"\\u{ord(found[0]):04x}"
     return str(json.loads(f'"{found[0]}"')) if found[0] == "\\/" or len(found[0]) > 2 else found[0]

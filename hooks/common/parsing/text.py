@@ -19,11 +19,11 @@ _WIDE_ENCODINGS = {
 }
 """How a file begins in each encoding, with a byte order mark or without."""
 _LEADING_BOMS = re.compile(f"(?<![^\n]){BOM}+")
-"""Files that were joined have one at the start of each part."""
+"""Byte order marks at the start of a line: files that were concatenated have one before each part."""
 
 
 def decode_text(content: bytes | str) -> str:
-    """Never fails: a byte that is no text becomes a surrogate. Line ends and byte order marks stay."""
+    """Decodes UTF-8, UTF-16 or UTF-32. An invalid byte becomes a surrogate. Line ends and byte order marks are kept."""
     if isinstance(content, str):
         return content
     wide = _decode_wide(content)
@@ -37,18 +37,18 @@ def as_utf8(content: bytes) -> bytes:
 
 
 def normalize_text(content: bytes | str) -> str:
-    """As `decode_text`, but without byte order marks, and with the line ends of Unix."""
+    """Decodes the content, removes byte order marks, and converts line ends to those of Unix."""
     text = decode_text(content).replace("\r\n", "\n").replace("\r", "\n")
     return _LEADING_BOMS.sub("", text) if BOM in text else text
 
 
 def normalize_bytes(content: bytes) -> bytes:
-    """As `normalize_text`, but in valid UTF-8: the form that every other program reads alike."""
+    """Returns the result of `normalize_text` as valid UTF-8, which every other program reads alike."""
     return NOT_UTF8.sub("\ufffd", normalize_text(content)).encode()
 
 
 def read_text(name: str, content: bytes | str) -> str:
-    """As `normalize_text`, but raises `InvalidFileError` for a file that is no text."""
+    """Returns the result of `normalize_text`. Raises `InvalidFileError` for a binary or wrongly encoded file."""
     text = normalize_text(content)
     if fault := find_nul(text) or find_bad_encoding(text):
         raise InvalidFileError(f"{name}, line {fault.line}: {fault.text}")

@@ -1,4 +1,4 @@
-"""Fenced patches of the object that a pass is about, and the check that the hook call shows its live version."""
+"""Fenced patches of the object that a pass is about, and the check that the webhook call shows its live version."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from hooks.common.webhook_api.requests import Parent
 
 
 class SchemaChanged(NamedTuple):
-    """The hook call shows the live version, but read under an older schema of the CRD. Nothing was done.
+    """The webhook call shows the live version, but read under an older schema of the CRD. Nothing was done.
 
     A changed schema prunes or defaults fields without a new resourceVersion, so no watch reports it.
     """
@@ -31,7 +31,7 @@ async def patch_metadata(
     labels: Mapping[str, str | None],
     resource_version: str | None = None,
 ) -> Patched | Stale | KubeFailure:
-    """Merges annotations and labels, fenced by the UID and the version in the hook call or in a later response."""
+    """Merges annotations and labels, fenced by the UID and the version in the webhook call or a later response."""
     meta = parent.metadata
     version = resource_version or meta.resourceVersion
     if not version:
@@ -74,7 +74,7 @@ async def patch_if_fresh(
 async def check_fresh(
     kube: KubePort, plural: str, parent: Parent, deadline: Deadline, compare_content: bool = False
 ) -> Stale | KubeFailure | SchemaChanged | None:
-    """Reads the live object and rejects the hook call if it shows another version.
+    """Reads the live object and rejects the webhook call if it shows another version.
 
     `compare_content`: also compares the content, so that a forged call cannot cause a write.
     """

@@ -48,7 +48,7 @@ class KubePort(Protocol):
         return await self.get_object(plural, namespace, name, deadline)
 
     async def gather(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
-        """Makes calls that do not depend on each other, side by side if that is quicker."""
+        """Makes calls that do not depend on each other, concurrently if the client can."""
         return [await call for call in calls]
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:

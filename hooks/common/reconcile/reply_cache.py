@@ -29,7 +29,7 @@ RETRY_WHEN_STORED = RetryLater(15, "the call does not show the last reply yet")
 
 
 class CallFreshness(Enum):
-    """What a hook call shows, compared with this replica's last reply."""
+    """What a webhook call shows, compared with this replica's last reply."""
 
     CURRENT = auto()
     """The status of that reply."""
@@ -97,5 +97,5 @@ class ReplyCache:
 
 
 def _digest(status: Raw | None) -> int:
-    """Ignores the order of fields, which the API server changes."""
+    """Returns a hash of the status that ignores the order of fields, which the API server changes."""
     return hash(encode(status or {}, order="sorted"))

@@ -1,6 +1,6 @@
 """Loads typed settings from files and environment variables, and reports all errors at once.
 
-Each operator has its own settings class.
+Each operator's `settings.py` extends `base.CommonSettings`: start there. `watcher` reloads mounted files.
 """
 
 from hooks.common.settings.base import CommonSettings, LoadResult

@@ -39,7 +39,7 @@ class LoadResult(NamedTuple, Generic[S]):
 
 @dataclass(frozen=True, kw_only=True)
 class CommonSettings:
-    """`body_limit` is in bytes. Fields without `repr` are secret and never shown."""
+    """The settings of every operator. `body_limit` is in bytes. Fields without `repr` are secret and never shown."""
 
     PREFIX: ClassVar[str]
 

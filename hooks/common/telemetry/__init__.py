@@ -1,4 +1,4 @@
-"""Log and metrics of a process."""
+"""The log and the metrics of a process. `hooks.server` creates them, and each operator adds its own metrics."""
 
 from __future__ import annotations
 

@@ -68,7 +68,7 @@ class Metrics:
         return generate_latest(self.registry)
 
     def series(self, metric: Metric, /, **labels: str) -> Metric:
-        """Returns the series with these label values, which are `limit_labels` and in the order of the metric's labels."""
+        """Returns the series with these label values, which must be in the order of the metric's labels."""
         found: Metric | None = self._series.get((metric, *labels.values()))
         if found is None:
             values: list[str] = self.limit_labels(**labels)

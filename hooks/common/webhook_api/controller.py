@@ -1,4 +1,4 @@
-"""The three webhooks of one kind, as `edge` calls them."""
+"""The interface between the server and an operator: the three webhooks of one kind."""
 
 from __future__ import annotations
 
@@ -13,8 +13,10 @@ from hooks.common.webhook_api.replies import CustomizeReply, Reply
 from hooks.common.webhook_api.requests import CustomizeCall, SyncCall
 
 UnmeteredKinds = Mapping[str, Callable[[Raw, Raw], bool]]
-"""Related kinds that anybody can add to with a label. Each has a function that gets the parent and such an object
-before any validation, and says whether the object proves that it belongs to the parent.
+"""Related kinds to which any user can add objects with a label, and which therefore do not count towards the size
+limit.
+
+The function of each kind gets the unvalidated parent and a related object, and returns whether the two belong together.
 """
 
 
@@ -25,7 +27,7 @@ def finalizer_name(plural: str, group: str) -> str:
 
 @dataclass(frozen=True)
 class Controller:
-    """`plural` is the URL segment. A request must be about an object of `kind` and `api_version`."""
+    """The webhooks of one kind. `plural` is its URL segment; calls for another `kind` or `api_version` are refused."""
 
     plural: str
     kind: str
@@ -36,11 +38,11 @@ class Controller:
     stops_on_disconnect: bool = False
     """Whether a pass makes no further calls once its caller has closed the connection. Otherwise it runs to its end."""
     spec: type[BaseModel] | None = None
-    """Refuses a sync call whose spec does not fit this model. Only for a model that accepts all that its CRD does."""
+    """The model that the spec in a sync call must match. Set it only if the model accepts all that the CRD accepts."""
     reply_delay: Callable[[SyncCall, Reply], Awaitable[object] | None] = lambda _call, _reply: None
-    """Returns what to await before the reply is sent. That must not keep the call, whose memory is free by then."""
+    """Returns what to await before the reply is sent. It must not refer to the call, whose memory is released first."""
     unmetered_related: UnmeteredKinds = field(default_factory=dict)
-    """Sync may get only some of the guests in other Namespaces, but all that have a proof."""
+    """A sync call may lack objects of these kinds from other Namespaces, except those that belong to the parent."""
     allows_deep_json: bool = False
     """Whether its CRD allows any JSON. Levels that are too deep to parse are then cut, and the call is not refused."""
 

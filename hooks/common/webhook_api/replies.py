@@ -50,7 +50,7 @@ class CustomizeReply(_Strict):
 
 
 class RetryLater(NamedTuple):
-    """Becomes a 429: Metacontroller writes no status and repeats the call after `retry_after` seconds (at least 1)."""
+    """Asks Metacontroller with a 429 to write no status, and to call again after `retry_after` seconds (at least 1)."""
 
     retry_after: int
     reason: str

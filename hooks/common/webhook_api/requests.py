@@ -30,7 +30,7 @@ class _Call(BaseModel):
 
     @property
     def versions(self) -> set[str]:
-        """Returns the hook versions that the CompositeController declares. The default is v1 (mc §1.3)."""
+        """Returns the webhook versions that the CompositeController declares. The default is v1 (mc §1.3)."""
         spec = self.controller.get("spec")
         hooks = spec.get("hooks") if isinstance(spec, dict) else None
         declared = hooks.values() if isinstance(hooks, dict) else ()
@@ -42,7 +42,9 @@ class SyncCall(_Call):
 
     children: dict[str, dict[str, Raw]] = Field(default_factory=dict)
     related: Related = Field(default_factory=dict)
-    """Without what `common.kube_types.slim` removes. A very large finalize call shows only Namespaces: absence proves nothing."""
+    """Related objects, reduced by `trim_metadata`. A very large finalize call has only Namespaces, so absence proves
+    nothing.
+    """
     finalizing: bool = False
 
     def with_parent(self, raw: Raw) -> SyncCall:

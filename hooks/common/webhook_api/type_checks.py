@@ -1,4 +1,4 @@
-"""What a pass may rely on in the objects of a call.
+"""Checks the field types of the objects in a webhook call, so that a pass can rely on them.
 
 Only types are checked, and only those that the API server enforces: an object that it can store is never refused.
 """
@@ -45,7 +45,7 @@ _CONDITION = _mapping_schema(
 _STATUS = schema.nullable_schema(_mapping_schema(conditions=schema.list_schema(_CONDITION, fail_fast=True)))
 _OWN_OBJECT = SchemaValidator(_mapping_schema(metadata=_METADATA, spec=_mapping_schema(), status=_STATUS))
 _FOREIGN_OBJECT = SchemaValidator(_mapping_schema(metadata=_METADATA))
-"""The CRD of another API group may allow anything beside the metadata."""
+"""Checks only the metadata, because the CRD of another API group may allow anything in the other fields."""
 
 
 def check_types(raw: Any, own: bool) -> None:

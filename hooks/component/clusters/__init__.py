@@ -1,1 +1,4 @@
-"""In which cluster a Component's objects are, and with whose rights the operator reaches them."""
+"""Decides in which cluster a Component's objects are, and with whose permissions the operator reaches them.
+
+The controllers call it at the start of each pass. Start with `target`.
+"""

@@ -1,4 +1,4 @@
-"""Keeps the connections to other clusters, and keeps a cluster that is away or slow from delaying other Components."""
+"""Caches the connections to remote clusters, and keeps a slow or unreachable cluster from delaying other Components."""
 
 from __future__ import annotations
 
@@ -21,18 +21,17 @@ from hooks.kube.dynamic import DynamicClient
 from hooks.kube.kubeconfig import RestConfig, parse_untrusted
 
 MAX_KUBECONFIGS = 200
-"""Kubeconfigs whose connections are kept."""
 IDLE_SECONDS = 900.0
-"""Seconds after which unused connections are closed."""
+"""Unused connections are closed after this time."""
 CHECK_TIMEOUT = 10.0
 CHECK_TTL = 15.0
 """Seconds for which a cluster that answered is not checked again."""
 CHECK_WAIT = 2.0
-"""Seconds of a check during which passes wait for it; a tenth of that if the cluster was away."""
+"""Seconds for which passes wait for a running check. A tenth of that applies if the cluster was unreachable."""
 SLOTS_PER_SERVER, SLOTS_PER_NAMESPACE, TOTAL_SLOTS = 3, 5, 8
 """Passes that may use other clusters at the same time. Each occupies one of Metacontroller's workers."""
 MAX_SLOT_WAIT = 1.0
-"""Seconds after which nobody waits for the end of such a pass."""
+"""Seconds that a pass waits for a slot. It gives up earlier if the passes ahead of it have already run that long."""
 PASS_MEMORY, CHECK_MEMORY = 64 * 2**20, 2**19
 """Bytes for the responses of one pass, and for that of a check."""
 
@@ -41,7 +40,7 @@ T = TypeVar("T")
 
 
 async def catch_malformed(work: Awaitable[T]) -> T | KubeFailure:
-    """Returns the result of work with another cluster, whose responses can have any shape."""
+    """Awaits work in a remote cluster, and returns a failure if a malformed response raises an exception."""
     try:
         return await work
     except (ArithmeticError, AttributeError, LookupError, RecursionError, TypeError, ValueError) as fault:
@@ -53,7 +52,7 @@ def no_slot_failure(server: str) -> KubeFailure:
 
 
 class RemoteCluster:
-    """The connections for one kubeconfig. `namespace` is that of the Component that needed them first."""
+    """The connections for one kubeconfig. `namespace` is the Namespace of the first Component that used them."""
 
     def __init__(self, client: AsyncClient, clock: Clock, namespace: str, count: Callable[[str], None]) -> None:
         self._count_request = count
@@ -67,13 +66,13 @@ class RemoteCluster:
         self._check: asyncio.Task[None] | None = None
 
     def objects(self, memory: int = PASS_MEMORY) -> DynamicClient:
-        """Returns a client for one pass. Not even the list of kinds outlives it, since the server chooses its size."""
+        """Returns a client for one pass. Even discovery is not cached longer, because the server chooses its size."""
         return DynamicClient(self._client, self._clock, NAME, self._on_response, MemoryAllowance(memory))
 
     async def cluster_id(self) -> str | KubeFailure:
-        """Returns the ID of the cluster, empty if the user may not read it, or why the cluster is away.
+        """Returns the cluster's ID (empty without permission to read it), or a failure if the cluster is unreachable.
 
-        All passes share one check, which continues without them.
+        All passes share one check, which continues in the background when they stop waiting.
         """
         now, unreachable = self._clock.monotonic(), isinstance(self._check_result, KubeFailure)
         if now < self._valid_until:
@@ -116,7 +115,7 @@ class _Slot(NamedTuple):
 
 
 class RemoteClusterCache:
-    """The connections by the content of their kubeconfig. `created` counts all that there ever were."""
+    """Caches connections by the content of their kubeconfig. `created` counts all that were ever opened."""
 
     def __init__(self, connect: Connect, clock: Clock, count: Callable[[str], None] = lambda _: None) -> None:
         """`count` is called with the method of each request."""
@@ -160,7 +159,7 @@ class RemoteClusterCache:
 
     @asynccontextmanager
     async def slot(self, server: str, namespace: str) -> AsyncIterator[bool]:
-        """Yields whether a pass of a Component in this Namespace may use the server now."""
+        """Waits briefly for a slot on this server. Yields whether the pass got one."""
         requested_at = self._clock.monotonic()
         while ahead := self._blocking_slots(server, namespace):
             if self._clock.monotonic() > min(requested_at, ahead[-1].started) + MAX_SLOT_WAIT:
@@ -175,7 +174,7 @@ class RemoteClusterCache:
             self._slots.remove(slot)
 
     def _blocking_slots(self, server: str, namespace: str) -> list[_Slot]:
-        """Returns the running passes of which one must end first."""
+        """Returns the occupied slots under the first limit that is reached; empty if a slot is free."""
         limits = (
             ([slot for slot in self._slots if slot[:2] == (server, namespace)], SLOTS_PER_SERVER),
             ([slot for slot in self._slots if slot.namespace == namespace], SLOTS_PER_NAMESPACE),

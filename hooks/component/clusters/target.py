@@ -1,4 +1,4 @@
-"""Decides in which cluster, and with whose rights, the dependents of a Component are read and written."""
+"""Decides in which cluster, and with whose permissions, the dependents of a Component are read and written."""
 
 from __future__ import annotations
 
@@ -28,15 +28,15 @@ T = TypeVar("T")
 
 class TargetCluster(NamedTuple):
     objects: DynamicClient
-    """For the dependents, and for `lookup`."""
+    """The client for the dependents and for `lookup`."""
     local: DynamicClient
-    """For `localLookup`: the Component's own cluster, as its ServiceAccount."""
+    """The client for `localLookup`: it acts as the Component's ServiceAccount in the Component's own cluster."""
     location: ClusterLocation
     digests: dict[str, str]
     """The kubeconfig's part of the Component's digest."""
 
     async def run(self, work: Awaitable[T]) -> T | Fault | KubeFailure:
-        """Returns the result of work in this cluster. Trouble with another cluster is a fault of the Component."""
+        """Awaits work in this cluster. A temporary failure of a remote cluster becomes a fault of the Component."""
         server = self.location.server
         if server == LOCAL:
             return await work
@@ -47,7 +47,7 @@ class TargetCluster(NamedTuple):
 
 
 class _ClusterFields(ApiModel):
-    """A deletion needs these fields, also if the rest of the spec is not valid."""
+    """The spec fields that select the cluster. A deletion needs them even if the rest of the spec is invalid."""
 
     serviceAccountName: str | None = None  # noqa: N815
     kubeConfig: KubeConfig | None = None  # noqa: N815
@@ -95,7 +95,7 @@ class ClusterResolver(NamedTuple):
         return target
 
     async def is_gone(self, component: Component, deadline: Deadline) -> bool:
-        """Says whether the cluster of the objects has gone with its Secret. A cluster that is silent may come back."""
+        """Says whether the cluster was deleted together with its Secret. A cluster that is only unreachable may return."""
         try:
             config = _ClusterFields.model_validate(component.raw.get("spec") or {}).kubeConfig
         except ValidationError:
@@ -111,7 +111,7 @@ class ClusterResolver(NamedTuple):
         return await self.remotes.get(kubeconfig, namespace)
 
     def slot(self, component: Component, target: TargetCluster) -> AbstractAsyncContextManager[bool]:
-        """Yields whether the pass may use its cluster now."""
+        """Yields whether the pass got a slot for its cluster. The local cluster needs none."""
         server = target.location.server
         return nullcontext(True) if server == LOCAL else self.remotes.slot(server, component.namespace)
 

@@ -1,4 +1,7 @@
-"""Connects the hooks of Component and Blueprint with their code."""
+"""The webhooks of Component and Blueprint. `hooks.component.operator` hands them to the server.
+
+Start with `reconcile`, which describes one pass and says which module or package performs each step.
+"""
 
 from __future__ import annotations
 
@@ -23,8 +26,8 @@ from hooks.component.model.resources import BLUEPRINT, COMPONENT
 def build_controllers(ports: Ports) -> Mapping[str, Controller]:
     """Returns the controllers by plural.
 
-    A pass over a Component ends with its caller: the next caller may already have removed records from the inventory,
-    and this pass would create their objects again.
+    A pass over a Component is cancelled when its caller disconnects. The next caller may already have removed records
+    from the inventory, and this pass would create their objects again.
     """
     backoff = BackoffTracker(ports.clock)
 

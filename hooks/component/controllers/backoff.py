@@ -1,7 +1,7 @@
-"""Remembers temporary failures of the Kubernetes API, here or in another cluster: their duration and the next attempt.
+"""Tracks temporary failures of a Kubernetes API for each Component: how long they have lasted, and when to retry.
 
-Each replica knows only its own passes. This memory only saves requests and status writes: without it, a failure appears
-in the status later, and the next attempt can be earlier. The waits of sources are in `hooks.component.sources.throttles`.
+Each replica knows only its own passes. This state only saves requests and status writes: without it, a failure appears
+in the status later, and a retry can come earlier. `hooks.component.sources.throttles` does the same for sources.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from hooks.component.engine.report.outcome import RETRY_DELAY, Outcome, Result, 
 REPORT_AFTER = 30.0
 """Seconds after which a temporary failure appears in the status. A longer wait appears at once."""
 FORGET_AFTER = 120.0
-"""Seconds after the due attempt. If none has failed here by then, another replica has probably succeeded."""
+"""Seconds after a retry was due. If no pass has failed here by then, another replica has probably succeeded."""
 CACHE_SIZE = 10_000
 
 
@@ -43,7 +43,7 @@ class BackoffTracker:
     def remaining_throttle(self, parent: Parent) -> RetryLater | None:
         """Returns the rest of the wait after a 429, unless the user has edited or deleted the Component since.
 
-        Any event makes Metacontroller call before the end of the wait.
+        Any watch event makes Metacontroller call again before the wait has ended.
         """
         backoff, now = self._backoffs.get(parent.metadata.uid), self._clock.monotonic()
         if backoff and now < backoff.due and backoff.throttled_request == _request_digest(parent):
@@ -51,7 +51,7 @@ class BackoffTracker:
         return None
 
     def record_failure(self, parent: Parent, failure: KubeFailure) -> RetryLater:
-        """Notes a temporary failure, and returns the reply that leaves the status as it is."""
+        """Records a temporary failure, and returns a reply that leaves the status unchanged."""
         reply, now = retry_kubernetes(parent, failure, self._clock.now()), self._clock.monotonic()
         backoff = self._backoffs.get(parent.metadata.uid)
         since = backoff.since if backoff and now < backoff.due + FORGET_AFTER else now
@@ -60,7 +60,7 @@ class BackoffTracker:
         return reply
 
     def to_outcome(self, parent: Parent, result: Result) -> Outcome | RetryLater:
-        """Returns what the status shows of a pass. That is nothing after a temporary failure, unless it lasts."""
+        """Returns the outcome for the status, or only a retry if a temporary failure has not lasted long yet."""
         result = failed(result.text) if isinstance(result, KubeFailure) and result.permanent else result
         if isinstance(result, Outcome):
             if not result.throttled:
@@ -78,7 +78,7 @@ class BackoffTracker:
         return pending(self._with_next_attempt(result.text, wait), wait)
 
     def _with_next_attempt(self, text: str, wait: float) -> str:
-        """Names the time only for a long wait, because each new time costs a status write."""
+        """Announces the retry. Only a long wait gets a time, because each new time costs a status write."""
         when = f" at {format_time(self._clock.now() + timedelta(seconds=wait))}" if wait > REPORT_AFTER else ""
         return f"{text.rstrip('.')}. The operator tries again{when}"
 

@@ -1,4 +1,4 @@
-"""The hooks of Blueprint: they delete the versions that no Component uses, and keep a Blueprint that is in use.
+"""The webhooks of Blueprint: they delete the versions that no Component uses, and keep a Blueprint that is in use.
 
 A Component uses the version in its `status.sourceRef` and the Blueprint in its `spec.sourceRef`. A Component that is
 being deleted uses neither: its deletion reads only the inventory.
@@ -36,8 +36,6 @@ BLOCKED_INTERVAL = 10.0
 
 @dataclass(frozen=True)
 class BlueprintController:
-    """The controller of Blueprints."""
-
     objects: DynamicClient
     kube: KubeClient
     cross_namespace: Callable[[], bool] = lambda: True
@@ -55,9 +53,9 @@ class BlueprintController:
         )
 
     async def sync(self, call: SyncCall, deadline: Deadline) -> Reply:
-        """Deletes unused versions, except for the present one and new ones.
+        """Deletes unused versions, except for the current version and new ones.
 
-        The call can show an old spec. If the present version is deleted because of that, the next pass of a Component
+        The call can show an old spec. If the current version is deleted because of that, the next pass of a Component
         stores it again.
         """
         meta = call.parent.metadata
@@ -142,7 +140,7 @@ class BlueprintController:
 
 
 def _no_rules(_call: CustomizeCall) -> CustomizeReply:
-    """Returns no related objects: no label tells which Components use a Blueprint, so `sync` comes back by time."""
+    """Returns no related objects. No label shows which Components use a Blueprint, so `sync` requeues periodically."""
     return CustomizeReply(relatedResources=[])
 
 
@@ -166,12 +164,11 @@ def _not_deleting(components: Iterable[Raw]) -> Iterator[Raw]:
 
 
 def _version_in_status(component: Raw) -> BlueprintVersionId | None:
-    """Returns the version of a Blueprint that the Component's status names."""
     return BlueprintVersionId.parse(_string_at(component, "status", "sourceRef", "artifact", "url"))
 
 
 def _string_at(value: object, *path: str) -> str:
-    """Reads one field, so that a Component whose other fields are wrong still counts, and fails no list."""
+    """Reads one field without validation, so that a Component with other invalid fields still counts as a user."""
     for name in path:
         value = value.get(name) if isinstance(value, dict) else None
     return value if isinstance(value, str) else ""

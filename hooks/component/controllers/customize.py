@@ -1,4 +1,4 @@
-"""Tells Metacontroller which other objects start a pass of a Component, and polls where none does."""
+"""The customize webhook: tells Metacontroller which objects trigger a pass. Changes that it cannot watch are polled."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ DRIFT_POLL = 5.0
 
 
 async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
-    """Selects dependents, source and dependencies; in a deletion, dependents and dependers."""
+    """Selects the dependents, source and dependencies; during a deletion, the dependents and depending Components."""
     component = read_component({"metadata": call.parent.metadata.model_dump(), "spec": call.parent.spec})
     if not isinstance(component, Component) or component.spec is None:
         return CustomizeReply(relatedResources=[])
@@ -51,7 +51,7 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
 
 
 async def _rules_for_dependents(component: Component, ports: Ports, deadline: Deadline) -> list[RelatedRule]:
-    """Selects by the owner label. A rule for a kind that is not served would stop all passes of the Component."""
+    """Selects dependents by the owner label, in served kinds only: a rule for any other would stop all passes."""
     cluster, kinds = await ports.kube.cluster_id(deadline), list(WORKLOADS)
     if isinstance(cluster, KubeFailure):
         return []
@@ -76,12 +76,12 @@ def _rules_by_name(kind: ApiResource, names: Iterable[ComponentName]) -> Iterato
 
 
 def is_wait_watched(outcome: Outcome, related: Related) -> bool:
-    """Says whether Metacontroller watches all that the Component waits for. Each poll would read all its objects."""
+    """Says whether Metacontroller watches all unready objects. That saves polls, each of which reads all objects."""
     return bool(outcome.unready) and all(f"{item.kind}.{item.api_version}" in related for item in outcome.unready)
 
 
 def poll_delays(component: Component, outcome: Outcome, related: Related, now: datetime) -> Iterator[float]:
-    """Yields the seconds until the next pass for each change that no event would announce.
+    """Yields the seconds until the next pass for each change that no watch event would report.
 
     Metacontroller keeps the rules for 20 minutes, so only the objects in its call show what it watches (mc §4.1).
     """

@@ -29,13 +29,12 @@ from hooks.component.model.status import Artifact, State
 from hooks.kube import KubeClient
 
 MAX_DEPENDENCIES = 100
-"""Dependencies of one Component."""
 MAX_SINGLE_READS = 30
 """Indirect dependencies that a pass reads one by one. Beyond that, it lists all Components."""
 LISTING_TTL = 2.0
-"""Seconds for which `customize` uses a list again: Metacontroller calls it for one Component after the other."""
+"""Seconds for which `customize` reuses a listing, because Metacontroller calls it for many Components in a row."""
 DELETION_LISTING_TTL = 30.0
-"""Seconds for which one list serves the first passes of all Components that it shows as being deleted."""
+"""Seconds for which a listing is reused for the first pass of each Component that it shows as being deleted."""
 ACYCLIC_TTL = 300.0
 """Seconds for which a replica remembers that a spec is in no cycle."""
 CACHE_SIZE = 20_000
@@ -83,7 +82,7 @@ class DependencyChecker:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
         name = ComponentName.of(component.raw)
         first = component.status.state not in (State.DELETING, State.DELETION_PENDING)
-        # A Component that has named this one since that list was never applied with it: it waits, and says why.
+        # A Component that added this dependency after the listing was never applied with it. It waits and says why.
         if first and self._is_listed_as_deleting(component.raw) and not self._last_graph.blockers(name):
             return None
         graph = await self._read_graph(deadline)
@@ -99,13 +98,17 @@ class DependencyChecker:
         return deletion_pending(text, component.retry_after)._replace(blockers=tuple(map(str, blockers)))
 
     async def list_dependers(self, component: Raw, deadline: Deadline) -> list[ComponentName]:
-        """Returns the Components that depended on this one a moment ago. No decision may rely on them."""
+        """Returns the Components that recently depended on this one. The result may be stale, so use it only for
+        watches.
+        """
         if self._kube.monotonic() > self._listed_at + LISTING_TTL and not self._is_listed_as_deleting(component):
             await self._read_graph(deadline)
         return self._last_graph.dependers.get(ComponentName.of(component), [])[:MAX_DEPENDENCIES]
 
     def _is_listed_as_deleting(self, component: Raw) -> bool:
-        """Says whether the last list is from the deletion of this Component. A list for each would be quadratic."""
+        """Says whether a recent listing shows this Component as being deleted. A listing per deletion would be
+        quadratic.
+        """
         recent = self._kube.monotonic() < self._listed_at + DELETION_LISTING_TTL
         return recent and self._last_graph.deleting.get(ComponentName.of(component)) == component["metadata"]["uid"]
 
@@ -152,7 +155,7 @@ class DependencyChecker:
 
 
 def check_dependencies(component: Component, found: LiveDependencies, artifact: Artifact | None) -> Outcome | None:
-    """Returns the outcome of a pass whose dependencies are not met. Without `artifact`, they need not be synced."""
+    """Returns an outcome if a dependency is unmet. Without `artifact`, their source revisions are not compared."""
     reasons = {name: unmet_reason(component.raw, raw, artifact) for name, raw in found.items()}
     texts = tuple(f"dependency {name} {reason}" for name, reason in reasons.items() if reason)
     return retrying(join_messages(texts), component.retry_after) if texts else None

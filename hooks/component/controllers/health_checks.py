@@ -1,4 +1,4 @@
-"""Has the render workers evaluate `spec.healthCheckExprs`, and remembers the results."""
+"""Evaluates `spec.healthCheckExprs` in the render workers, and caches the results."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class HealthChecker:
     async def build_check(
         self, component: Component, deadline: Deadline, live: Mapping[Key, Raw]
     ) -> ReadinessCheck | Fault | KubeFailure:
-        """Returns what judges these objects. Without any, it still checks the syntax."""
+        """Returns the readiness check for these live objects. Even without objects, it validates the syntax."""
         rules = component.spec.healthCheckExprs if component.spec else None
         if not rules:
             return assess_readiness
@@ -89,7 +89,7 @@ def _as_json(live: Raw) -> str:
 def _assess_with_results(
     results: Mapping[Key, ReadinessResult], live: Raw, now: datetime
 ) -> ReadinessResult | HintFault:
-    """No expression makes an object ready that is being deleted, or whose status is older than its spec."""
+    """Returns the expression's result, unless the object is being deleted or its status is older than its spec."""
     result = results.get(Key.of(live))
     if result is None:
         return assess_readiness(live, now)

@@ -1,4 +1,4 @@
-"""What a pass uses: the Kubernetes API and the renderer of manifests."""
+"""The interfaces through which a pass does all its I/O. The command `plan` replaces them with dry runs."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ from hooks.kube.dynamic import DynamicClient
 
 class Ports(NamedTuple):
     objects: DynamicClient
-    """Has the operator's own rights. For dependents and templates, `clusters` gives those of the Component."""
+    """The client with the operator's own permissions. `clusters` provides those for dependents and templates."""
     kube: KubeClient
     """Records the Events of Blueprints, and knows the ID of the cluster."""
     renderer: Renderer
     sources: SourceResolver
     namespace: str
-    """The Namespace of the hooks."""
+    """The operator's own Namespace."""
     clusters: ClusterResolver
     dependencies: DependencyChecker
     options: Callable[[], Options]
@@ -41,11 +41,11 @@ class Ports(NamedTuple):
     history: HistoryStore
     health: HealthChecker
     absent: LRUCache[str, set[Key]]
-    """For `Rollout.absent`, by the UID of the Component."""
+    """`Rollout.absent` of each Component, by its UID."""
     wrap_readiness: Callable[[ReadinessCheck], ReadinessCheck] = lambda assess: assess
-    """The command `plan` takes all objects for ready."""
+    """Wraps each readiness check. The command `plan` uses it to treat all objects as ready."""
     knows_key: Callable[[], bool] = lambda: True
-    """The command `plan` makes up the random key if its user may not read it."""
+    """False if the command `plan` uses a placeholder for the random key, because its user may not read the key."""
 
     @property
     def clock(self) -> KubeClient:

@@ -1,8 +1,4 @@
-"""One pass over one Component, from the hook call to the reply.
-
-Metacontroller calls `reconcile` for sync and finalize. A pass fetches the source, renders it, validates the objects,
-applies them, prunes the rest, and reports the outcome. Each step returns its value or why the pass ends there.
-"""
+"""Reconciles one Component, from the webhook call to the reply."""
 
 from __future__ import annotations
 
@@ -83,7 +79,7 @@ async def reconcile(call: SyncCall, ports: Ports, backoff: BackoffTracker, deadl
 
 
 def _with_source_wait(reply: SyncReply, component: Component, ports: Ports) -> SyncReply:
-    """Stores in the status how long the source has asked to wait, and requeues no later than at the end of that."""
+    """Adds the source's throttle to the status, and requeues no later than at the end of that throttle."""
     status = {name: value for name, value in reply.status.items() if name != "sourceWait"}
     throttles, after = ports.sources.throttles, reply.resyncAfterSeconds
     if component.spec and (wait := throttles.current(component.namespace, component.spec.sourceRef)):
@@ -93,10 +89,10 @@ def _with_source_wait(reply: SyncReply, component: Component, ports: Ports) -> S
 
 
 async def _apply_or_delete(call: SyncCall, component: Component, ports: Ports, deadline: Deadline) -> Result:
-    """Applies or deletes. No text leaves this function with a secret."""
+    """Applies or deletes the Component, and redacts secrets in the result and in any exception."""
     action = delete_component if call.finalizing else apply_component
     async with ports.recorder.redactor.redact_exceptions(component):
-        # A refusal can quote a live object or a hook.
+        # An API error can quote a live object or a Helm hook.
         if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
             await learn_secrets(component, ports, deadline)
         result = await action(component, ports, deadline)
@@ -108,7 +104,7 @@ async def _apply_or_delete(call: SyncCall, component: Component, ports: Ports, d
 async def _read_live(
     parent: Parent, ports: Ports, backoff: BackoffTracker, deadline: Deadline
 ) -> Component | UnreadableComponent | RetryLater:
-    """Reads the live Component. The call may show an old one, without the inventory that was stored last."""
+    """Reads the live Component. The call may show a stale copy, without the inventory that was stored last."""
     meta = parent.metadata
     raw = await ports.objects.get(COMPONENT, meta.namespace or "", meta.name, deadline)
     if isinstance(raw, KubeFailure):
@@ -157,7 +153,7 @@ async def apply_component(component: Component, ports: Ports, deadline: Deadline
 async def _run_in_cluster(
     component: Component, target: TargetCluster, ports: Ports, work: Callable[[], Awaitable[Result | None]]
 ) -> Result | None:
-    """Works in the cluster of the objects, unless that is another one now, or is busy."""
+    """Runs `work` in a slot of the target cluster, unless the target has changed or no slot is free."""
     if outcome := check_cluster_change(component, target.location):
         return outcome
     async with ports.clusters.slot(component, target) as has_slot:
@@ -170,7 +166,7 @@ async def _run_in_cluster(
 async def _render_and_apply(
     component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Result:
-    """Renders and validates the manifests, and rolls them out."""
+    """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure."""
     desired = await render_desired(component, inputs, target, ports, deadline)
     if isinstance(desired, Desired):
         result = await roll_out(component, desired, target, ports, deadline)
@@ -183,7 +179,7 @@ async def _render_and_apply(
         result = fault_result(desired)
     if isinstance(result, KubeFailure):
         return result
-    # No request is open, or this pass would go backwards.
+    # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
     return await remediate(
         component, result._replace(rollback_request=component.annotations.get(ROLLBACK, "")), ports, deadline
     )
@@ -192,7 +188,7 @@ async def _render_and_apply(
 async def _roll_back(
     component: Component, inputs: FetchResult, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Result | None:
-    """Returns None if the rollback is over. Each request begins in a revision of its own, so that its hooks run."""
+    """Runs the rollback; returns None if it has ended. Each request gets a new revision, so that its Helm hooks run."""
     status = component.status
     if isinstance(inputs, Inputs):
         if inputs.digest != status.processingDigest:
@@ -207,7 +203,7 @@ async def _roll_back(
 def _check_preconditions(
     component: Component, inputs: Inputs, dependencies: LiveDependencies, ports: Ports
 ) -> Outcome | None:
-    """Returns the outcome of a pass that must first record a new version, or wait for a dependency."""
+    """Returns an outcome if the pass must first record a new revision or wait for a dependency."""
     if component.status.processingDigest not in (None, inputs.digest):
         return RESTARTING
     source = inputs.source.status

@@ -1,4 +1,4 @@
-"""Takes an installation, upgrade or rollback through its stages: the hooks before, the objects, and the hooks after."""
+"""Installs or upgrades a Component in three stages: pre hooks, objects, post hooks. A rollback uses the same stages."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ from hooks.component.model.status import HookResult, Key, Operation, OperationSt
 async def roll_out(
     component: Component, desired: Desired, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Result:
-    """Runs the hooks, applies the objects wave by wave, and prunes, as far as this pass can."""
+    """Runs the Helm hooks, applies the objects wave by wave, and prunes, as far as this pass can."""
 
     async def evaluate_readiness(live: Mapping[Key, Raw]) -> ReadinessCheck | Fault | KubeFailure:
         found = await ports.health.build_check(component, deadline, live)
@@ -88,7 +88,7 @@ async def _admit_new_objects(
 
 
 async def _run_operation(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
-    """The outcome has the new operation and all records."""
+    """Stores the Helm hooks and runs the stages. The outcome has the new operation and all records."""
     component = migrate_hook_records(component, desired)
     operation = await _store_hooks(component, desired, rollout, ports)
     if not isinstance(operation, Operation):
@@ -109,7 +109,7 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
 
 
 async def _store_hooks(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Operation | Result:
-    """Stores the hooks if there are some for a deletion, or if a lookup could change them. Returns the operation."""
+    """Stores the Helm hooks if there are delete hooks, or if a lookup could change them. Returns the operation."""
     operation = desired.operation
     if desired.from_store:
         return operation
@@ -134,16 +134,16 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
         stored = await ports.hook_store.clear(component, rollout.deadline)
     if isinstance(stored, Fault | KubeFailure):
         return fault_result(stored)
-    # Until the status names them, a pass after a kill would render them again, and look up what this one writes.
+    # Until the status names the stored hooks, a pass after a crash would render them again and see this pass's writes.
     not_in_status = stored and looks_up and operation.storedHooks in (None, HOOKS_PENDING)
     operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(namespaces)})
     return storing._replace(operation=operation) if not_in_status else operation
 
 
 async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
-    """Refuses a render with objects of somebody else, before its delete hooks count. They would clean up for that one.
+    """Refuses a render with objects of another owner before its delete hooks are stored; they would harm that owner.
 
-    A plan with new objects writes nothing.
+    The check writes nothing, because a plan with new objects has no steps.
     """
     recorded = {item.key for item in component.status.inventory if item.since is None}
     if all(key in recorded or dependent.moved for key, dependent in desired.objects.items()):
@@ -155,7 +155,7 @@ async def _check_conflicts(component: Component, desired: Desired, rollout: Roll
 
 
 def migrate_hook_records(component: Component, desired: Desired) -> Component:
-    """Moves the records that another operator has written for hooks to those of hooks."""
+    """Moves the records that SAP's operator or an older version wrote for Helm hooks to `Component.hooks`."""
     last, inventory = component.status.operation, component.status.inventory
     found = (
         convert_hook_records(inventory, desired.hook_names, desired.objects, last)
@@ -170,7 +170,7 @@ def migrate_hook_records(component: Component, desired: Desired) -> Component:
 
 
 def pending_hooks(component: Component, desired: Desired) -> list[str]:
-    """Names the hooks that have still to run in the present operation."""
+    """Returns the names of the Helm hooks that still have to run in the current operation."""
     operation = desired.operation
     runs = {item.key: item.hook for item in component.hooks if item.hook and item.hook.operation == operation.revision}
     moments = {OperationStage.PRE_HOOKS: ("pre", "post"), OperationStage.DONE: ()}.get(operation.stage, ("post",))
@@ -183,7 +183,7 @@ def pending_hooks(component: Component, desired: Desired) -> list[str]:
 
 
 class _StageRunner:
-    """`component` and `operation` follow the work. A plan that must be stored ends it, like one that waits."""
+    """Runs the stages until a plan waits or must be stored. It keeps `component` and `operation` up to date."""
 
     def __init__(self, component: Component, desired: Desired, operation: Operation, rollout: Rollout) -> None:
         self.component = component
@@ -205,7 +205,7 @@ class _StageRunner:
         return await self._apply_rest_and_prune()
 
     async def _run_pre_hooks(self) -> Result | None:
-        """The first plan also finds conflicts with other owners, before any hook has run."""
+        """Applies the early waves, then runs the pre hooks. So ownership conflicts are found before any hook runs."""
         if self._pre.hooks:
             plan = await self._apply_waves(-HOOK_WAVE - 1)
             if isinstance(plan, KubeFailure) or not _is_applied(plan):

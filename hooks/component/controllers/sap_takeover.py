@@ -1,7 +1,7 @@
-"""What the hooks do beside SAP's operator and after it: the mode `observe`, and the removal of its finalizer.
+"""Supports the takeover from SAP's operator: implements the mode `observe`, and removes that operator's finalizer.
 
-In that mode, each call gets a 429. After any other reply Metacontroller would write the status, and could replace an
-inventory that the other operator has just stored.
+In the mode `observe`, each call gets a 429. After any other reply Metacontroller would write the status, and could
+replace an inventory that SAP's operator has just stored.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
 
 OBSERVING = RetryLater(20, "the setting mode is observe")
-"""Its seconds are also the longest time until `manage` takes effect."""
+"""The reply in the mode `observe`. Its delay is also the longest time until a switch to `manage` takes effect."""
 FORECAST_INTERVAL = 300.0
 """Seconds until an unchanged Component gets a new forecast, which costs two requests for each dependent."""
 NO_CHANGES = "Would change nothing"
@@ -44,7 +44,7 @@ Webhook = Callable[[SyncCall, Deadline], Awaitable[Reply]]
 
 
 class SapTakeover:
-    """Stands before the controller of one kind."""
+    """Wraps the sync and finalize webhooks of one kind."""
 
     def __init__(self, resource: ApiResource, ports: Ports) -> None:
         self._resource = resource
@@ -109,7 +109,7 @@ class SapTakeover:
 async def _forecast_message(
     component: Component | UnreadableComponent, ports: Ports, deadline: Deadline
 ) -> str | KubeFailure:
-    """Says in a sentence without secrets what `manage` would do, as soon as the dependencies allow it."""
+    """Describes what the mode `manage` would do once the dependencies are ready, with secrets redacted."""
     if isinstance(component, UnreadableComponent):
         return f"Would stop: {component.text}"
     async with ports.recorder.redactor.redact_exceptions(component):

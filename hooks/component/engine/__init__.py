@@ -1,5 +1,5 @@
-"""What happens to the objects of one Component, in the same five steps as in the Aruba engine.
+"""Applies and prunes the objects of one Component, in the same five steps as the Aruba engine.
 
-The steps are `read`, `observe`, `decide`, `act` and `report`, and each imports only earlier ones.
-`hooks.component.controllers.reconcile` calls them, after `sources` has fetched the files and `render` has made objects.
+The steps are `read`, `observe`, `decide`, `act` and `report`, and each imports only earlier ones. The controllers call
+them with the rendered manifests. Start with `act.rollout`.
 """

@@ -17,7 +17,7 @@ _WILDCARD_REASON = "A Component can contain objects of any kind, and the webhook
 
 
 def operator_rbac(names: OperatorNames, namespaces: Sequence[str] = ()) -> list[Raw]:
-    """Returns the webhooks' ServiceAccount with all rights, because the objects of a Component are of any kind.
+    """Returns the webhooks' ServiceAccount with all permissions, because the objects of a Component are of any kind.
 
     With `namespaces`, it can reach such objects only as one of the ServiceAccounts in these Namespaces.
     """
@@ -36,7 +36,7 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
     """Returns the rules for the whole `cluster`, for the Namespace of the `key`, and for those with `components`."""
     return {
         "cluster": [
-            # RBAC cannot limit a patch to the finalizers, which the change-over replaces.
+            # RBAC cannot limit a patch to the finalizers, which the takeover from SAP replaces.
             rule(names.group, list(names.plurals), ["get", "list", "patch"]),
             rule(names.group, [BLUEPRINT_VERSION.plural], ["get", "list", "create", "patch", "delete"]),
             rule(flux.GROUP, [kind.plural for kind in flux.KINDS], ["get"]),
@@ -50,7 +50,7 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
                 "", ["secrets"], ["get", "create", "update", "delete"]
             ),  # it writes only those with hooks and revisions
             rule("", ["configmaps"], ["get"]),
-            # For the finalizer of a hook, when the deletion of the Namespace has taken the account's rights.
+            # For the finalizer of a hook, when the deletion of the Namespace has removed the account's permissions.
             rule("batch", ["jobs"], ["get", "patch"]),
             rule("", ["pods"], ["get", "patch"]),
             rule(LEASES.group, [LEASES.plural], ["get", "create", "delete"]),

@@ -33,7 +33,7 @@ _HTTP_SOURCES: Schema = {
     "minItems": 1,
     "items": {"type": "string", "pattern": r"^(any|none|https?://[^\s,/?#@]+(/[^\s,?#]*)?)$"},
 }
-"""An empty list would look like `none`, and mean the default."""
+"""An empty list is refused: it would look like `none`, but mean the default."""
 
 
 def _option(setting: str, schema: Schema, description: str) -> ChartValue:

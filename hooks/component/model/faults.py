@@ -1,4 +1,4 @@
-"""Why a pass cannot go on. Sources, Secrets, clusters and manifests all return the same type."""
+"""`Fault` says why a pass cannot continue. Sources, Secrets, clusters and manifests all return this type."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class FaultCause(Enum):
 
 
 class Fault(NamedTuple):
-    """`text` is for the status."""
+    """An error that the user can act on. `text` is shown in the status."""
 
     cause: FaultCause
     text: str
@@ -48,7 +48,7 @@ def invalid(*texts: str) -> Fault:
 
 
 def format_value(value: object) -> str:
-    """Returns a JSON value for a text; of lists and objects only the type."""
+    """Formats a JSON value for a message. For lists and objects it returns only the type."""
     if isinstance(value, dict | list):
         return "an object" if isinstance(value, dict) else "a list"
     return one_line(json.dumps(value, ensure_ascii=False), _MAX_VALUE_LENGTH)

@@ -1,4 +1,4 @@
-"""Helm's words for hooks."""
+"""The events and delete policies of Helm hooks, and helpers that read annotations."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ BEFORE_CREATION, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "
 
 
 def annotations_of(obj: Raw) -> Raw:
-    """The object can be any JSON that a template has rendered."""
+    """Returns the annotations of an object, which can be any JSON that a template has rendered."""
     meta = obj.get("metadata")
     found = meta.get("annotations") if isinstance(meta, dict) else None
     return found if isinstance(found, dict) else {}
 
 
 def annotation_values(obj: Raw, annotation: str) -> frozenset[str]:
-    """Reads an annotation that is a list with commas."""
+    """Returns the lower-case entries of a comma-separated annotation."""
     return frozenset(word.strip().lower() for word in str(annotations_of(obj).get(annotation) or "").split(",")) - {""}

@@ -17,7 +17,7 @@ STATEFUL_SET = ("apps", "StatefulSet")
 PVC = ("", "PersistentVolumeClaim")
 JOB, POD = ("batch", "Job"), ("", "Pod")
 RUN_KINDS = frozenset({JOB, POD})
-"""Kinds whose objects do their work once."""
+"""Kinds whose objects run to completion."""
 CONTAINER_KINDS = frozenset({NAMESPACE, CRD, ("arubacloud.com", "Project")})
 """Kinds whose deletion deletes other objects too."""
 DATA_KINDS = CONTAINER_KINDS | {

@@ -53,7 +53,7 @@ class DeletePolicy(StrEnum):
     ORPHAN_ON_DELETE = "OrphanOnDelete"
 
     def keeps(self, deleting: bool) -> bool:
-        """Says whether the object stays if the Component is deleted, or if only the manifests drop the object."""
+        """Says whether the object is kept if the Component is deleted, or if only the manifests drop the object."""
         case = DeletePolicy.ORPHAN_ON_DELETE if deleting else DeletePolicy.ORPHAN_ON_APPLY
         return self in (DeletePolicy.ORPHAN, case)
 

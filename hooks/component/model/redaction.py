@@ -1,6 +1,6 @@
-"""Keeps secrets out of messages and plans, also where a template or another system repeats them.
+"""Redacts secrets in messages and plans, even where a template or another system repeats them.
 
-It knows a secret as it is, in quotes, in base64, in another letter case, and cut off. It cannot know other changes.
+It recognizes a secret verbatim, quoted, in base64, in another letter case, and truncated, but not in other encodings.
 """
 
 from __future__ import annotations
@@ -22,11 +22,10 @@ from hooks.common.text import one_line
 
 REDACTED = "(hidden)"
 MIN_SUBSTRING_LENGTH = 4
-"""A shorter value is not hidden in each name and number that contains it."""
+"""A shorter value is redacted only as a whole word, not in each name and number that contains it."""
 FRAGMENT_LENGTH = 12
-"""So many characters of a value are hidden in a message, which may quote only a part."""
+"""A fragment of a secret with this length is redacted too, because a message may quote only a part."""
 MAX_MESSAGE_LENGTH = 16_384
-"""Characters of a message that are kept."""
 COMMON_WORDS = frozenset(
     ("true", "false", "null", "none", "yes", "no", "on", "off", "0", "1", "default", "enabled", "disabled")
 ) | {"always", "never", "debug", "info", "warning", "error", "http", "https"}
@@ -55,7 +54,7 @@ class _SecretText(NamedTuple):
 
 
 class Redactor:
-    """Learns the secrets of one pass or plan. It only notes them until a text needs it, which at rest none does."""
+    """Collects the secrets of one pass or plan. It parses them only when a text must be redacted, which is rare."""
 
     def __init__(self) -> None:
         self._inputs: list[object] = []
@@ -68,15 +67,15 @@ class Redactor:
         self._lock = Lock()  # much work is done in a thread
 
     def learn(self, obj: object) -> None:
-        """Notes a Secret, which can be malformed or in a list. Ignores anything else."""
+        """Registers a Secret, which can be malformed or in a list. Ignores anything else."""
         self._inputs.append(obj)
 
     def learn_texts(self, texts: Iterable[str | bytes]) -> None:
-        """Notes secret values, or documents with such values."""
+        """Registers secret values, or documents with such values."""
         self._inputs += map(_SecretText, texts)
 
     def learn_kubeconfig(self, text: str) -> None:
-        """Notes its credentials. Messages need its names and addresses."""
+        """Registers only the credentials of a kubeconfig, because messages need its names and addresses."""
         if (entry := _SecretText(text, kubeconfig=True)) not in self._inputs:
             self._inputs.append(entry)
 
@@ -90,7 +89,7 @@ class Redactor:
         return sum(map(len, _raw_texts(self._inputs)))
 
     def cache_key(self, text: str) -> bytes:
-        """Identifies what `redact_message` would return, at a small part of its cost."""
+        """Identifies what `redact_message` would return, at a fraction of its cost."""
         return sha256(json.dumps([text, sorted(self._public), *_raw_texts(self._inputs)]).encode()).digest()
 
     def secrets_in(self, objects: list[Raw]) -> list[str]:
@@ -101,7 +100,7 @@ class Redactor:
             return sorted(value for value in self._values if json.dumps(value)[1:-1] in text)
 
     def redact_value(self, text: str) -> str:
-        """Hides secrets in the value of a field."""
+        """Redacts secrets in the value of a field."""
         with self._lock:
             self._parse_inputs()
             patterns = (
@@ -112,7 +111,7 @@ class Redactor:
             return REDACTED if text in self._values else _redact_spans(text, list(_find_spans(patterns, text)))
 
     def redact_message(self, text: str) -> str:
-        """Hides secrets and parts of them. Ordinary words and public names stay."""
+        """Redacts secrets and their fragments. Common words and public names are kept."""
         text = text if len(text) <= MAX_MESSAGE_LENGTH else f"{text[:MAX_MESSAGE_LENGTH]}…"
         with self._lock:
             self._parse_inputs()
@@ -123,7 +122,7 @@ class Redactor:
             return _redact_spans(text, [*_find_spans(map(_message_pattern, secret), text), *parts])
 
     def _find_fragments(self, text: str, public: str) -> Iterator[tuple[int, int]]:
-        """Finds long parts of values, and short ones beside a mark of shortening."""
+        """Yields the spans of long fragments of secrets, and of short fragments next to an ellipsis."""
         pieces = {text[at : at + FRAGMENT_LENGTH] for at in range(len(text) - FRAGMENT_LENGTH + 1)}
         secret = {
             piece
@@ -143,7 +142,6 @@ class Redactor:
             yield from ((at, at + size) for _, at in cuts if text[at : at + size] in tails)
 
     def _parse_inputs(self) -> None:
-        """Turns the notes into values."""
         while self._parsed_count < len(self._inputs):
             texts = _raw_texts(entry := self._inputs[self._parsed_count])
             if isinstance(entry, _SecretText) and entry.kubeconfig:
@@ -174,7 +172,7 @@ class Redactor:
 
 
 def _raw_texts(entry: object) -> Iterator[str]:
-    """Yields the texts in a note, without parsing any."""
+    """Yields the texts in a registered input, without parsing them."""
     if isinstance(entry, _SecretText):
         yield entry.text if isinstance(entry.text, str) else entry.text.decode(errors="replace")
     elif isinstance(entry, list):
@@ -186,7 +184,7 @@ def _raw_texts(entry: object) -> Iterator[str]:
 
 
 def _decode_base64(text: str) -> str:
-    """Returns the text that this one is in base64; an empty one if there is none."""
+    """Returns the decoded text, or an empty text if the input is not base64."""
     try:
         return b64decode("".join(text.split()), validate=True).decode()
     except ValueError:

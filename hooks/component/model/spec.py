@@ -219,7 +219,6 @@ class HealthCheck(ApiModel):
 
     @property
     def group_kind(self) -> tuple[str, str]:
-        """The API group and the kind."""
         return self.apiVersion.rpartition("/")[0], self.kind
 
 

@@ -309,12 +309,12 @@ class Operation(ApiModel):
 
     @property
     def version(self) -> str:
-        """What has failed is tried again when this has changed."""
+        """Identifies the attempt. Failed Jobs and Helm hooks are retried when it changes."""
         return f"{self.processingDigest}#{self.retries}" if self.retries else self.processingDigest or ""
 
     @property
     def release_revision(self) -> int:
-        """`.Release.Revision`."""
+        """The number that charts see as `.Release.Revision`."""
         return (
             1 if self.type is OperationType.INSTALL else self.revision + (self.takeover.offset if self.takeover else 0)
         )

@@ -25,7 +25,6 @@ class Counters:
         self._events = count("events", "Events and notifications.", "to", "outcome")
 
     def count_pass(self) -> None:
-        """Counts a pass."""
         self._passes.inc()
 
     def count_error(self, result: Outcome | KubeFailure) -> None:

@@ -1,4 +1,4 @@
-"""Records Events on dependents: in their cluster, and with the rights of their Component."""
+"""Records Events on dependents: in their cluster, and with the permissions of their Component."""
 
 from __future__ import annotations
 
@@ -45,11 +45,11 @@ class _QueuedEvent(NamedTuple):
     wire: KubeTransport
     period: _Period
     unredacted: tuple[Component, str] | None
-    """The whole text of a Warning. It is filtered when it is sent, since a pass can have thousands that are not."""
+    """The full text of a Warning. It is redacted only when sent, because a pass can drop thousands of Events."""
 
 
 class DependentEventRecorder:
-    """Each cluster has its own outbox, so that a slow one delays no other."""
+    """Queues and sends Events. Each cluster has its own outbox, so that a slow cluster delays no other."""
 
     def __init__(
         self, clock: PassClock, counters: Counters, redactor: MessageRedactor, all_events: Callable[[], bool]
@@ -67,7 +67,7 @@ class DependentEventRecorder:
             return
         uid, unredacted = component.uid, (component, notice.message) if notice.warning else None
         period, now = self._periods.setdefault(uid, _Period()), self._clock.now()
-        # Each write is news, but a refusal is the same in each attempt.
+        # Each write gets its own Event, but an error is the same in each attempt.
         occasion = now.timestamp() // REPEAT_AFTER if notice.warning else involved["metadata"].get("resourceVersion")
         event = build_event(involved, notice, NAME, now, occasion)
         if event["metadata"]["name"] in period.names:

@@ -1,4 +1,4 @@
-"""Records the Events of Components, with the operator's own rights.
+"""Records the Events of Components, with the operator's own permissions.
 
 Another replica may have sent the previous Event. So the stored status says what is new, not this replica's memory.
 """
@@ -39,7 +39,7 @@ class ComponentEventRecorder:
         self.outbox = SendQueue(self._send, QUEUE_LENGTH)
 
     def record(self, component: Raw, status: Raw) -> None:
-        """Records an Event and sends a notification, if the next status of the live Component has news."""
+        """Records an Event and sends a notification, if the new status differs from the stored one."""
         uid, stored, now = component["metadata"]["uid"], component.get("status") or {}, self._wire.time.now()
         notice, annotations = _event_content(uid, status)
         since = parse_time(stored.get("lastObservedAt")) or now

@@ -1,4 +1,4 @@
-"""What status, Events, notifications and log may show of a text from a pass."""
+"""Redacts the messages of a pass before they reach the status, Events, notifications or the log."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ from hooks.component.fair_share import FairShareLimiter
 from hooks.component.model.status import State
 
 MAX_INLINE_CHARS = 32 * 2**10
-"""Characters of secrets from which the filter runs in a thread. A megabyte can take seconds."""
+"""With more characters of secrets, redaction runs in a thread. A megabyte can take seconds."""
 CACHE_CHARS = 2**22
-"""Characters of its results that are kept, because a pass that fails is repeated."""
+"""The size of the cache for redacted messages. A failing pass repeats the same message."""
 
 
 class PassFailed(Exception):
@@ -31,7 +31,7 @@ class MessageRedactor:
         self._cache: LRUCache[bytes, str] = LRUCache(CACHE_CHARS, lambda text: 200 + len(text))
 
     async def redact(self, component: Component, text: str) -> str:
-        """Returns the text without the secrets that the pass has met."""
+        """Returns the text without the secrets that the pass has encountered."""
         redactor, status = component.redactor, component.status
         redactor.allow((component.namespace, component.name, status.cluster or ""))
         records = (*status.inventory, *component.hooks)
@@ -55,7 +55,7 @@ class MessageRedactor:
 
     @asynccontextmanager
     async def redact_exceptions(self, component: Component) -> AsyncIterator[None]:
-        """Filters an unexpected exception, which the log shows."""
+        """Redacts the traceback of an unexpected exception, which is logged."""
         try:
             yield
         except Exception:  # noqa: BLE001 - any exception can quote a value

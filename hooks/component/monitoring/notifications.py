@@ -23,7 +23,7 @@ TIMEOUT = 5.0
 RETRY_DELAYS = (1.0, 4.0)
 """Seconds before the second and the third attempt."""
 DUPLICATE_STATUS = 429
-"""The receiver's answer to a notification that it has already got."""
+"""The receiver's response to a notification that it has already received."""
 
 
 class FluxNotifier:

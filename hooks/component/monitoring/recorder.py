@@ -1,4 +1,4 @@
-"""What a pass uses to record what it did."""
+"""Bundles the counters, Event recorders and redactor that a pass uses to report what it did."""
 
 from __future__ import annotations
 

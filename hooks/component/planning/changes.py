@@ -1,4 +1,4 @@
-"""Names what the writes of a plan mean for each object."""
+"""Summarizes the writes of a plan as one change for each object."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class ChangeVerb(StrEnum):
 
 
 class Wave(NamedTuple):
-    """All waves that apply come before those that delete."""
+    """A sortable wave. All apply waves come before the delete waves."""
 
     deletes: bool
     order: int
@@ -49,7 +49,7 @@ class ObjectChange(NamedTuple):
 def summarize_writes(
     writes: Sequence[ShadowWrite], items: Mapping[Key, Item], unchecked: Mapping[Key, str]
 ) -> Iterator[ObjectChange]:
-    """Yields one change for each object, unless only the operator's marks change. `items` are the last records."""
+    """Yields one change for each object, unless only bookkeeping changes. `items` are the last records."""
     by_key: dict[Key, list[ShadowWrite]] = {}
     for write in writes:
         by_key.setdefault(write.key, []).append(write)

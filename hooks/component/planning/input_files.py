@@ -1,4 +1,4 @@
-"""Puts the objects from the user's files in place of the live ones, and finds the Components that they concern."""
+"""Overlays the live objects with those from the user's files, and finds the Components that they affect."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObje
     else:
         _check_data(obj, "binaryData" if resource == CONFIG_MAP else "data")
         live = {}
-        with suppress(NoPlanError):  # a user without the right to read a Secret can give it as a file
+        with suppress(NoPlanError):  # a user without permission to read a Secret can give it as a file
             live = await own.get(resource, key.namespace, key.name, deadline) or {}
     new = {"uid": str(uuid5(NAMESPACE_URL, str(key))), "creationTimestamp": format_time(own.transport.time.now())}
     meta = dict(live.get("metadata") or obj["metadata"] | new | {"resourceVersion": "planned"})
@@ -76,7 +76,7 @@ def _check_data(obj: Raw, field: str) -> None:
 
 
 async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects, deadline: Deadline) -> Raw:
-    """Returns the spec as the API server would store it. If it cannot say that, only the model checks the spec."""
+    """Returns the spec as the API server would store it. If the dry run is not possible, only the model validates it."""
     key, model = Key.of(obj), ComponentSpec if resource == COMPONENT else BlueprintSpec
     try:
         path = path_of(f"/apis/{resource.api_version}", resource.plural, key.namespace)

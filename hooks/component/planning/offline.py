@@ -57,7 +57,7 @@ class Preview(NamedTuple):
     objects: list[Raw]
     """By wave, and then in the order of the manifests."""
     notes: list[str]
-    """Why the objects may be others in a cluster."""
+    """Why the objects may be different in a cluster."""
 
 
 def read_manifests(documents: Sequence[tuple[str, Raw]]) -> list[Manifest]:

@@ -1,4 +1,4 @@
-"""Stands in for the cluster in an offline render: the built-in kinds of Kubernetes, and objects from files."""
+"""A fake cluster for an offline render: it has the built-in kinds of Kubernetes, and the objects from files."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ _REQUIREMENT = re.compile(r"!\s*([\w./-]+)|([\w./-]+)(?:\s*(==?|!=)\s*([\w.-]*)|
 class OfflineCluster:
     """Serves the built-in kinds, those that the given objects define or have, and `api_versions`.
 
-    An entry of `api_versions` is `group/version` or `group/version/Kind`. `home` is for objects without a Namespace.
+    An entry of `api_versions` is `group/version` or `group/version/Kind`. `default_namespace` is for objects without one.
     """
 
     def __init__(self, manifests: Sequence[Manifest], api_versions: Sequence[str], default_namespace: str) -> None:
@@ -93,7 +93,7 @@ class OfflineCluster:
     def look_up(
         self, subject: str, api_version: str, kind: str, namespace: str, selector: str
     ) -> Raw | list[Raw] | None:
-        """Reads an `object` by name, or a `list` by label selector."""
+        """Reads an `object` or a `list`. `selector` is the object's name, or the label selector of the list."""
         resource = self._kinds.get((api_version, kind))
         if resource is None:
             raise BadInput(f"the kind {kind} in {api_version} is not known: add --api-versions {api_version}/{kind}")

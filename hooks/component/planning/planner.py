@@ -58,9 +58,8 @@ from hooks.kube.dynamic import DynamicClient
 
 MAX_PASSES = 100
 PASS_TIMEOUT = 300.0
-"""Seconds."""
 ProgressCallback = Callable[[str, int, int], None]
-"""Learns what is counted, how many more are done, and how many there are."""
+"""Is called with a label, the number of newly finished items, and their total."""
 
 
 @dataclass
@@ -82,7 +81,7 @@ class _NoDependencies(DependencyChecker):
 
 
 class _AlwaysSyncedDependencies(PlannedDependencies):
-    """No live Component can have applied the version in a local folder."""
+    """Skips the comparison of source revisions, because no live Component can have applied a local folder."""
 
     async def read(self, component: Component, deadline: Deadline) -> LiveDependencies | Outcome | KubeFailure:
         found = await super().read(component, deadline)
@@ -90,7 +89,7 @@ class _AlwaysSyncedDependencies(PlannedDependencies):
 
 
 class ComponentPlanner:
-    """Makes one plan. `notes` are about all of it, and `redactor` knows the secrets that it contains."""
+    """Makes one plan. `notes` apply to the whole plan, and `redactor` knows the secrets that it contains."""
 
     def __init__(
         self,
@@ -272,7 +271,7 @@ class ComponentPlanner:
 
 
 def _with_consent(component: Component, raw: Raw, value: str) -> Raw:
-    """Returns the Component as if the user had confirmed a take-over, so that the plan shows its differences."""
+    """Returns the Component as if the user had confirmed a takeover, so that the plan shows its differences."""
     annotations = component.annotations | {CONFIRM: ",".join([*confirmed_tokens(component), value])}
     return raw | {"metadata": raw["metadata"] | {"annotations": annotations}}
 

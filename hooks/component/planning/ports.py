@@ -53,21 +53,20 @@ CONNECT_ATTEMPTS = 3
 
 
 class NoPlanError(Exception):
-    """This user or machine lacks something that the operator may have. It must not look like a fault of a Component."""
+    """This user or machine lacks something that the operator may have. That is not a fault of the Component."""
 
 
 @dataclass
 class PassObservations:
-    """What the passes over one Component met."""
+    """What the passes over one Component have encountered."""
 
     target: ShadowCluster | None = None
     server: str = LOCAL
     uses_random: bool = False
-    """Whether the templates use random functions."""
     unready: dict[Key, str] = field(default_factory=dict)
 
     def assume_ready(self, check: ReadinessCheck, live: Raw, now: datetime) -> ReadinessResult | HintFault:
-        """Takes each object for ready, so that the plan reaches all waves."""
+        """Reports every object as ready, so that the plan reaches all waves, and records those that are not."""
         found = check(live, now)
         if isinstance(found, HintFault) or found.ready:
             return found
@@ -76,11 +75,11 @@ class PassObservations:
 
 
 class OperatorObjects(ShadowCluster):
-    """Reads with the user's rights where the operator uses its own. What it stores for itself stays in memory."""
+    """Replaces the operator's own client. It reads with the user's permissions, and writes only to memory."""
 
     def __init__(self, real: DynamicClient, redactor: Redactor) -> None:
         self.states: dict[str, ShadowState] = defaultdict(ShadowState)
-        """Of all clusters, by server."""
+        """The planned state of each cluster, by server."""
         self.observed = PassObservations()
         self.has_fake_key = False
         super().__init__(real, self.states[LOCAL], redactor)
@@ -184,7 +183,7 @@ class NullRecorder(Recorder):
 
 
 class PlannedClusters(ClusterResolver):
-    """Gives the shadow of a Component's cluster."""
+    """Wraps the clients of a Component's cluster in a `ShadowCluster`."""
 
     async def resolve(
         self, component: Component, deadline: Deadline, secrets: ObjectGetter | None = None
@@ -224,7 +223,7 @@ class PlannedSources(SourceResolver):
         keep: SourceStatus | None = None,
         last: SourceStatus | None = None,
     ) -> ResolveResult:
-        """Never goes on with the `last` version: a plan for old files would mislead."""
+        """Resolves the source without falling back to `last`, because a plan for old files would mislead."""
         if self.files is not None:
             artifact = Artifact(url="local", digest=spec.digest or "local", revision=spec.revision or "local")
             return self.check_allowed(namespace, spec) or source_from_files(artifact, self.files)

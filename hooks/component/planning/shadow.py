@@ -1,4 +1,4 @@
-"""A cluster as it would be: writes are dry runs, and later reads see their results."""
+"""Simulates a cluster for a plan: writes are dry runs, and later reads see their results."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _NOT_FOUND_ERROR = re.compile(r'"([^"]+)" not found|with name (\S+) was found')
 
 
 class ShadowWrite(NamedTuple):
-    """`before` is None for a new object, and `after` for a deleted one."""
+    """One simulated write. `before` is None for a new object, and `after` is None for a deleted object."""
 
     key: Key
     before: Raw | None
@@ -57,10 +57,10 @@ class ShadowState:
     managers: dict[Key, Sequence[Raw]] = field(default_factory=dict)
     """The `managedFields` with which an apply of an object would start."""
     unchecked: dict[Key, str] = field(default_factory=dict)
-    """Why the API server could not judge an object."""
+    """Why the API server could not validate an object."""
 
     def defined_kinds(self) -> Iterator[ApiResource]:
-        """Yields the kinds of the definitions that were written."""
+        """Yields the kinds of the CRDs that were written."""
         for obj in self.objects.of_kind[CRD].values():
             if obj:
                 spec, names = obj["spec"], obj["spec"]["names"]
@@ -70,7 +70,7 @@ class ShadowState:
 
 
 class ShadowCluster(DynamicClient):
-    """The client of `real` must turn writes into dry runs. Deleted objects are gone at once."""
+    """A client that overlays `real`, which must turn writes into dry runs. Deleted objects disappear at once."""
 
     def __init__(self, real: DynamicClient, state: ShadowState, redactor: Redactor) -> None:
         vars(self).update(vars(real))
@@ -148,7 +148,7 @@ class ShadowCluster(DynamicClient):
     async def patch(
         self, resource: ApiResource, obj: Raw, change: Raw | Sequence[Raw], deadline: Deadline
     ) -> WriteResult:
-        """Knows the two patches of the engine: that of `managedFields` before an apply, and that of metadata."""
+        """Simulates the two patches that the engine sends: of `managedFields` before an apply, and of metadata."""
         key = Key.of(obj)
         if not isinstance(change, dict):
             self.state.managers[key] = next(op["value"] for op in change if op["path"] == "/metadata/managedFields")
@@ -248,7 +248,9 @@ class ShadowCluster(DynamicClient):
         return dict(json.loads(text.replace(result["metadata"]["uid"], stored["metadata"]["uid"])))
 
     async def _explain_refusal(self, resource: ApiResource, refusal: str, deadline: Deadline) -> str:
-        """Says why a refusal means nothing, because the API server does not know the earlier writes."""
+        """Returns an explanation if the dry run was refused only because the API server has not seen the earlier
+        writes.
+        """
         names = {found[1] or found[2] for found in _NOT_FOUND_ERROR.finditer(refusal)}
         for key, obj in self.state.objects.items():
             if obj and key.name in names and key.kind.lower().removeprefix("cluster") in refusal.lower():

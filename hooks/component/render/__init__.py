@@ -1,4 +1,5 @@
-"""From the files of a source to Kubernetes objects (docs/design.md#rendering).
+"""Renders the files of a source to Kubernetes objects (docs/design.md#rendering). Called by `controllers.desired`.
 
-`renderer`, `pool` and `process` run in the hooks. They send a `job` to a `worker` process, which runs the `pipeline`.
+Start with `renderer`. It runs in the webhook server with `pool` and `process`, and sends a `job` to a sandboxed
+`worker` process, which runs the `pipeline`.
 """

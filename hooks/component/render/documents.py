@@ -1,4 +1,4 @@
-"""The reader of users' files as the worker uses it: with the parser of Kubernetes itself, and raising BadInput."""
+"""Reads users' YAML files in the worker. It uses the parser of Kubernetes itself, and raises BadInput."""
 
 from __future__ import annotations
 

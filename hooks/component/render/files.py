@@ -85,7 +85,7 @@ def apply_ignore_file(files: Mapping[str, bytes], ignore_file: str, trim: bool =
     """Returns the files that no pattern in the ignore file matches. It has the syntax of .gitignore."""
     if ignore_file not in files:
         return dict(files)
-    from pathspec import GitIgnoreSpec  # noqa: PLC0415 - the hooks import this module, but only the worker gets here
+    from pathspec import GitIgnoreSpec  # noqa: PLC0415 - the server imports this module, but only the worker gets here
 
     lines = normalize_text(files[ignore_file]).splitlines()
     try:

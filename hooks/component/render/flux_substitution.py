@@ -29,7 +29,7 @@ _ESCAPE_ADVICE = f"write $${{ for a literal ${{, or set the annotation {FLUX_SUB
 def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets: list[str]) -> list[Raw]:
     """Returns the objects with all expressions expanded, or unchanged if there is no variable. Raises BadInput.
 
-    It adds the values that it has changed to `secrets`, because the filter of messages knows only the originals.
+    It adds the values that it has changed to `secrets`, because the redactor knows only the originals.
     """
     chosen = {index: obj for index, obj in enumerate(objects) if variables and not has_opted_out(obj)}
     if not chosen:
@@ -48,7 +48,7 @@ def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets
 
 
 def _substitute_object(obj: Raw, text: str, values: Mapping[str, str]) -> Raw:
-    """Names the object as it is before the substitution, so that no message contains the value of a variable."""
+    """Expands one object. Errors name the object as it was before, so that they contain no value of a variable."""
     subject = f"spec.postBuild: {obj.get('kind')} {field_at(obj, 'metadata', 'name')}"
     try:
         result = parse(expand_as_flux(text, values))

@@ -1,4 +1,4 @@
-"""What the hooks and the render worker send each other: messages, each after its length."""
+"""Frames the messages on the pipe between the webhook server and a render worker: each is preceded by its length."""
 
 from __future__ import annotations
 

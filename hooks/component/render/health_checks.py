@@ -42,7 +42,7 @@ def _compile(expression: str, field: str) -> cel.Program:
 
 
 def _evaluate_object(programs: Mapping[str, cel.Program], index: int, live: dict[str, Any]) -> dict[str, str]:
-    """A field is often missing only until a controller has written it. So the object waits, and no error is final."""
+    """Returns the readiness of one object. An evaluation error means InProgress: a controller may yet write the field."""
     for name, program in programs.items():
         field = f"spec.healthCheckExprs[{index}].{name}"
         try:

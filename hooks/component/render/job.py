@@ -11,23 +11,23 @@ from typing import Any, NamedTuple
 from hooks.component.render.fault import BadInput
 
 Query = tuple[str, ...]
-"""What only the hooks know: a subject such as `object` or `version`, and its arguments."""
+"""A worker's request to the webhook server: a subject such as `object` or `version`, and its arguments."""
 Answer = tuple[Any, str]
 """The value, or None and why there is none."""
 AskServer = Callable[[Query], Answer | None]
 Checks = tuple[list[dict[str, str]], list[tuple[int, str]]]
 """The entries of `spec.healthCheckExprs`; and for each object, the index of its entry and its JSON."""
 LOCAL_CLUSTER = "home"
-"""In place of the kubeconfig of a lookup: the cluster of the Component. Empty text means that of its dependents."""
+"""Replaces the kubeconfig of a lookup to mean the Component's own cluster. An empty text means the target cluster."""
 UNAVAILABLE = "Unavailable"
 """In the answer about `resources`: the only key of an entry that names an API group that is down."""
 TRACE_FILE = "place"
 IN_KUSTOMIZE = "kustomize"
-"""In that file, in place of a line of a template."""
+"""Written to `TRACE_FILE` while kustomize runs."""
 
 
 class RenderJob(NamedTuple):
-    """All fields have built-in types, so that `marshal` can send them."""
+    """The input of a worker. All fields have built-in types, so that `marshal` can send them."""
 
     folder: str
     """`spec.path` in its normal form; empty for the top folder."""
@@ -57,12 +57,13 @@ class RenderJob(NamedTuple):
     service: str = ""
     """Replaces `Helm` as `.Release.Service`."""
     tenant: str = ""
-    """The Namespace of the Component, in whose turn the job runs. Its author chooses `namespace`."""
+    """The Component's Namespace, whose fair share of the workers the job uses. `namespace` is chosen by the user."""
     release: int = 1
     """`.Release.Revision`; 1 is the installation, unless there is a `takeover`."""
     last_operation: tuple[str, int, float] | None = None
-    """The digest, `release` and `revised` of the last operation. It goes on if its digest is empty, or is that of the
-    values and files. Otherwise the two fields of the job describe the next one."""
+    """The digest, `release` and `revised` of the last operation. That operation continues if its digest is empty or
+    matches the values and files. Otherwise the job's own two fields describe the next operation.
+    """
     skip_templates: bool = False
     rollback_hooks: bool = False
     packaged: bool = False
@@ -83,7 +84,7 @@ def health_check_job(checks: Checks, tenant: str) -> RenderJob:
 
 
 class UnansweredError(BadInput):
-    """The hooks need the worker for another job. They add the answer, and send this job again."""
+    """The server needs the worker for another job. It will send this job again together with the answer."""
 
 
 def values_digest(values: object) -> str:
@@ -100,9 +101,9 @@ def group_down_error(group: str) -> BadInput:
 
 
 class RenderContext:
-    """Records what the result of a job depends on, so that the hooks know how far and how long to trust it.
+    """Answers the queries of one job, and records what its result depends on, so that the server can cache it.
 
-    `hooks` waits for an answer that the job lacks. It returns None if the job is to end without it.
+    `ask_server` waits for an answer that the job lacks. It returns None if the job must end without that answer.
     """
 
     def __init__(self, answers: dict[Query, Answer], ask_server: AskServer | None = None) -> None:
@@ -115,10 +116,10 @@ class RenderContext:
         self.inputs = self.values = ""
         self.crds: list[str] | None = None
         self.secrets: list[str] = []
-        """For the filter of messages: the values that the hooks cannot find in the result."""
+        """For the redactor: the secret values that the server cannot find in the result."""
 
     def ask(self, *query: str) -> Any:
-        """Returns the answer of the hooks."""
+        """Returns the server's answer to a query."""
         self.queries[query] = None
         if query not in self._answers:
             if (answer := self._ask_server and self._ask_server(query)) is None:

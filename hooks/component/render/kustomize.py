@@ -109,7 +109,7 @@ def apply_post_build(objects: list[dict[str, Any]], changes: dict[str, Any], tra
 
 
 def _patch_in_batches(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]] | None:
-    """Returns None if a patch renames an object, because kustomize then changes the references in all others."""
+    """Patches in batches. Returns None if a patch renames an object, because that changes references in all others."""
     targeted = [patch for patch in changes.get("patches", ()) if "target" in patch]
     texts = (patch["patch"] for patch in changes.get("patches", ()) if "target" not in patch)
     # A patch without a target fails where its object is missing. Such patches come last, when no name has changed.

@@ -1,4 +1,4 @@
-"""Tells a packaged chart from the folder of one. Both arrive as an archive."""
+"""Distinguishes a packaged chart from a chart's source folder. Both arrive as an archive."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from hooks.component.render.files import is_inside
 
 
 def is_packaged(source: SourceRef, files: Mapping[str, str | bytes], folder: str) -> bool:
-    """`helm package` puts everything into one folder, and writes Chart.yaml anew: sorted, and without comments."""
+    """Recognizes the output of `helm package`: one top folder, and a Chart.yaml that is sorted and has no comments."""
     top = folder.partition("/")[0]
     if source.fluxHelmChart:
         return bool(top)

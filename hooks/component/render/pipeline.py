@@ -26,12 +26,11 @@ from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
 from hooks.component.render.values import combine_values
 
 MAX_FAULT_LENGTH = 2000
-"""Characters of a fault."""
 _USES_TIME = re.compile(rb"\b(now|tpl)\b")
 
 
 def run_job(request: bytes, engine: HelmEngine, ask_server: AskServer | None = None) -> bytes:
-    """Returns the objects or the fault as JSON, with the questions that the result depends on."""
+    """Returns the objects or the fault as JSON, with the queries that the result depends on."""
     job = RenderJob(*marshal.loads(request))  # noqa: S302 - the hooks wrote it
     context = RenderContext(job.answers, ask_server)
 
@@ -138,7 +137,7 @@ def _continue_operation(job: RenderJob, inputs: str | None) -> RenderJob:
 
 
 def _inputs_digest(job: RenderJob, values: dict[str, Any], files: Mapping[str, bytes]) -> str:
-    """A new result starts an upgrade, with its hooks. So do not change how it is made."""
+    """Returns the digest of the values and files. Do not change the formula: a new digest starts an upgrade."""
     contents = {path: sha256(content).hexdigest() for path, content in files.items()}
     parts = [job.name, job.namespace, values, job.variables, job.changes, contents] + ["Flux"] * job.flux_syntax
     return sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()

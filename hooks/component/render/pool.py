@@ -15,7 +15,7 @@ from hooks.component.render.job import IN_KUSTOMIZE, Answer, Query, RenderJob
 from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerQuery, WorkerStopped
 
 RENDER_TIMEOUT = 10.0
-"""Time in a worker for one render, without the time that it waits for answers."""
+"""Seconds in a worker for one render, not counting the time that it waits for answers."""
 KUSTOMIZE_CAPACITY = 1200
 """Objects that kustomize builds in that time. It needs four times as long for twice as many."""
 TRACE_TIMEOUT = 3.0
@@ -23,15 +23,16 @@ TRACE_TIMEOUT = 3.0
 FAILURE_TTL = 60.0
 """Seconds for which a job that stopped a worker is not run again."""
 BORROW_SECONDS = 1.0
-"""Seconds for which one Namespace may have all workers. Then its last job is stopped, and waits for another one."""
+"""How long one Namespace may occupy all workers. Then its last job is stopped, and waits for another worker."""
 PENALTY_SECONDS = 600.0
-"""Seconds for which that Namespace then leaves one worker to the others."""
+"""How long that Namespace must then leave one worker to the others."""
 ANSWER_WAIT = 0.25
-"""Seconds for which a job may keep its worker only to wait for answers, while others need it. A job that has worked for
-longer may wait that long, up to `BORROW_SECONDS`, because it must repeat the work."""
+"""Seconds for which a job may hold its worker only to wait for answers, while other jobs need it. A job that has worked
+for longer may wait that long, up to `BORROW_SECONDS`, because it would have to repeat the work.
+"""
 
 AnswerQuery = Callable[[Query], Awaitable[Answer | None]]
-"""Returns None to end the job. A call that is cancelled must not lose its answer."""
+"""Answers a worker's query, or returns None to end the job. A cancelled call must not lose its answer."""
 
 
 class Worker(Protocol):
@@ -54,9 +55,9 @@ class _Assignment(NamedTuple):
 
 
 class WorkerPool:
-    """Namespaces take turns. A worker starts only when all running ones are busy.
+    """Shares the workers fairly among Namespaces. A worker starts only when all running workers are busy.
 
-    `restarts` counts those that a job has stopped.
+    `restarts` counts the workers that a job has stopped.
     """
 
     def __init__(
@@ -77,7 +78,7 @@ class WorkerPool:
         return sum(worker.running for worker in self.workers)
 
     async def run(self, job: RenderJob, answer_query: AnswerQuery | None = None) -> RenderResult:
-        """Returns the result. It is void if one of its questions has got no answer.
+        """Returns the result. It is invalid if one of its queries was not answered.
 
         Raises `Busy` instead of waiting behind slow jobs of the same Namespace: waiting passes would occupy all of
         Metacontroller's workers.
@@ -96,7 +97,7 @@ class WorkerPool:
     async def _run_in_worker(
         self, job: RenderJob, slot: Slot, answer_query: AnswerQuery | None, borrowed: bool
     ) -> RenderResult | None:
-        """Returns None if the job is too much for a borrowed worker."""
+        """Runs the job on an idle worker. Returns None if the job is too slow for a borrowed worker."""
         # A slow job ends its worker. Its Namespace leaves the running one to others.
         worker = max(
             reversed(self._idle), key=lambda candidate: candidate.running != (job.tenant in self._slow_namespaces)
@@ -124,7 +125,7 @@ class WorkerPool:
                 await self._idle[-1].start()
 
     async def _exchange(self, assignment: _Assignment, job: RenderJob, seconds: float) -> RenderResult | WorkerStopped:
-        """Sends the job, and then the answer to each question of the worker."""
+        """Sends the job, and then the answer to each query of the worker."""
         clock = asyncio.get_running_loop().time
         request, started, waited = marshal.dumps(tuple(job)), clock(), 0.0
         while isinstance(
@@ -142,7 +143,7 @@ class WorkerPool:
         return result
 
     async def _await_answer(self, assignment: _Assignment, query: Query, max_wait: float) -> Answer | None:
-        """Waits for the answer. When the patience is used up, it does so only until somebody needs a worker."""
+        """Waits for the answer. After `max_wait`, it waits only until another job needs a worker."""
         with assignment.slot.paused():
             while assignment.answer_query:
                 limit = asyncio.timeout(max_wait if max_wait > 0 or self._limiter.has_waiters else ANSWER_WAIT)

@@ -1,4 +1,4 @@
-"""The hooks' side of a render worker."""
+"""Starts a render worker and exchanges messages with it, on the side of the webhook server."""
 
 from __future__ import annotations
 
@@ -61,17 +61,17 @@ class RenderResult(NamedTuple):
     unavailable: tuple[str, ...] = ()
     """API groups that are down, and that the objects may depend on."""
     secrets: tuple[str, ...] = ()
-    """For the filter of messages: decrypted values, and those of Secrets that a failed render has made."""
+    """For the redactor: decrypted values, and the values of Secrets that a failed render has produced."""
     inputs: str = ""
     """Digest of the values and of the files that were used."""
     values: str = ""
     """Digest of the values of a chart alone."""
     crds: tuple[str, ...] | None = None
-    """The names of the definitions in the folders `crds`; None if the source is no chart."""
+    """The names of the CRDs in the folders `crds`; None if the source is not a chart."""
 
 
 class WorkerStopped(NamedTuple):
-    """The worker did not reply. `location` is where a job with `trace` was last."""
+    """The worker did not reply. `location` is the last position of a job with `trace`."""
 
     text: str
     location: str = ""

@@ -1,6 +1,6 @@
-"""Renders the objects of Components, and keeps them until something changes that they depend on.
+"""Renders the objects of Components, and caches them until something changes that they depend on.
 
-A worker gets each answer while it renders. If it has to give way to another job, it starts again with those it had.
+A worker gets each answer while it renders. If it must yield to another job, it starts again with the answers so far.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ _MEMORY_PER_BYTE = 8
 
 _CLUSTER_QUERIES = ("object", "list")
 _SOURCE_QUERIES = ("files", "named")
-"""Their answers are part of the version."""
+"""The answers to these queries cannot change within one version of the Component."""
 
 ResolveQuery = Callable[[Query], Awaitable[Answer | KubeFailure]]
 
@@ -64,7 +64,7 @@ class _AnswerCache:
         return self.failure is not None or self.over_limit
 
     async def get(self, query: Query) -> Answer | None:
-        """The request goes on if this call is cancelled, and the next call takes its answer."""
+        """Returns the answer. If this call is cancelled, the request continues, and the next call gets its answer."""
         if query not in self.by_query and not self.ended:
             if query not in self._pending:
                 self._pending[query] = asyncio.ensure_future(self._ask(query))
@@ -74,7 +74,7 @@ class _AnswerCache:
         return None if self.over_limit else self.by_query.get(query)
 
     async def are_unchanged(self, digests: Mapping[Query, bytes]) -> bool:
-        """Stops at the first difference, because the templates may ask other questions from there on."""
+        """Repeats the queries in order, up to the first difference: after that, the templates may make other queries."""
         for query, digest in digests.items():
             if await self.get(query) is None or self.digests[query] != digest:
                 return False

@@ -17,7 +17,7 @@ from pathlib import Path
 MAX_MEMORY_BYTES = 2 * 2**30
 """Address space. Helm's library does not start with less."""
 CPU_SECONDS = 60
-"""For one job. The hooks end a worker earlier; this ends one whose hooks are gone."""
+"""The limit for one job. The server ends a worker earlier; this limit ends a worker whose server has died."""
 LANDLOCK_WITH_PORTS = 4
 """The first version of Landlock that limits TCP ports."""
 
@@ -52,12 +52,12 @@ def limit_memory() -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     if sys.platform == "linux":  # macOS refuses this limit
         resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
-        with suppress(OSError):  # if the container runs out of memory, the kernel should not choose the hooks
+        with suppress(OSError):  # if the container runs out of memory, the kernel should not choose the server
             Path("/proc/self/oom_score_adj").write_text("1000")
 
 
 def renew_cpu_limit() -> None:
-    """Sets the limit anew, since it counts from the start of the process."""
+    """Raises the CPU limit for the next job, because the limit counts from the start of the process."""
     used = resource.getrusage(resource.RUSAGE_SELF)
     _, hard = resource.getrlimit(resource.RLIMIT_CPU)
     resource.setrlimit(resource.RLIMIT_CPU, (int(used.ru_utime + used.ru_stime) + CPU_SECONDS, hard))

@@ -52,7 +52,7 @@ def field_at(value: Any, *path: str) -> Any:
 
 
 class _Substituter:
-    """Paths and names are those before the substitution, so that no message contains the value of a variable."""
+    """Expands one object. Errors use paths and names from before, so that they contain no value of a variable."""
 
     def __init__(self, obj: Raw, variables: Mapping[str, str]) -> None:
         self._kind = obj.get("kind")

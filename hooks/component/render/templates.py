@@ -39,7 +39,7 @@ _TYPE_NAMES = {str: "a text", list: "a list of paths", dict: "an object"}
 
 
 class FolderRenderer(NamedTuple):
-    """`load` asks the hooks for files outside `spec.path`, and returns them by their path in the source."""
+    """Renders a folder. `load` asks the server for files outside `spec.path`, and returns them by their source path."""
 
     job: RenderJob
     context: RenderContext
@@ -112,7 +112,7 @@ class FolderRenderer(NamedTuple):
         config: dict[str, Any],
         values: dict[str, Any],
     ) -> dict[str, bytes]:
-        """Returns the files as templates make them. Files for readers and other tools count only if they work."""
+        """Returns the rendered files. Documentation and files of other tools are left as they are if rendering fails."""
         suffix = config.get("templateSuffix", "")
         left = config.get("leftTemplateDelimiter", DELIMITERS[0]).encode()
         sources = {

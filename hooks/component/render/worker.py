@@ -1,4 +1,4 @@
-"""The process that renders. It has no access to the cluster, and nothing of the environment of the hooks."""
+"""The render worker process. It has no access to the cluster, and none to the environment of the webhook server."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from hooks.component.render.job import TRACE_FILE, Answer, Query
 
 
 def main() -> None:
-    """Answers one job after the other, until the hooks close the pipe. The working directory is the scratch folder."""
+    """Runs one job after the other until the server closes the pipe. The working directory is the scratch folder."""
     gateway = Gateway()
     sandbox.limit_memory()
     sandbox.confine(Path.cwd(), gateway.port)
@@ -34,12 +34,12 @@ def main() -> None:
 
 def _ask_server(query: Query) -> Answer | None:
     _send(json.dumps({"question": query}).encode())
-    found: Answer | None = marshal.loads(message) if (message := _receive()) else None  # noqa: S302 - from the hooks
+    found: Answer | None = marshal.loads(message) if (message := _receive()) else None  # noqa: S302 - from the server
     return found
 
 
 def _receive() -> bytes:
-    """Returns nothing when the hooks have closed the pipe."""
+    """Returns the next message, or empty bytes when the server has closed the pipe."""
     head = sys.stdin.buffer.read(LENGTH_PREFIX.size)
     return head and sys.stdin.buffer.read(*LENGTH_PREFIX.unpack(head))
 

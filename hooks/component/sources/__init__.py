@@ -1,1 +1,4 @@
-"""From the reference to a source to its files in memory."""
+"""Resolves a Component's `spec.sourceRef` to files in memory, and reads the Secrets that the spec names.
+
+Called by `controllers.desired`. Start with `resolve`.
+"""

@@ -22,7 +22,7 @@ class BlueprintVersionId(NamedTuple):
 
     @classmethod
     def of(cls, namespace: str, blueprint: str, spec: BlueprintSpec) -> BlueprintVersionId:
-        """An empty field does not count, so a Blueprint without binary files has the digest of SAP's operator."""
+        """Identifies the spec's version. Empty fields do not count, so the digest without binary files equals SAP's."""
         return cls(namespace, blueprint, go_digest({field: files for field, files in spec if files}))
 
     @classmethod

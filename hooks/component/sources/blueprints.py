@@ -25,7 +25,7 @@ from hooks.component.sources.source import FetchedSource, ResolveResult, check_p
 from hooks.kube.dynamic import DynamicClient
 
 TOO_LARGE_ERROR = re.compile(r"too large|larger than max")
-"""In the API server's refusal of an object that etcd does not take. Its HTTP status can be 413 or 500."""
+"""Matches the API server's error for an object that is too large for etcd. Its HTTP status can be 413 or 500."""
 
 
 class BlueprintFiles(NamedTuple):

@@ -28,7 +28,7 @@ from hooks.component.sources.untrusted_http import (
 DOWNLOAD_TIMEOUT = 120.0
 UNPACK_TIMEOUT = 20.0
 MAX_SMALL_BYTES = 4 * MIB
-"""Bytes that any download may hold. Larger ones take turns, and a slow one never delays a small one."""
+"""A download needs a slot only beyond this size, so a slow large download never delays a small one."""
 LARGE_SLOTS = 2
 """Larger downloads at the same time. A Namespace has at most one."""
 STEPS_PER_YIELD = 100
@@ -58,7 +58,7 @@ class Downloader:
         """Even a small archive can need all the memory that one archive may have."""
 
     async def download(self, address: ArchiveAddress, namespace: str = "") -> DownloadResult:
-        """Returns the files, in the turn of this Namespace."""
+        """Returns the files of an archive, within the fair share of this Namespace."""
         if not address.header and address.digest.partition(":")[0] not in ALGORITHMS:
             return refused(f"the digest {address.digest} cannot be checked: let Flux use sha256, sha384 or sha512")
         async with AsyncExitStack() as slots:

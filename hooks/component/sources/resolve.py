@@ -30,7 +30,7 @@ DISCOVERY_TIMEOUT = 2.0
 
 
 class SourceResolver:
-    """`cross_namespace` returns whether a Component may use a source in another Namespace.
+    """Resolves sources. `cross_namespace` returns whether a Component may use a source in another Namespace.
 
     `stores` returns whether BlueprintVersions may be written, and `http_sources` where an `httpRepository` may be.
     """
@@ -129,7 +129,7 @@ class SourceResolver:
         found = await self._load_archive(namespace, spec, version, deadline)
         is_new = last is not None and last.artifact != version.artifact
         if is_new and isinstance(found, Fault) and found.cause is not FaultCause.REFUSED:
-            # An outdated source holds edits, which a request to wait must not do.
+            # An outdated source blocks edits of the Component. A throttle must not do that.
             outdated = self.throttles.current(namespace, ref) is None
             return await self._fall_back_to_last(namespace, spec, last, FailingSource(found, outdated), deadline)
         return found

@@ -21,7 +21,6 @@ KINDS = {resource.kind: resource for resource in (SECRET, CONFIG_MAP)}
 VALUES_KEYS = ("values", "values.yaml", "values.yml")
 KUBECONFIG_KEYS = ("value", "value.yaml", "value.yml")
 KindAndName = tuple[str, str]
-"""A kind and a name."""
 
 
 class ReferencedData(NamedTuple):
@@ -34,7 +33,7 @@ class ReferencedData(NamedTuple):
     digests: dict[str, str]
     """Digest of what each reference gives, by its field. They are part of the Component's digest."""
     sensitive: tuple[str | bytes, ...] = ()
-    """Those of the texts that come from Secrets."""
+    """The values that come from Secrets, for the redactor."""
 
 
 class ObjectGetter(Protocol):

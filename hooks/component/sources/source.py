@@ -1,4 +1,4 @@
-"""What a source gives to a Component."""
+"""The result of resolving a source: its version and its files, or why they are not available."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from hooks.component.model.status import Artifact, SourceStatus
 
 
 class Staleness(NamedTuple):
-    """Why a Component goes on with the version in its status."""
+    """Why a Component continues with the source version in its status."""
 
     text: str
     revision: str
-    """Of that version."""
+    """The revision of that version."""
     outdated: bool
     """The source asks for another version, or may do so. Otherwise it has only failed to look for a newer one."""
 
@@ -49,12 +49,12 @@ def source_from_files(artifact: Artifact, files: Mapping[str, str | bytes]) -> F
 
 
 def source_status(artifact: Artifact, *extra: Any) -> SourceStatus:
-    """Adds the digest of the reference, which changes with each field of the artifact and with `extra`."""
+    """Returns `status.sourceRef`. Its digest changes with each field of the artifact and with `extra`."""
     return SourceStatus(artifact=artifact, digest=go_digest(*extra, artifact.url, artifact.digest, artifact.revision))
 
 
 def check_pin(spec: ComponentSpec, artifact: Artifact) -> Fault | None:
-    """Compares the version of the source with the one that the spec asks for."""
+    """Returns a fault if the spec pins a digest or revision that the source does not have."""
     for field, wanted, found in (
         ("digest", spec.digest, artifact.digest),
         ("revision", spec.revision, artifact.revision),

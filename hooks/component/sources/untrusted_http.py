@@ -1,4 +1,4 @@
-"""Makes requests to servers that a user names, and that can answer anything."""
+"""Sends requests to servers that a user names, whose responses cannot be trusted."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Simulates Aruba Cloud as an ASGI app, written from the published API, for trying and testing the operator.
+"""A fake Aruba Cloud as an ASGI app, written from the published API, for local mode and tests. Start with `app`.
 
 The package shares no code with the operator, so that a mistake in one cannot hide the same mistake in the other.
 """

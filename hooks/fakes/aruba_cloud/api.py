@@ -72,7 +72,7 @@ def _status_code(raised: Exception) -> int:
 
 
 def can_see_project(request: ApiRequest, project: Resource) -> bool:
-    """Reports whether the client may see a project: its own, or one without an owner."""
+    """Whether the client may see a project: its own, or one without an owner."""
     return project.owner in (None, request.client)
 
 

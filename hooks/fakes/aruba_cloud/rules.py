@@ -86,7 +86,7 @@ class KindRules:
             raise in_use()
 
     def blocks_deletion(self, part: Resource) -> bool:
-        """Reports whether this child prevents the deletion of its parent."""
+        """Whether this child prevents the deletion of its parent."""
         return True
 
     def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
@@ -106,7 +106,7 @@ class KindRules:
         return body
 
     def deleted_state(self, world: World) -> str | None:
-        """Returns the state in which a deleted resource stays readable, if it does."""
+        """Returns the state in which a deleted resource remains readable, if it does."""
         return None
 
     def read_response(self, world: World, resource: Resource, body: Json, *, listed: bool) -> Json:

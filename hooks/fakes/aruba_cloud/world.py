@@ -62,11 +62,11 @@ class World:
         return now
 
     def is_readable(self, resource: Resource) -> bool:
-        """Reports whether a GET of the resource succeeds."""
+        """Whether a GET of the resource succeeds."""
         return resource.alive and self._is_older_than(resource, self.quirks.read_lag)
 
     def is_listed(self, resource: Resource) -> bool:
-        """Reports whether lists contain the resource."""
+        """Whether lists contain the resource."""
         return resource.alive and self._is_older_than(resource, self.quirks.list_lag)
 
     def _is_older_than(self, resource: Resource, lag: float) -> bool:

@@ -1,4 +1,4 @@
-"""A small Kubernetes API in memory, for trying and testing the operator without a cluster. kubectl works with it.
+"""A small Kubernetes API in memory, for local mode and tests. kubectl works with it. Start with `api`.
 
 Every caller is the administrator, so serve it on loopback only. RBAC applies to the users whom a caller impersonates.
 Requests for unsupported features return a Status error.

@@ -1,7 +1,7 @@
-"""A small Metacontroller, for trying and testing the webhooks without a cluster (protocol §15.3).
+"""A small Metacontroller, for local mode and tests. Start with `run`. Do not use it in production.
 
-It follows the documented contract (docs/background/metacontroller.md) and shares no code with the webhooks, so that
-their mistakes become visible. Do not use it in production.
+It follows the documented contract (docs/background/metacontroller.md, cited as "mc") and shares no code with the
+webhooks, so that their mistakes become visible.
 """
 
 from hooks.fakes.metacontroller.api import Resource

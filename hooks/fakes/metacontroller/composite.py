@@ -21,7 +21,7 @@ SUPPORTED_WEBHOOK_FIELDS = {"url", "service", "path", "timeout", "responseUnMars
 
 @dataclass(frozen=True)
 class Webhook:
-    """The address of a hook, and the timeout in seconds for the whole call."""
+    """The address of a webhook, and the timeout in seconds for the whole call."""
 
     url: str
     timeout: float

@@ -25,7 +25,7 @@ INITIAL_BACKOFF = 0.8
 MAX_BACKOFF = 30.0
 MIN_WATCH_SECONDS = 1.0
 BACKOFF_RESET_AFTER = 120.0
-"""If a watch lasted this many seconds, the pause before the next one starts again at `INITIAL_BACKOFF`, as in client-go."""
+"""After a watch of this many seconds, the backoff starts again at `INITIAL_BACKOFF`, as in client-go."""
 
 Handler: TypeAlias = Callable[[Object | None, Object | None], Awaitable[None]]
 """Receives the old and the new object. The old one is None after a create; the new one is None after a deletion."""

@@ -22,7 +22,7 @@ RULES_TTL = 20 * 60
 
 
 class RelatedObjects:
-    """Caches the rules per UID and generation for 20 minutes. Errors are not cached."""
+    """Finds related objects by the rules of `customize`. Caches the rules, but no errors, per UID and generation."""
 
     def __init__(
         self,

@@ -20,7 +20,7 @@ __all__ = ["Metacontroller"]
 class Metacontroller:
     """Runs CompositeControllers without child resources against one Kubernetes API. Call `run` once.
 
-    `calls` counts hook calls by (plural, hook). Raises `UnsupportedError` for a controller with unsupported features.
+    `calls` counts calls by (plural, webhook). Raises `UnsupportedError` for a controller with unsupported features.
     """
 
     def __init__(

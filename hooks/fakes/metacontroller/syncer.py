@@ -1,4 +1,4 @@
-"""One pass for one parent (mc §3.3): finalizer, related objects, hook call, finalizer, status.
+"""Runs one pass for one parent: finalizer, related objects, webhook call, finalizer, status (mc §3.3).
 
 The parent comes from the cache and can be stale. Only a change of the finalizer returns a newer object.
 """
@@ -41,7 +41,9 @@ class ParentSyncer:
         self._events = events
 
     async def run(self, key: str) -> None:
-        """Raises an `SyncError` if the pass failed. Emits an Event first, except for `RetryLater` and `NotSyncedError`."""
+        """Runs a pass. On a `SyncError` it emits an Event and raises it; `RetryLater` and `NotSyncedError` have no
+        Event.
+        """
         parent = self._parents.get(key)
         if parent is None:
             return
@@ -66,7 +68,7 @@ class ParentSyncer:
         await self._write_status(parent, reply.status)
 
     async def _sync_finalizer(self, parent: Object) -> Object:
-        """Adds the finalizer before the first hook call, but never to an object that is being deleted."""
+        """Adds the finalizer before the first webhook call, but never to an object that is being deleted."""
         needs_finalizer = "finalize" in self._hooks
         if (self._composite.finalizer in _finalizers(parent)) == needs_finalizer:
             return parent

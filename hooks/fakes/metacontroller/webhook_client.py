@@ -24,7 +24,7 @@ HTTP_DATE = "%a, %d %b %Y %H:%M:%S GMT"
 
 
 class WebhookClient:
-    """A webhook of one controller. `count` runs before each call."""
+    """Calls one webhook of one controller. `on_call` runs before each call."""
 
     def __init__(self, webhook: Webhook, client: AsyncClient, clock: Clock, on_call: Callable[[], None]) -> None:
         self._webhook = webhook

@@ -1,0 +1,1 @@
+"""Builds the documentation site with MkDocs, which calls the functions in `build`."""

@@ -11,7 +11,7 @@ _BLOCK_OR_ITEM = re.compile(r"^(```+)(?s:.*?)^\1|^(?P<mark>- |\d+\. ).*(?:\n+  .
 
 
 def indent_lists(markdown: str) -> str:
-    """MkDocs needs four spaces before the later lines of a list item, and an empty line after several paragraphs."""
+    """Indents the later lines of list items by four spaces, and ends long items with a blank line, for MkDocs."""
 
     def indent(found: re.Match[str]) -> str:
         if not found["mark"]:

@@ -46,7 +46,7 @@ def _to_markdown(root: Path, path: Path) -> str:
 
 
 def _rewrite_links(root: Path, path: Path) -> tuple[str, list[Path]]:
-    """Returns a page and what it links to. A broken link stays as it is, and MkDocs reports it."""
+    """Returns a page and what it links to. A broken link is left as it is, and MkDocs reports it."""
     linked = []
 
     def rewrite(found: re.Match[str]) -> str:

@@ -1,8 +1,7 @@
-"""Adopts an existing resource, unless another object has it or wants it too (protocol §10).
+"""Adopts an existing cloud resource, unless a rival object owns it or is adopting it too (protocol §10).
 
-The object first records on itself that it wants the resource, and then lists its kind live. So of two objects that want
-the same resource at least one sees the other. The younger withdraws; the older completes the adoption. Nothing is sent
-to the cloud.
+The object first records its intent in an annotation, and then lists its kind live. If two objects compete, at least one
+therefore sees the other. The younger object withdraws. Nothing is sent to the cloud.
 """
 
 from __future__ import annotations
@@ -46,7 +45,7 @@ from hooks.common.times import format_time
 
 
 async def adopt(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    """Looks for rivals, records the wish, looks again, and records the resource."""
+    """Looks for rivals, records the intent to adopt, looks again, and records the resource on the object."""
     live, meta = assessment.observation.live, assessment.parent.metadata
     assert live is not None, "only a resource that was seen can be adopted"
     intent = mark_adopting(meta, live.id)
@@ -72,7 +71,7 @@ async def adopt(assessment: Assessment, ports: Ports, deadline: Deadline) -> Out
 async def _complete_adoption(
     assessment: Assessment, live: Live, account: str, version: str, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Records the resource on the object. In a rename, the old object learns of it first."""
+    """Records the resource on the object. In a rename, the old object is marked as handed over first."""
     meta = assessment.parent.metadata
     old = assessment.move.predecessor if assessment.move.offered_id else None
     if old is not None and (stale := await mark_predecessor(assessment, old, ports.kube, deadline)):
@@ -91,9 +90,9 @@ async def _complete_adoption(
 
 
 async def _is_restored_login(assessment: Assessment, ports: Ports, deadline: Deadline) -> bool | Failure:
-    """Whether this is a user that comes back after the loss of a cluster, so that its Secret has the password to set.
+    """Whether this is a database user restored after the loss of a cluster, so that its password must be set.
 
-    A user has no tags. With the policy `always`, the sign is that an object of another cluster created its server.
+    A user has no tags. With the policy `always`, the evidence is that an object of another cluster created its server.
     """
     if assessment.kind.rotation is None or assessment.kind.collection.by_name is None or assessment.kind.owner is None:
         return False
@@ -120,7 +119,7 @@ async def _patch_annotations(
 
 
 async def _find_rival(assessment: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Done | KubeFailure:
-    """Names another object with a better claim: one that has the resource, else the oldest that wants it."""
+    """Finds an object with a better claim: the owner of the resource, else the oldest object that is adopting it."""
     moving = bool(assessment.move.offered_id)
     owner = None if moving else await read_reported_owner(assessment, live, ports.kube, deadline)
     external = None if moving else _external_rival(assessment, live)
@@ -150,7 +149,7 @@ async def _find_rival(assessment: Assessment, live: Live, ports: Ports, deadline
 async def _list_claimants(
     assessment: Assessment, live: Live, ports: Ports, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
-    """Lists the objects that have or want the resource. Annotations count only where the resource may be adopted."""
+    """Lists the objects that own or want the resource. Annotations count only in Namespaces that may adopt it."""
     others = await list_others(assessment, ports.kube, deadline)
     if isinstance(others, KubeFailure):
         return others
@@ -165,7 +164,7 @@ async def _list_claimants(
 
 
 def _external_rival(assessment: Assessment, live: Live) -> Done | None:
-    """Names an owner that may exist elsewhere, unless the policy overrides it."""
+    """Returns a rival if the resource may have an owner in another cluster, unless the policy overrides that."""
     foreign = foreign_tag(assessment, live)
     if foreign and assessment.policies.adoption != "always":
         return Done(live, rival=f"an object outside this cluster (tag {foreign})", rival_unknown=True)
@@ -187,5 +186,5 @@ def _has_go_create_pending(other: OtherObject, live: Live) -> bool:
 
 
 def _age_key(other: OtherObject) -> tuple[str, str]:
-    """Sorts older objects first."""
+    """Returns a sort key that puts older objects first."""
     return str(other.metadata.get("creationTimestamp")), other.uid

@@ -19,13 +19,13 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched
 
 ALREADY_APPLIED_CAUSES = frozenset({Cause.SEMANTIC, Cause.NOT_READY, Cause.CONFLICT, Cause.GONE})
-"""Refusals that the cloud may give because it has already done what the request asks for."""
+"""Causes with which the cloud may refuse a request because it has already applied it."""
 
 
 async def send_attachment(
     assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Sends the action; `live` is a recent reading. The first patch is also a fence against a second caller."""
+    """Sends the action; `live` is a recent reading. The first patch is fenced, so only one replica sends it."""
     observed, meta = assessment.observation.live, assessment.parent.metadata
     assert observed is not None, "decide changes only a resource that is ready"
     field, record = assessment.kind.by_name[pending.fields[0]], read_attachments(meta)
@@ -67,7 +67,7 @@ async def _infer_attached_ids(
 ) -> Ids | None:
     """Returns the IDs that are attached after a failed request, or None if that is unknown.
 
-    `earlier` is a request before this one whose result nothing shows. The refusal of this one tells it.
+    `earlier` is a previous request with an unknown result, which can be inferred from the refusal of this request.
     """
     if failure.sent or (earlier is not None and failure.cause not in ALREADY_APPLIED_CAUSES):
         return None

@@ -16,17 +16,17 @@ from hooks.common.deadline import Deadline
 from hooks.common.reconcile.ports import KubePort
 
 MIN_QUOTE_LENGTH = 12
-"""How many characters in a row count as a quotation."""
+"""Number of consecutive characters of a value that count as a quotation."""
 
 
 class ConfidentialValues(NamedTuple):
     by_path: dict[str, bytes]
-    """By their path in the request."""
+    """The values by their path in the request."""
     rotated: SecretRead | None = None
-    """The value of the Secret whose changes the resource follows."""
+    """The value of the Secret whose changes are sent to the cloud."""
 
     def fingerprint(self, ctx: Context) -> Fingerprint | None:
-        """Returns the record of the rotated value. It takes time, so call it only when the cloud has accepted it."""
+        """Returns the fingerprint of the rotated value. Hashing is slow, so call it only after a successful write."""
         if self.rotated is None:
             return None
         return Fingerprint.from_status(ctx.previous.raw).successor(self.rotated.value, self.rotated.fingerprint.version)

@@ -1,6 +1,6 @@
-"""Writes the connection Secret, restores it, and deletes those under earlier names.
+"""Writes the connection Secret, repairs it, and deletes the Secrets with earlier names.
 
-The status names a Secret before it is created, so that none is left behind if the reply of a pass is lost.
+The status records the name before the Secret is created, so that a lost reply cannot leak a Secret.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ WAITING, UNAVAILABLE, CONFLICT = "WaitingForSecret", "SecretUnavailable", "Secre
 
 
 class SecretResult(NamedTuple):
-    """What became of the Secret. With a `reason`, the object is not Ready; a `text` without one is only a note."""
+    """The state of the connection Secret. With a `reason`, the object is not Ready; a `text` alone is a note."""
 
     written: Written
     reason: str = ""
@@ -35,7 +35,7 @@ class SecretResult(NamedTuple):
 
 
 class _MissingValue(NamedTuple):
-    """Why the confidential value is not known. `keep_old`: the value in the Secret may still be right."""
+    """Why the confidential value is unknown. With `keep_old`, the value in the Secret may still be right."""
 
     text: str
     keep_old: bool = False
@@ -44,7 +44,7 @@ class _MissingValue(NamedTuple):
 async def sync_secret(
     step: Step, assessment: Assessment, ports: Ports, deadline: Deadline
 ) -> SecretResult | FreshnessFailure:
-    """Returns None if there is nothing to report: no Secret is wanted, or the pass may not touch it."""
+    """Brings the connection Secret up to date. Returns None if none is wanted, or if this pass may not write it."""
     if (
         assessment.kind.output is None
         or ports.outputs is None
@@ -78,7 +78,7 @@ class _SecretWriter:
         self._checked = False
 
     async def record_name(self) -> SecretResult:
-        """Forgets the earlier names that led to no Secret, so that the list stays short."""
+        """Adds the new name to the status, and drops the earlier names that have no Secret."""
         names = []
         for name in self._recorded.names:
             found = await self._secrets.get(self._namespace, name, self._deadline)
@@ -114,7 +114,7 @@ class _SecretWriter:
         return await self._store_with_confidential(live, values, key)
 
     async def _take_ownership(self, live: Raw) -> SecretResult | FreshnessFailure:
-        """Becomes the owner of the Secret, so that it is not deleted with the earlier object, and then writes it."""
+        """Takes ownership of the Secret, so that it is not deleted with the earlier object, and then writes it."""
         if stale := await self._check_fresh():
             return stale
         taken = await self._secrets.set_owners(
@@ -127,7 +127,7 @@ class _SecretWriter:
     async def _store_with_confidential(
         self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download
     ) -> SecretResult | FreshnessFailure:
-        """Adds the confidential value: that of an untouched Secret, unless a new one is due."""
+        """Stores the Secret with its confidential value, which is reused unless it was edited or needs a refresh."""
         intact = live if live is not None and decide.version_of(live) == self._recorded.version else {}
         names = [key.key, *(dict(key.more) if isinstance(key, Download) else ())]
         old = {name: b64decode(text) for name in names if (text := (intact.get("data") or {}).get(name))}
@@ -150,7 +150,7 @@ class _SecretWriter:
     async def _store_without_confidential(
         self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download, text: str
     ) -> SecretResult | FreshnessFailure:
-        """Restores the other keys, and leaves the confidential one alone. The first version is always complete."""
+        """Repairs the other keys and keeps the confidential key. A new Secret is only ever written complete."""
         if not (values and self._recorded.version):
             return SecretResult(self._recorded, WAITING, text)
         present = ((live or {}).get("data") or {}).get(key.key)
@@ -171,7 +171,7 @@ class _SecretWriter:
         return _MissingValue(f"the cloud has not accepted the present {key.key} of {other}: check that object")
 
     async def _download_values(self, key: Download) -> dict[str, bytes] | _MissingValue:
-        """The text has no details of a response: each new one would change the status, and so start another pass."""
+        """Downloads the values. Errors omit details of the response: a changing status would start endless passes."""
         response = await self._download(self._ctx.tenant, f"{self._ctx.resource_path}/{key.name}", self._deadline)
         readers = ((key.key, key.read), *key.more)
         values = {name: b"" if isinstance(response, Failure) else read(response) for name, read in readers}
@@ -208,7 +208,7 @@ class _SecretWriter:
         return {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": CONNECTION, "data": data}
 
     async def delete_old_secrets(self, written: Written, note: str = "") -> SecretResult | FreshnessFailure:
-        """Deletes the Secrets under earlier names. One that stays does not keep the object from being Ready."""
+        """Deletes the Secrets with earlier names. A failed deletion does not prevent the object from being Ready."""
         names = [self._name] if self._name else []
         for name in (name for name in written.names if name != self._name):
             found = await self._secrets.get(self._namespace, name, self._deadline)
@@ -228,13 +228,13 @@ class _SecretWriter:
         return SecretResult(written.model_copy(update={"names": tuple(names)}) if names else Written(), "", note)
 
     async def _check_fresh(self) -> FreshnessFailure:
-        """Compares the hook call with the live objects, once."""
+        """Checks, once per pass, that the webhook call is not stale."""
         stale = None if self._checked else await check_before_secret(self._ctx, self._kube, self._deadline)
         self._checked = stale is None
         return stale
 
     def _explain_failure(self, failure: KubeFailure, *, written: bool = False) -> SecretResult | KubeFailure:
-        """The response to a write is not shown, because an admission webhook may quote the Secret."""
+        """Describes a failure. It hides the response to a write, because an admission webhook may quote the Secret."""
         if not failure.permanent:
             return failure._replace(text=f"cannot write {self._description}") if written else failure
         advice = role_binding_advice(self._namespace, failure)

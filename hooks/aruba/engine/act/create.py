@@ -1,4 +1,4 @@
-"""Creates a resource at most once: record the intent, fence, send the POST (protocol §4 to §6)."""
+"""Creates a cloud resource at most once: record the intent, make a fenced write, send the POST (protocol §4 to §6)."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ _AUTHORIZATION_CAUSES = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.ACCOUNT)
 
 
 async def record_intent(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
-    """Writes on the object that a resource is about to be created, and removes the records of the last one."""
+    """Records on the object that a resource is about to be created, and removes the previous resource's records."""
     intent = mark_intent(
         assessment.parent.metadata, assessment.tenant, "" if assessment.earlier_uid else str(assessment.installation)
     )
@@ -75,14 +75,14 @@ async def record_intent(assessment: Assessment, ports: Ports, deadline: Deadline
 
 
 async def restore_lost_mark(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    """Writes a lost mark again with the present time, so that a whole create window passes before the next attempt."""
+    """Rewrites a lost create mark with the current time, so that a full create window precedes the next attempt."""
     return await patch_self(
         assessment, ports, deadline, restore_mark(assessment.parent.metadata, ports.clock.now(), assessment.path)
     )
 
 
 async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    """Prepares everything that may take time, sets the fence, and sends the POST at once or not at all."""
+    """Does all slow preparation first, then makes the fenced write, and sends the POST at once or not at all."""
     ids = assessment.references.parent_ids(assessment.kind)
     assert ids is not None, "decide creates only if every reference is Active"
     path, meta = assessment.kind.collection.at(ids), assessment.parent.metadata
@@ -145,7 +145,7 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
 
 
 async def _use_consent(assessment: Assessment, ports: Ports, deadline: Deadline) -> Stale | KubeFailure | None:
-    """Records this object on the one whose data it overwrites, fenced by the version that has the consent."""
+    """Records this object on the object whose data it overwrites, fenced by the version that has the consent."""
     if (target := overwrite_consent.overwrite_target(assessment)) is None:
         return None
     key = target.kind.names.plural, target.namespace, target.name
@@ -166,14 +166,14 @@ async def _use_consent(assessment: Assessment, ports: Ports, deadline: Deadline)
 async def _check_not_in_use(
     assessment: Assessment, used: set[str], ports: Ports, deadline: Deadline
 ) -> Failure | Stale | None:
-    """The holder may be what another replica has just created for this object."""
+    """Checks that no other resource uses `used`. If the call is stale, that user may be this object's new resource."""
     conflict = await check_exclusive_use(assessment, used, ports, deadline)
     stale = conflict and await check_fresh(ports.kube, assessment.kind.names.plural, assessment.parent, deadline)
     return stale if isinstance(stale, Stale) else conflict
 
 
 def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:
-    """Returns what the create attaches: the spec may be another one by the time the resource is found."""
+    """Returns what the create request attaches. It is recorded because the spec may change before the next lookup."""
     ids = {f.name: frozenset() if f.late else as_set(assessment.references.ids(f)) for f in assessment.kind.attachments}
     return {name: AttachmentRecord(attached, attached) for name, attached in ids.items()}
 
@@ -181,7 +181,7 @@ def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:
 async def _handle_failure(
     assessment: Assessment, ports: Ports, deadline: Deadline, fence: Patched, failure: Failure
 ) -> Failure:
-    """Withdraws the attempt if the cloud refused it."""
+    """Handles a failed create, and withdraws the attempt if the cloud refused it."""
     if failure.unexplained and assessment.kind.overwrites and failure.cause not in _AUTHORIZATION_CAUSES:
         return failure._replace(sent=True)  # a gateway may have repeated a request that succeeded
     if failure.unexplained:
@@ -200,7 +200,7 @@ def _has_clock_jumped(stamped: datetime, fenced_at: float, ports: Ports) -> bool
 
 
 async def _correct_mark(assessment: Assessment, ports: Ports, deadline: Deadline, fence: Patched) -> Outcome:
-    """Replaces the time of the fence. An earlier attempt gets a whole window again, because its age was wrong too."""
+    """Corrects the time in the create mark. An earlier attempt gets a full window, because its age was wrong too."""
     meta = assessment.parent.metadata
     nothing_pending = assessment.mark in NOTHING_PENDING
     mark = (
@@ -222,7 +222,7 @@ def _is_unchanged(assessment: Assessment, live: Raw) -> bool:
 async def _withdraw_attempt(
     assessment: Assessment, ports: Ports, deadline: Deadline, fence: Patched, delay: timedelta = timedelta(0)
 ) -> None:
-    """Records that the attempt was refused or never left. Only a lookup after `delay` proves that nothing exists."""
+    """Records that the request was refused or not sent. Only a lookup after `delay` proves that nothing exists."""
     mark = mark_refused(assessment.parent.metadata, ports.clock.now() + delay)
     await patch_self(assessment, ports, deadline, mark, version=_resource_version(fence))
 

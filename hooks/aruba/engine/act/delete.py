@@ -35,14 +35,14 @@ from hooks.common.webhook_api.controller import finalizer_name
 REFUSAL_CAUSES = frozenset({Cause.NOT_READY, Cause.SEMANTIC, Cause.CONFLICT})
 ORPHAN_ADVICE = f"Or set {DELETE_POLICY}: orphan on this object, which keeps its resource"
 BATCH_SIZE = 10
-"""Children that one pass writes side by side."""
+"""Number of children that are written concurrently."""
 TIME_TO_REPORT = 5.0
 
 
 async def delete_children(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    """Deletes in Kubernetes the children that no remaining sibling uses, as many as the time of the pass allows.
+    """Deletes the child objects that no remaining sibling uses, as many as the deadline allows.
 
-    `delete-policy: orphan` is copied to all children before the first one is deleted.
+    `delete-policy: orphan` is copied to all children before the first child is deleted.
     """
     assert assessment.deletion_facts is not None, "decide deletes only what `objections` has cleared"
     orphans = assessment.goal is Goal.ORPHAN and assessment.policies.deletion == "orphan"
@@ -111,7 +111,7 @@ async def delete(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
 
 
 async def _recheck_objections(assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
-    """Decides once more before the DELETE, with what the resource contains now that its children are gone."""
+    """Runs the deletion guards again before the DELETE, with the resource's contents after its children are gone."""
     facts = assessment.deletion_facts
     assert facts is not None, "decide deletes only what `objections` has cleared"
     if assessment.kind.holds_data:
@@ -126,18 +126,18 @@ async def _recheck_objections(assessment: Assessment, ports: Ports, deadline: De
 
 
 async def orphan(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    """Writes the policy of the owner on the object, as the owner's own deletion would. It so outlasts the owner."""
+    """Copies the owner's `delete-policy: orphan` to the object, so that it still applies when the owner is gone."""
     patched = await patch_self(assessment, ports, deadline, {DELETE_POLICY: "orphan"})
     return Done() if isinstance(patched, Patched) else patched
 
 
 def _owner_object(assessment: Assessment) -> OtherObject | None:
-    """Returns the object of the resource around this one."""
+    """Returns the object of the resource that contains this resource."""
     return next((owner.object for owner in assessment.ancestors[-1:] if owner.object.raw is not None), None)
 
 
 def _defer_to_owner(assessment: Assessment) -> Outcome:
-    """A preset that the cloud never deletes alone counts as gone as soon as its owner is being deleted."""
+    """Handles a preset that the cloud deletes only with its owner: it counts as gone once the owner is deleting."""
     owner_object = _owner_object(assessment)
     if owner_object is None or owner_object.deleting:
         return Done(gone=True)
@@ -149,9 +149,9 @@ def _defer_to_owner(assessment: Assessment) -> Outcome:
 async def _clear_default_flag(
     refusal: Failure, assessment: Assessment, ports: Ports, deadline: Deadline
 ) -> Failure | None:
-    """The cloud keeps a default VPC, subnet or group (api §9.3). Without the flag, the next DELETE can succeed.
+    """Clears the flag `default`, because the cloud refuses to delete a default VPC, subnet or group (api §9.3).
 
-    Only if what is around it goes too: a project that stays is not left without its default.
+    This happens only if the owner is being deleted too, so that a remaining project does not lose its default.
     """
     put = next(
         (change for change in assessment.kind.changes if isinstance(change, Put) and "default" in change.body), None
@@ -175,8 +175,9 @@ async def _clear_default_flag(
 
 
 async def _check_404(assessment: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure:
-    """Treats a 404 as an accepted DELETE if the project answers. Later lookups must confirm that the resource is gone,
-    because a new resource may not be visible everywhere yet.
+    """Treats a 404 as an accepted DELETE if the project is visible.
+
+    Later lookups must confirm the deletion, because a new resource may not be visible everywhere yet.
     """
     resource_id = assessment.resource_path.rpartition("/")[2]
     failure = await confirm_not_found(assessment, ports.cloud, resource_id, _just_after_now(ports), deadline, sent=True)
@@ -184,7 +185,7 @@ async def _check_404(assessment: Assessment, ports: Ports, deadline: Deadline) -
 
 
 def _just_after_now(ports: Ports) -> datetime:
-    """A reading since then began after the DELETE, also if the clock has not moved."""
+    """Returns a time after the DELETE, even if the clock has not advanced."""
     return ports.clock.now() + timedelta(milliseconds=1)
 
 
@@ -233,7 +234,7 @@ def has_go_finalizer(assessment: Assessment) -> bool:
 
 
 def is_released(assessment: Assessment) -> bool:
-    """Whether only the finalizers of others keep the object. Metacontroller still calls, and stores the status."""
+    """Whether only other finalizers remain. Metacontroller then still calls the webhook and stores the status."""
     finalizers = assessment.parent.metadata.finalizers
     return bool(finalizers) and finalizer_name(assessment.kind.names.plural, GROUP) not in finalizers
 

@@ -26,7 +26,7 @@ _MENTIONS_NAME = re.compile(r"\bname\b", re.IGNORECASE)
 
 
 async def delete_replaced(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    """Works on the oldest one. A failure never counts as sent, because that would be about the present resource."""
+    """Deletes the oldest replaced resource. Failures have `sent=False`, which refers to the current resource."""
     old = assessment.pending_replaced[0]
     outcome = await _delete_if_ours(assessment, old, ports, deadline)
     if isinstance(outcome, Failure):
@@ -60,7 +60,7 @@ async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, d
 
 
 async def rename_replaced(assessment: Assessment, refusal: Failure, ports: Ports, deadline: Deadline) -> Failure:
-    """After a refused create: renames the replaced resources, in case the cloud wants names to be unique."""
+    """Renames the replaced resources after a refused create, in case the cloud requires unique names."""
     if refusal.sent or not (refusal.cause is Cause.CONFLICT or _MENTIONS_NAME.search(refusal.text)):
         return refusal
     name, now = resource_name(assessment.parent.metadata), ports.clock.now()
@@ -85,7 +85,7 @@ async def rename_replaced(assessment: Assessment, refusal: Failure, ports: Ports
 
 
 def _is_ours(assessment: Assessment, old: Replaced, live: Live) -> bool:
-    """Anybody who may edit the object can write the annotation, so the tag or the status must agree."""
+    """Whether the tag or the status confirms the ownership. Anybody who may edit the object can write the annotation."""
     return assessment.owner_tag in live.tags or old.proven
 
 

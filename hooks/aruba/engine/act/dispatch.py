@@ -1,4 +1,4 @@
-"""Carries out the step on the live object: at most one write to the cloud."""
+"""Dispatches the decided step to the function that carries it out."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ StepHandler = Callable[[Assessment, Ports, Deadline], Awaitable[Outcome]]
 
 
 async def act(step: Step, assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
-    """Carries out the step, unless Kubernetes has another version of the object than the hook call."""
+    """Carries out the step, unless the webhook call is stale."""
     if step is Step.RELEASE and not has_go_finalizer(assessment):
         stale = await check_before_reply(step, assessment, ports.kube, deadline) if is_released(assessment) else None
         return stale or Done()

@@ -1,7 +1,7 @@
 """Moves a resource from an old object to a new one, without a request to the cloud (protocol §20).
 
 The new object adopts the resource, and first marks the old object. From then on the old object neither changes nor
-deletes the resource. When the old object is deleted, it passes its children and users on before it is released.
+deletes the resource. When the old object is deleted, it relabels its children and users before it is released.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ _INHERITED_ANNOTATIONS = (ATTACHMENTS, ITEMS_REQUESTED, REQUESTED, REPLACED, RES
 async def mark_predecessor(
     assessment: Assessment, old: OtherObject, kube: KubePort, deadline: Deadline
 ) -> Stale | KubeFailure | None:
-    """Writes on the old object that it has handed the resource over, unless it has changed since it was read."""
+    """Marks the old object as handed over, with a fenced write."""
     meta = assessment.parent.metadata
     return await patch_other(old, {HANDED_OVER: f"{meta.path} {old.uid}", USED_BY: None}, {}, kube, deadline)
 
@@ -57,7 +57,7 @@ def inherited_tag(old: OtherObject) -> str:
 
 
 def inherited_annotations(assessment: Assessment, old: OtherObject, live: Live) -> dict[str, str | None]:
-    """Returns the old object's records for the new one, and the cloud name, which a later restore looks for."""
+    """Returns the annotations to copy from the old object, and the cloud name, which a later restore looks for."""
     meta, collection = assessment.parent.metadata, assessment.kind.collection
     records: dict[str, str | None] = {
         name: f"{value} {meta.uid}" for name in _INHERITED_ANNOTATIONS if (value := old.recorded_value(name))
@@ -72,7 +72,7 @@ def inherited_annotations(assessment: Assessment, old: OtherObject, live: Live) 
 
 
 async def hand_over(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    """Does the old object's part. `Done.gone` says that it may be released."""
+    """Carries out the old object's side of a rename. `Done.gone` means that the object may be released."""
     meta, successor = assessment.parent.metadata, assessment.move.successor
     if successor is not None and recorded_value(meta, HANDED_OVER) is None:  # `kubectl replace` has removed it
         patched = await patch_self(assessment, ports, deadline, {HANDED_OVER: f"{successor.key} {meta.uid}"})

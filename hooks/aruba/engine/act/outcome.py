@@ -25,7 +25,7 @@ class Done(NamedTuple):
     gone: bool = False
     """There was nothing left to delete, or to hand over."""
     rival: str = ""
-    """Another object that has, or also wants, the resource to adopt: nothing was adopted."""
+    """Another object that owns or is adopting the resource. If it is set, nothing was adopted."""
     rival_yields: bool = False
     """The rival is younger and will withdraw."""
     rival_unknown: bool = False
@@ -35,7 +35,7 @@ class Done(NamedTuple):
     account: str = ""
     """The account with which the resource is about to be created, or was created."""
     secret: Fingerprint | None = None
-    """The value of a Secret that the cloud has accepted."""
+    """The fingerprint of the Secret value that the cloud has accepted."""
 
 
 Outcome = Done | Patched | Stale | Failure | KubeFailure
@@ -48,7 +48,7 @@ async def patch_self(
     annotations: Mapping[str, str | None],
     version: str | None = None,
 ) -> Patched | Stale | KubeFailure:
-    """Patches the object's metadata, fenced by the version in the hook call or in a later response."""
+    """Patches the object's metadata, fenced by the version in the webhook call or in a later response."""
     return await patch_metadata(
         ports.kube, assessment.kind.names.plural, assessment.parent, deadline, annotations, {}, version
     )

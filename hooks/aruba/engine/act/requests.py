@@ -32,7 +32,7 @@ class PutSubject(NamedTuple):
     references: ResolvedReferences
     created_by_us: bool
     owned_keys: Mapping[str, Collection[str]] = MappingProxyType({})
-    """By keyed list: the items that the operator made. The PUT lacks those that the spec does not have."""
+    """The keys of the items that the operator created, by field. The PUT omits those that the spec has dropped."""
 
 
 def create_request(
@@ -123,7 +123,7 @@ def delete_request(kind: Kind, resource_path: str, spec: BaseSpec | None = None)
 def _action_request(assessment: Assessment, pending: PendingChange, action: Action, live: Live) -> Call:
     """Returns the POST that attaches and detaches.
 
-    What is detached may have no object any more, so its path is built from the IDs in the status.
+    A detached resource may no longer have an object, so its path is built from the IDs in the status.
     """
     field = assessment.kind.by_name[action.field]
     uris = {r.id.lower(): reference_uri(r) for r in assessment.references.for_field(action.field) if r.id}
@@ -137,11 +137,11 @@ def _action_request(assessment: Assessment, pending: PendingChange, action: Acti
 
 
 def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live) -> Raw:
-    """Returns the body with the values that the cloud has, and the changed ones over them.
+    """Returns the body of a PUT: the cloud's current values, overridden by the changed `fields`.
 
-    The API resets a missing member to its default. So a member that the response lacks gets its value from the
-    creation, and one that the spec leaves unset keeps the cloud's. A default of the schema for a field that cannot
-    change may never have been sent, such as the zone of an adopted volume.
+    The API resets a missing member to its default. A member that the response lacks therefore gets the value of the
+    create, and a member that the spec leaves unset keeps the cloud's value. Schema defaults of immutable fields are not
+    sent, because the resource may never have had them, such as the zone of an adopted volume.
     """
     kind = subject.kind
     body: Raw = {"metadata": _put_metadata(subject, put, live)}
@@ -157,7 +157,7 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
             changed = field.name in fields or missing
             if field.to is not None and not changed:
                 continue
-            # An old resource has old words, such as `hourly`, which the API no longer accepts. `read` replaces them.
+            # An old resource has legacy values, such as `hourly`, which the API no longer accepts. `read` replaces them.
             value = _request_value(field, subject.references) if changed else plain(field.read(live))
             if value is None and field.name in fields:  # the translation derives it from other fields
                 value = desired_values(kind, subject.references)[field.name]

@@ -1,6 +1,6 @@
-"""Checks that the hook call shows what Kubernetes has now, as far as the step depends on it.
+"""Detects stale webhook calls by reading live what the step depends on.
 
-The call comes from a cache, and may even be forged. Before any write, everything that decides it is read live.
+The call comes from Metacontroller's cache, and may even be forged, so every write is preceded by these checks.
 """
 
 from __future__ import annotations
@@ -25,10 +25,10 @@ FreshnessFailure = Stale | KubeFailure | SchemaChanged | None
 async def check_before_reply(
     step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline
 ) -> FreshnessFailure:
-    """Checks a call whose step only reports.
+    """Checks a call whose step only writes the status.
 
-    A reply to an old status could overwrite our own later reply, wake the next pass, and so on without end (mc §3.5).
-    That an edit needs no request must hold for the live spec, which may have a newer schema.
+    A reply to a stale call could overwrite a newer status, which would start another pass, and so on without end (mc
+    §3.5). The conclusion that an edit needs no request must be true of the live spec, which may have a newer schema.
     """
     trusted = (assessment.shows_last_reply and not (assessment.edited and step is Step.DONE)) or is_at_rest(
         step, assessment
@@ -41,7 +41,7 @@ async def check_before_reply(
 
 
 def is_at_rest(step: Step, assessment: Assessment) -> bool:
-    """Whether the object is Ready and stays so."""
+    """Whether the object is Ready and this pass does not change that."""
     ready = assessment.previous.condition("Ready")
     same = ready.get("status") == "True" and ready.get("observedGeneration") == assessment.parent.metadata.generation
     return step is Step.DONE and assessment.previous.phase == Phase.ACTIVE and same
@@ -63,7 +63,7 @@ async def check_before_write(
 
 
 async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
-    """Checks a call before anything confidential is read, or a Secret written. Any status may give a value."""
+    """Checks a call before a confidential value is read or a Secret is written, including the referenced statuses."""
     checks = [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
     used = assessment.kind.output.references if assessment.kind.output else ()
     checks += [

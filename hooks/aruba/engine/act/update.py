@@ -28,11 +28,10 @@ from hooks.common.kube_types.results import Patched, Stale
 
 
 async def update(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    """Sends the first pending change.
+    """Sends the first pending change, after reading the resource again, because its owner may have changed.
 
-    It needs a recent reading, because the resource may be another object's by now. Only an action accepts one that
-    is not new, and not on a new server, which may have shown Active too early, or if only the server's next change of
-    state can tell its result. A PUT also contains values that others set.
+    A PUT needs a new GET, because it repeats values that others set. An action accepts a recent reading, except on a
+    new server, which may have shown Active too early, or if only the server's next change of state reveals its result.
     """
     observed, pending = assessment.observation.live, assessment.diff.changes[0]
     assert observed is not None, "decide changes only a resource that is ready"
@@ -77,10 +76,10 @@ async def _send_change(
 async def _send_with_secret(
     assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Sends a request with the value of a Secret.
+    """Sends a request that contains the value of a Secret.
 
-    An annotation first says that the recorded value is about to be replaced. Otherwise, after a lost reply, a Secret
-    that returns to the recorded value would look like no change.
+    An annotation first records that the old value is being replaced. Otherwise, after a lost reply, reverting the
+    Secret to the old value would look like no change.
     """
     values = await confidential.read_values(assessment, ports.kube, deadline)
     if isinstance(values, Failure):
@@ -98,7 +97,7 @@ async def _send_with_secret(
 async def _rediff_and_put(
     assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Sends a PUT that starts a long job, on a resource that the cloud changes too. So only the new reading counts."""
+    """Diffs again against the new GET before a PUT that starts a long job, because the cloud also changes the resource."""
     remaining = next(
         (change for change in compute_diff(assessment, live).changes if change.change == pending.change), None
     )
@@ -121,7 +120,7 @@ async def _rediff_and_put(
 async def _annotate_and_send(
     assessment: Assessment, call: Call, annotations: Mapping[str, str | None], ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Writes the annotations, then sends the request. A clear refusal restores the annotations."""
+    """Writes the annotations, then sends the request. If the cloud clearly refuses it, the annotations are reverted."""
     fence = await patch_self(assessment, ports, deadline, annotations) if annotations else None
     if fence is not None and not isinstance(fence, Patched):
         return fence

@@ -1,1 +1,4 @@
-"""Step 3 of a pass, deciding: reduces what was read and observed to a few enums, and picks exactly one step."""
+"""Step 3 of a pass: reduces what was read and observed to a few enums, and picks exactly one `Step`. No I/O.
+
+Called by `reconcile`. Start with `step`.
+"""

@@ -1,4 +1,4 @@
-"""Everything that a pass has read, observed and decided. The steps `act` and `report` use nothing else."""
+"""`Assessment`: everything that a pass has read, observed and decided. It is the input of `act` and `report`."""
 
 from __future__ import annotations
 
@@ -33,18 +33,18 @@ class Assessment(Context):
     owners: Mapping[str, str] = field(default_factory=dict)
     """Objects of this cluster that own other resources, by the resource's ID in lower case."""
     deletion_facts: DeletionFacts | None = None
-    """What was read for a deletion. Without it, nothing is deleted."""
+    """The input of the deletion guards. If it is None, nothing is deleted."""
     objections: tuple[Objection, ...] = ()
-    """Why the deletion does not destroy anything now."""
+    """The reasons why the deletion must not destroy anything now."""
 
     @property
     def owner(self) -> str:
-        """The object that owns the resource in the way; empty if none is known."""
+        """The object that owns the conflicting resource; empty if it is unknown."""
         return self.owners.get(self.observation.live.id.lower(), "") if self.observation.live is not None else ""
 
     @property
     def name_conflicts(self) -> tuple[str, ...]:
-        """Other resources of the same name, each with its object; those of the status if no lookup showed them."""
+        """Other resources with the same name, each with its object. Taken from the status if no lookup listed them."""
         recorded = self.previous.name_conflicts
         if self.observation.name_conflicts is None:
             return recorded
@@ -77,7 +77,7 @@ class Assessment(Context):
 
     @property
     def resource_path(self) -> str:
-        """The cloud path of the resource that was seen, or else recorded. Raises ValueError for an invalid ID."""
+        """The cloud path of the observed resource, else of the recorded ID. Raises ValueError for an invalid ID."""
         observed_id = self.observation.live.id if self.observation.live is not None else ""
         return f"{self.path}/{segment(observed_id or self.previous.resource_id)}"
 
@@ -85,7 +85,7 @@ class Assessment(Context):
 def assess(
     ctx: Context, observation: Observation, diff: Diff, deletion: DeletionObservation, owners: Mapping[str, str]
 ) -> Assessment:
-    """Decides the next step."""
+    """Decides the next step, and returns it with everything that led to it."""
     violations = find_violations(ctx, observation, diff)
     dependents, facts = deletion
     found = find_objections(ctx, facts) if facts is not None else ()

@@ -38,13 +38,13 @@ def may_write(step: Step, assessment: Assessment) -> bool:
 
 
 def is_obsolete(step: Step, assessment: Assessment, output: Output) -> bool:
-    """Whether the Secret has a download of a resource that is proven lost. Its readers learn that from its deletion."""
+    """Whether the Secret has a download from a resource that is lost. It is then deleted, so that consumers notice."""
     lost = assessment.situation.resource is ResourceState.GONE and step in (Step.BLOCKED, Step.RECORD_INTENT)
     return lost and isinstance(output.confidential, Download) and bool(recorded_secret(assessment).version)
 
 
 def is_ours(assessment: Assessment, secret: Raw) -> bool:
-    """Kubernetes never changes the type of a Secret, so nobody can point the operator at one with another purpose."""
+    """Whether this object owns the Secret. The type is immutable, so checking it protects Secrets of other purposes."""
     owners = secret["metadata"].get("ownerReferences") or ()
     return secret.get("type") == CONNECTION and any(
         owner.get("uid") == assessment.parent.metadata.uid for owner in owners
@@ -52,9 +52,9 @@ def is_ours(assessment: Assessment, secret: Raw) -> bool:
 
 
 def may_take_ownership(assessment: Assessment, secret: Raw) -> bool:
-    """Whether this is the connection Secret of the object that this one continues, after a rename or a restore.
+    """Whether the Secret belongs to this object's predecessor in a rename or a restore.
 
-    A backup tool may drop the owner. Such a Secret counts only for an object that did not request its resource itself.
+    A backup tool may drop the owner reference. Such a Secret is accepted only if this object never sent a create.
     """
     meta, owners = assessment.parent.metadata, secret["metadata"].get("ownerReferences") or ()
     earlier = moved_from(meta)
@@ -68,7 +68,7 @@ def version_of(secret: Raw) -> str:
 
 
 def plain_values(assessment: Assessment, output: Output) -> dict[str, bytes] | str:
-    """Returns the values that referenced objects give, or what the Secret waits for."""
+    """Returns the non-confidential values from referenced objects, or a text that says what the Secret waits for."""
     values = {}
     for key in output.plain:
         other = next(iter(assessment.references.for_field(key.reference)), None)
@@ -83,7 +83,7 @@ def plain_values(assessment: Assessment, output: Output) -> dict[str, bytes] | s
 
 
 def _matches_resource(assessment: Assessment, other: OtherObject) -> bool:
-    """After an edit of the spec, a reference may lead to a resource that has nothing to do with this one."""
+    """Whether a referenced object still matches this resource. After an edit, it may be an unrelated object."""
     kind, ids = other.kind, assessment.kind.collection.ids(assessment.path or "")
     other_ids = {name: other.status.get(kind.parent_field(name).id_field) for name in kind.collection.placeholders}
     other_ids[kind.names.singular] = other.id
@@ -106,7 +106,7 @@ def value_version(assessment: Assessment, key: Accepted | Download) -> str:
 
 
 def withheld_reason(assessment: Assessment, key: Accepted | Download) -> str:
-    """Returns why the Secret does not get the confidential value, if waiting does not help."""
+    """Returns why the Secret cannot get the confidential value even by waiting, or an empty string."""
     if isinstance(key, Download):
         return ""
     other, source = assessment.references.for_field(key.reference)[0], value_version(assessment, key)

@@ -1,8 +1,7 @@
-"""Decides whether a deletion may destroy anything (docs/design.md#deletion).
+"""The guards that decide whether a deletion may destroy anything (docs/design.md#deletion).
 
-`find_objections` is the only place for that decision. It looks at the object, at the owners above it, at the descendants
-below it, and at other objects that ask for the same resource. `act.delete` deletes a resource or a child only if the
-facts were read and no rule objects.
+Each `check_` function yields objections. They consider the object, its ancestors, its descendants, and other objects
+that claim the same resource. `act.delete` deletes a resource or a child only if `find_objections` returns nothing.
 """
 
 from __future__ import annotations
@@ -28,14 +27,14 @@ from hooks.common.text import MAX_LISTED, list_first
 
 BLOCKED, DELAYED = "DeletionBlocked", "DeletionDelayed"
 KEPT_OWNER_DELAY_FACTOR = 6
-"""How many times longer a deletion waits for that of a protected or orphaned owner. A prune deletes owners last."""
+"""Multiplies the deletion delay below a protected or orphaned owner, because a prune deletes owners last."""
 
 
 class ObjectionEffect(IntEnum):
     """What an objection does to the deletion. If there are several, the lowest value decides."""
 
     ORPHAN = auto()
-    """The object is released, and its resource stays."""
+    """The object is released, and its resource is kept."""
     BLOCK = auto()
     """The deletion waits until a person acts, or until the cause ends."""
     DELAY = auto()
@@ -43,7 +42,7 @@ class ObjectionEffect(IntEnum):
 
 
 class Objection(NamedTuple):
-    """Why the deletion does not destroy anything now. `text` is a clause with the cause and the next step."""
+    """A reason not to destroy anything now. `text` is a clause with the cause and the next step."""
 
     text: str
     effect: ObjectionEffect = ObjectionEffect.BLOCK
@@ -62,12 +61,12 @@ def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]
 
 
 def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:
-    """Whether the deletion would destroy anything that it can still be kept from. An accepted DELETE is final."""
+    """Whether the deletion would destroy something and can still be stopped. An accepted DELETE is final."""
     return not ctx.previous.delete_accepted and (facts.deletes_resource or facts.deletes_children)
 
 
 def check_tenant(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """The Namespace may not use the credentials that the DELETE would need."""
+    """Blocks the deletion if the Namespace may not use the credentials that the DELETE needs."""
     if ctx.goal is Goal.DELETE and facts.may_exist:
         yield from (Objection(violation.text) for violation in ctx.tenant_violations)
 
@@ -78,16 +77,16 @@ def check_own_protection(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
 
 
 def check_deletion_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Some tools prune before they apply, so the new object of a rename may be a moment away."""
+    """Delays every deletion briefly: some tools prune before they apply, so a renamed object may be about to appear."""
     until = deletion_requested_at(ctx) + ctx.settings.deletion_delay
     if facts.may_exist and not ctx.previous.delete_accepted and ctx.now < until:
         yield Objection("a new object may still take over the resource", ObjectionEffect.DELAY, DELAYED, until)
 
 
 def check_data_of_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """A database or a key is the data of its server, so the server's policy covers it in any order of deletion.
+    """Applies the policy of a protected or orphaned server to its databases and keys, in any order of deletion.
 
-    While such a deletion waits, the objects inside it wait too, such as the grants of a database.
+    While such a deletion waits, the objects below it wait too, such as the grants of a database.
     """
     chain = [*(owner.object for owner in ctx.ancestors), ctx.as_object]
     for owner, inner in zip(ctx.ancestors, chain[1:], strict=True):
@@ -96,10 +95,10 @@ def check_data_of_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
 
 
 def check_data_of_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """An owner may have been protected before somebody removed its finalizer, or edited the reference to it.
+    """Blocks the deletion of a database or key whose owner has no object, because the owner may have been protected.
 
-    The deletion of a database or key is therefore blocked. Any other deletion stays blocked only if it was waiting for
-    `allow-delete` when the owner's object disappeared.
+    Somebody may have removed the owner's finalizer, or edited the reference. Any other deletion remains blocked only if
+    it was waiting for `allow-delete` when the owner's object disappeared.
     """
     ready = ctx.previous.condition("Ready")
     was_blocked = ready.get("reason") == BLOCKED and f" {ALLOW_DELETE}=" in str(ready.get("message"))
@@ -114,14 +113,14 @@ def check_data_of_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[
 
 
 def check_deleted_with_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Whatever is deleted together with a protected or orphaned owner shares that owner's outcome."""
+    """Applies the policy of a protected or orphaned owner to everything that is deleted together with it."""
     for owner in ctx.ancestors:
         if owner.keeps_resource and owner.deleted_at is not None and _owner_policies_apply(ctx, facts):
             yield _inherit_owner_policy(ctx, owner, ctx.as_object)
 
 
 def check_kept_owner_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Only time tells the removal of a single object from the start of a prune that will reach the owner too."""
+    """Delays a deletion below a kept owner, because it may be the start of a prune that will reach the owner too."""
     until = deletion_requested_at(ctx) + KEPT_OWNER_DELAY_FACTOR * ctx.settings.deletion_delay
     for owner in ctx.ancestors:
         if owner.keeps_resource and ctx.now < until and _owner_policies_apply(ctx, facts):
@@ -153,7 +152,7 @@ def _allow_delete_advice(target: OtherObject) -> str:
 
 
 def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """A new object is about to take over the resource, or one around it. `orphan` waits only until the timeout."""
+    """Blocks while a renamed object takes over this resource or an ancestor's. `orphan` waits only until the timeout."""
     if ctx.policies.deletion == "orphan" and ctx.overdue:
         return
     for claim in facts.claims:
@@ -163,7 +162,7 @@ def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
 
 
 def check_other_claimants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Data is not deleted while another object wants it, because that object would get an empty resource instead."""
+    """Blocks the deletion of data that another object claims, because that object would get an empty resource."""
     for claim in facts.claims if _would_destroy(ctx, facts) else ():
         consent = claim.target.allows_deletion or ctx.as_object.allows_deletion
         if claim.basis is not ClaimBasis.MOVE and claim.target.kind.may_contain_data and not consent:
@@ -199,7 +198,7 @@ def check_protected_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[
 
 
 def check_kept_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """A resource that must stay cannot outlast the one that contains it."""
+    """Blocks if a descendant's resource must be kept, because it cannot outlive the resource that contains it."""
     for descendant in facts.descendants:
         if (
             descendant.has_resource
@@ -221,7 +220,7 @@ def check_foreign_copies(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
 
 
 def check_blocked_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """A deletion that would stop at one descendant does not begin with the others."""
+    """Blocks if the deletion would get stuck at a descendant, so that the tree is not left half deleted."""
     for descendant in filter(_loses_resource, facts.descendants):
         if descendant.outside_users:
             users = list_first([str(user) for user in descendant.outside_users])
@@ -238,9 +237,9 @@ def _loses_resource(descendant: Descendant) -> bool:
 
 
 def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """The cloud would delete databases without an object together with their server.
+    """Blocks if a server has databases or keys without an object. The cloud would delete the databases with it.
 
-    It is said to refuse while keys exist. But that rests on one report, so no annotation skips the check for them.
+    The cloud reportedly refuses while keys exist. There is only one such report, so no annotation skips that check.
     """
     for found in filter(_is_data, facts.unmanaged):
         assert found.kind is not None, "the inventory of a project is no data"
@@ -264,9 +263,9 @@ def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
 
 
 def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """The cloud deletes no resource that still contains others, so the deletion would end half done.
+    """Blocks if a resource contains others without an object: the cloud would refuse, leaving the tree half deleted.
 
-    This is a prediction, so `allow-delete` skips it. A list that cannot be read counts only if data is at stake.
+    This is a prediction, so `allow-delete` skips it. A failed listing blocks only if data is at stake.
     """
     if not facts.deletes_children or ctx.as_object.allows_deletion:
         return

@@ -21,10 +21,9 @@ class FailureRule(NamedTuple):
     advice: str = ""
     """What a person can do, as a sentence without a full stop."""
     stalled: bool = False
-    """A person must act."""
+    """Whether a person must act."""
 
     def append_advice(self, text: str) -> str:
-        """Returns the text of a failure, followed by the advice."""
         return f"{text}. {self.advice}" if self.advice else text
 
 
@@ -64,7 +63,7 @@ DELETE_RULES = {
 MAX_BACKOFF_BY_REASON = MappingProxyType(
     {row.reason: row.max_backoff for cause, row in WRITE_RULES.items() if cause is not Cause.BLIND}
 )
-"""The longest backoff that a reason in the status explains, after a failed create or change."""
+"""The maximum backoff after a failed create or change, by the reason in the status."""
 
 
 def rule_for(failure: Failure, deleting: bool) -> FailureRule:
@@ -73,9 +72,9 @@ def rule_for(failure: Failure, deleting: bool) -> FailureRule:
 
 
 def backoff(failure: Failure, rule: FailureRule, elapsed: float, uid: str, flat: bool) -> float:
-    """Returns the seconds until the request is repeated: growing with the time already spent, and as the cloud asks.
+    """Returns the seconds until the retry. They grow with `elapsed`, and are at least the cloud's `Retry-After`.
 
-    `flat`: a request that the cloud found invalid waits for the longest backoff at once.
+    With `flat`, a request that the cloud found invalid gets the maximum backoff at once.
     """
     if flat and failure.cause is Cause.SEMANTIC:
         return rule.max_backoff

@@ -1,4 +1,7 @@
-"""Decides which share of the rate limit a pass uses (docs/design.md#fair-shares)."""
+"""Classifies a pass as at rest, working or failing, which selects its share of the rate limit.
+
+See docs/design.md#fair-shares, and `cloud.scheduler`, which uses the result.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ _FAILURE_REASONS = frozenset(
     {"CreateOutcomeUnknown", *(rule.reason for rule in (*WRITE_RULES.values(), *DELETE_RULES.values()))}
 )
 _WAITING_REASONS = frozenset({"DependencyNotReady", "DependencyInUse", "InUse"})
-"""Reasons that show a failure only together with a backoff. Without one, the object waits for another."""
+"""Reasons that mean a failure only together with a backoff. Otherwise the object waits for another object."""
 
 
 def rate_limit_identity(ctx: Context) -> Requester:
@@ -19,7 +22,7 @@ def rate_limit_identity(ctx: Context) -> Requester:
 
 
 def _classify_last_pass(ctx: Context) -> Activity:
-    """An object that a person has just changed gets a new chance."""
+    """Classifies the object by its status. An object that was just edited counts as working, even if it was failing."""
     if ctx.edited or ctx.reconcile_requested:
         return Activity.WORKING
     ready = ctx.previous.condition("Ready")

@@ -24,7 +24,7 @@ from hooks.aruba.model.phases import Phase
 
 
 class ReferenceState(Enum):
-    """The referenced objects, and the validation of the spec."""
+    """The state of the referenced objects, and the result of validating the spec."""
 
     READY = auto()
     """All referenced objects are Active."""
@@ -35,7 +35,7 @@ class ReferenceState(Enum):
 
 
 class Replacement(Enum):
-    """An edit that needs a new resource."""
+    """The progress of an edit that needs a new resource."""
 
     NONE = auto()
     DUE = auto()
@@ -44,7 +44,7 @@ class Replacement(Enum):
 
 
 class Step(Enum):
-    """The one next thing to do."""
+    """The single action that a pass takes."""
 
     WAIT = auto()
     CLAIM = auto()
@@ -52,15 +52,15 @@ class Step(Enum):
     RECORD_INTENT = auto()
     """Write on the object that its resource is about to be created."""
     RESTORE_MARK = auto()
-    """Write the lost mark of an earlier attempt again, with the present time."""
+    """Rewrite the lost create mark of an earlier attempt, with the current time."""
     CREATE = auto()
     ADOPT = auto()
     UPDATE = auto()
     """Send one change."""
     RETIRE = auto()
-    """Delete a resource that was replaced, or see whether it is gone."""
+    """Delete a resource that was replaced, or check whether it is gone."""
     DONE = auto()
-    """The cloud has what the spec asks for, or the resource is gone."""
+    """The cloud matches the spec, or the resource is gone."""
     DELETE_CHILDREN = auto()
     DELETE = auto()
     ORPHAN = auto()
@@ -107,7 +107,7 @@ PRESENT_STATES = frozenset(
         ResourceState.DELETING,
     }
 )
-"""The resource exists and is this object's."""
+"""States in which the resource exists and belongs to this object."""
 
 
 def decide(state: Situation) -> Step:
@@ -143,7 +143,7 @@ def _decide_keep(state: Situation) -> Step:
 
 
 def _decide_existing(state: Situation) -> Step:
-    """Only a resource that is ready can be changed."""
+    """Decides the step for an existing resource. Only a ready resource can be changed."""
     if state.resource is not ResourceState.READY:
         return Step.WAIT
     if state.replacement is Replacement.DUE:
@@ -156,7 +156,7 @@ def _decide_existing(state: Situation) -> Step:
 
 
 def _decide_missing(state: Situation) -> Step:
-    """Creates the resource once no earlier request can still be in flight."""
+    """Decides the step for a missing resource. It is created once no earlier request can still be in flight."""
     if state.history in (History.ADOPTED, History.DELETED):
         return Step.RECORD_INTENT
     if state.history in (History.CREATED, History.CONFIRMED):
@@ -175,7 +175,7 @@ def _decide_missing(state: Situation) -> Step:
 
 
 def _decide_delete(state: Situation) -> Step:
-    """The order of a deletion: no users outside, children, the resource, the proof that it is gone, the finalizer."""
+    """Decides the step of a deletion. The order is: outside users, children, resource, proof of absence, finalizer."""
     if state.history is History.DELETED:
         return Step.RELEASE
     if state.dependents in (DependentState.UNKNOWN, DependentState.PROTECTED):
@@ -204,7 +204,7 @@ def _decide_resource_delete(state: Situation) -> Step:
 
 
 def _decide_orphan(state: Situation) -> Step:
-    """Deletes the children in Kubernetes and releases the object. The cloud is not needed."""
+    """Decides the step for an orphaned resource: the child objects are deleted, then the object is released."""
     if state.dependents in (DependentState.UNKNOWN, DependentState.PROTECTED):
         return Step.WAIT
     if state.dependents is DependentState.ORPHANED:
@@ -226,10 +226,10 @@ def _is_mark_lost(state: Situation) -> bool:
 
 
 def _is_absence_trusted(state: Situation) -> bool:
-    """Whether a lookup that does not find the recorded resource counts.
+    """Whether to believe a lookup that does not find the recorded resource.
 
-    The cloud may show a new resource late, or not everywhere yet. If no lookup has shown it, the operator looks for it
-    until the timeout of the phase, because the cloud gave its ID.
+    The cloud may show a new resource late. If it returned an ID that no lookup has shown yet, the operator keeps
+    looking until the timeout of the phase.
     """
     return state.overdue if state.history is History.CREATED else state.mark is not CreateMark.RECENT
 
@@ -243,7 +243,7 @@ CLOUD_CHANGING_STEPS = frozenset(
 def apply_mode(step: Step, ctx: Context) -> Step:
     """Replaces a step that a hand-over, another installation, `suspend` or `mode: observe` forbids.
 
-    Only `delete-policy: orphan` passes another installation and `suspend`.
+    Only `delete-policy: orphan` overrides another installation and `suspend`.
     """
     if ctx.move.handed_over:
         return Step.HAND_OVER
@@ -272,7 +272,7 @@ def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple
 
 
 MAX_RESEND_BACKOFF = 300.0
-"""Seconds after which the operator, at the latest, repeats an accepted request that had no effect."""
+"""Maximum seconds before an accepted request that had no effect is sent again."""
 
 
 def _is_request_due(ctx: Context, observation: Observation, changes: tuple[PendingChange, ...]) -> bool:
@@ -295,7 +295,7 @@ def _is_request_due(ctx: Context, observation: Observation, changes: tuple[Pendi
 
 
 def _is_backoff_current(ctx: Context) -> bool:
-    """Whether the reason in the status allows a backoff this long. If not, it belongs to an earlier failure."""
+    """Whether the reason in the status explains the remaining backoff. If not, it is left from an earlier failure."""
     reason = str(ctx.previous.condition("Ready").get("reason"))
     changing = reason in (Phase.UPDATING, Phase.WAITING, "Timeout")
     max_backoff = failures.MAX_BACKOFF_BY_REASON.get(reason, MAX_RESEND_BACKOFF if changing else 0.0)

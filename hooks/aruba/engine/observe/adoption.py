@@ -23,7 +23,7 @@ NOT_RESTORED = "NotRestored"
 
 
 def _may_have_owner(live: Live) -> bool:
-    """A row without any tags may come from a list that shows none."""
+    """Whether the resource may have an owner tag. A row without any tags may come from a listing that omits them."""
     return not live.tags or any(map(is_owner_tag, live.tags))
 
 
@@ -58,7 +58,7 @@ async def find_by_annotation(
 
 
 def may_only_adopt(ctx: Context) -> bool:
-    """Whether a spec that no create would accept may still adopt by name. A user needs no password for that."""
+    """Whether the spec is invalid for a create, but may still adopt by name, such as a user without a password."""
     unsent = not ctx.previous.resource_id and ctx.mark in (CreateMark.MISSING, CreateMark.INTENT)
     only_create = bool(ctx.create_violations) and not (ctx.violations or ctx.references.waits)
     allowed = ctx.policies.adoption in ("if-unowned", "always") and not ctx.policies.suspended
@@ -66,7 +66,7 @@ def may_only_adopt(ctx: Context) -> bool:
 
 
 async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
-    """Looks for a resource to adopt by name. Without one, the rules for a create are reported."""
+    """Looks for a resource to adopt by name. If there is none, the violations of the create are reported."""
     listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_ADOPT, deadline, proof=False)
     rows = () if isinstance(listing, Failure) else listing.matching(ctx.name)
     named = [row for row in rows if row.name == ctx.name and not ctx.previous.is_replaced(row.id)]
@@ -75,7 +75,7 @@ async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort, dead
 
 
 def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
-    if not may_adopt(ctx, resource_id):  # the same answer as for an ID that exists
+    if not may_adopt(ctx, resource_id):  # the same message as for an ID that exists
         return refuse_adoption(ctx)
     text = (
         f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: correct or remove the annotation {RESOURCE_ID}"
@@ -84,10 +84,10 @@ def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
 
 
 def resolve_name_conflicts(ctx: Context, rows: list[Live], by_go_operator: bool = False) -> Observation:
-    """Decides what resources of the same name mean for an object that has none yet.
+    """Decides whether an object without a resource may adopt one of these resources with the same name.
 
-    They belong to somebody else unless a policy allows adoption. `by_go_operator`: the Go operator requested a resource
-    and was stopped before it recorded the ID, so an untagged one is adopted. One that is being deleted is waited for.
+    They belong to somebody else unless a policy allows adoption. With `by_go_operator`, the Go operator stopped between
+    its create and recording the ID, so an untagged resource is adopted. A resource that is being deleted is waited for.
     """
     active = [row for row in rows if state_of(ctx, row) is not StateClass.DELETING]
     if not active:
@@ -106,7 +106,7 @@ def resolve_name_conflicts(ctx: Context, rows: list[Live], by_go_operator: bool 
 
 
 def refuse_empty_restore(ctx: Context) -> Observation | None:
-    """Before a create: refuses to make an empty resource during a restore. It would hide that the data is elsewhere."""
+    """Refuses to create an empty resource during a restore, because that would hide that the data is elsewhere."""
     if not ctx.policies.restoring or not ctx.kind.may_contain_data:
         return None
     other_name = "" if ctx.kind.collection.by_name else f"{RESOURCE_NAME} to its name in the cloud, or "

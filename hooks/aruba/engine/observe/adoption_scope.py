@@ -1,7 +1,7 @@
-"""Keeps an object away from existing resources that its Namespace may not adopt (docs/design.md#rights-against-others).
+"""Hides the existing resources that the object's Namespace may not adopt (docs/design.md#rights-against-others).
 
-Many annotations lead a lookup to a resource, and the author of an object can write them all. So the result of the
-lookup is checked, with the two proofs that the author cannot write: the ID in the status, and the tag of the UID.
+The author of an object can write every annotation that directs a lookup. The result is therefore checked against the
+two proofs that the author cannot forge: the ID in the status, and the owner tag of the UID.
 """
 
 from __future__ import annotations
@@ -57,7 +57,7 @@ def _is_offered(ctx: Context, live: Live) -> bool:
 
 
 def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
-    """Without tags, the proof is the right to refer to the parent. Only then does the status get the parent's ID."""
+    """Whether an untagged resource is in a parent that the object may refer to. Only then does the status get its ID."""
     if ctx.kind.collection.by_name is None:
         return False
     adopts = found.state is ResourceState.ADOPTABLE and not is_from_lost_request(ctx, live)

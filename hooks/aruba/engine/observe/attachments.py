@@ -1,7 +1,7 @@
-"""Finds out what is attached to a server that does not show it (docs/design.md#what-the-cloud-does-not-show).
+"""Infers what is attached to a server whose response does not show it (docs/design.md#what-the-cloud-does-not-show).
 
-The other resources come first: they may name the server, and a volume or an address tells by its state whether it is
-in use. What they leave open follows from the requests that were sent.
+The attached resources are checked first: they may link to the server, and the state of a volume or an address shows
+whether it is in use. Anything still unknown is assumed from the requests that the operator sent.
 """
 
 from __future__ import annotations
@@ -64,7 +64,7 @@ def collection_of(ctx: Context, field: FieldSpec) -> str:
 
 
 def _recorded_ids(ctx: Context, field: FieldSpec, live: Live) -> Ids:
-    """Returns the IDs for a resource that is changing: the status keeps what it has."""
+    """Returns the IDs to assume while the resource is not ready: those in the status, if it has any."""
     recorded = ctx.previous.ids_of(field.id_field)
     return recorded if recorded or (field.optional and ctx.previous.confirmed) else _requested_ids(ctx, field, live)
 
@@ -73,7 +73,7 @@ def _requested_ids(ctx: Context, field: FieldSpec, live: Live) -> Ids:
     """Returns the IDs that follow from the operator's requests.
 
     A request with an unknown result counts as lost while the spec still asks for it, so that it is repeated. Without a
-    record the status counts, and without that the first spec that the operator sees.
+    record of requests, the status is used, and then the spec.
     """
     sent, wanted = read_attachments(ctx.parent.metadata).get(field.name), as_set(ctx.references.ids(field))
     if sent is not None:
@@ -84,7 +84,7 @@ def _requested_ids(ctx: Context, field: FieldSpec, live: Live) -> Ids:
 async def _find_attached(
     ctx: Context, field: FieldSpec, live: Live, cloud: CloudPort, deadline: Deadline
 ) -> AttachedIds | Failure:
-    """Asks the other resources. An older reading is enough only if it shows that nothing is to do."""
+    """Infers the attached IDs from the other resources. A cached reading suffices only if it shows nothing to change."""
     wanted, recorded = as_set(ctx.references.ids(field)), ctx.previous.ids_of(field.id_field)
     managed, sent = wanted | managed_ids(ctx, field), read_attachments(ctx.parent.metadata).get(field.name)
     unsure = sent is not None and sent.unsure
@@ -107,7 +107,7 @@ async def _find_attached(
 async def _infer_from_listing(
     ctx: Context, field: FieldSpec, live: Live, since: datetime, cloud: CloudPort, deadline: Deadline
 ) -> AttachedIds | Failure:
-    """A server has at least one subnet and one group. If none of them names it, they do not show their servers."""
+    """Infers subnets or groups from their links. A server has at least one of each, so no link means hidden links."""
     listing = await cloud.list_resources(ctx.tenant, collection_of(ctx, field), since, deadline, proof=False)
     if isinstance(listing, Failure):
         return listing
@@ -121,7 +121,7 @@ async def _infer_from_listing(
 
 
 def ids_linked_to(user: Live, rows: Iterable[Live]) -> Ids:
-    """Returns the IDs of the resources that name this user."""
+    """Returns the IDs of the resources that link to `user`."""
     return frozenset(row.id.lower() for row in rows if user.id.lower() in users(row))
 
 
@@ -143,7 +143,7 @@ async def _infer_from_gets(
         if user_ids := users(read.live):
             is_attached = live.id.lower() in user_ids
         elif state_of(ctx, read.live) is StateClass.FAILED:
-            is_attached = False  # nothing confirms it, so the server waits for it
+            is_attached = False  # nothing confirms it, so the server waits for the attachment
         elif (used := in_use(read.live)) is None:
             is_attached, assumed = item_id in _requested_ids(ctx, field, live), True
         else:

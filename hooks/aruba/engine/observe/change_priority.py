@@ -1,4 +1,4 @@
-"""Orders the pending changes of a resource, so that one that never settles blocks no other (protocol §14)."""
+"""Orders the pending changes of a resource, so that a change that never succeeds blocks no other (protocol §14)."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from hooks.common.reconcile.requeue import CHANGE_VISIBLE_AFTER
 
 
 def prioritize_changes(ctx: Context, diff: Diff) -> Diff:
-    """Puts first what was not tried yet, then what has waited out its backoff, then the change that was sent last.
+    """Puts untried changes first, then those whose backoff is over, then the change that was sent last.
 
-    An accepted change keeps its place until it had time to become visible.
+    An accepted change remains first until it has had time to become visible.
     """
     previous = ctx.previous
     recent = ctx.now - (previous.phase_start or ctx.now) < timedelta(seconds=CHANGE_VISIBLE_AFTER)

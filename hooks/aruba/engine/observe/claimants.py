@@ -1,4 +1,4 @@
-"""Finds the objects that ask for a resource whose own object is being deleted, as after a rename (protocol §9.4)."""
+"""Finds other objects that claim a resource whose object is being deleted, as after a rename (protocol §9.4)."""
 
 from __future__ import annotations
 
@@ -23,19 +23,19 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 MIN_OBJECTS_TO_CACHE = 100
-"""Up to this number of objects, each deletion lists its kind itself."""
+"""A listing is cached only above this number of objects. Below it, each deletion lists its kind itself."""
 CACHE_TTL = timedelta(seconds=10)
 
 
 class ClaimBasis(Enum):
-    """How an object asks for a resource."""
+    """The way in which an object claims a resource."""
 
     MOVE = auto()
     """Its annotation moved-from names the object, and it has not taken the resource yet."""
     LATE_MOVE = auto()
-    """The same, but it got a resource of its own before it had the annotation."""
+    """Like MOVE, but the claimant created a resource of its own before it got the annotation."""
     UNRESOLVED_MOVE = auto()
-    """Its annotation moved-from names no object, so it may be a mistyped name of this one."""
+    """Its annotation moved-from names no existing object, so it may be a misspelling of the target's name."""
     PREDECESSOR = auto()
     """It has handed the resource over and still exists, as when the commit with the rename is reverted."""
     ID = auto()
@@ -43,7 +43,7 @@ class ClaimBasis(Enum):
 
 
 class ResourceClaim(NamedTuple):
-    """The object `claimant` asks for the resource of the object `target`."""
+    """The claim of the object `claimant` to the resource of the object `target`."""
 
     target: OtherObject
     claimant: OtherObject
@@ -51,7 +51,7 @@ class ResourceClaim(NamedTuple):
 
 
 class ClaimCandidates(NamedTuple):
-    """What a list of all objects of one kind shows of possible claims."""
+    """The possible claimants in a listing of all objects of one kind."""
 
     listed_at: datetime
     claimants: tuple[OtherObject, ...]
@@ -67,7 +67,7 @@ class ClaimCandidates(NamedTuple):
 
 
 class CandidateCache:
-    """The last list of each kind with many objects. Without it, deleting all of them would take quadratic time."""
+    """Caches the last listing of each kind with many objects. Otherwise deleting them all would take quadratic time."""
 
     def __init__(self) -> None:
         self._by_kind: dict[str, ClaimCandidates] = {}
@@ -146,7 +146,7 @@ def _cloud_names(other: OtherObject) -> set[str]:
 
 
 def _may_have_same_parent(target: OtherObject, other: OtherObject) -> bool:
-    """Whether the other object asks in the same collection. Within one Namespace, an unknown parent may be the same."""
+    """Whether both objects may use the same collection. Within one Namespace, an unknown parent counts as the same."""
     owner = target.kind.owner
     if owner is None:
         return target.spec.get("tenant") == other.spec.get("tenant")

@@ -1,4 +1,4 @@
-"""Reads what `decide.deletion_guards` must know before anything is deleted: the whole tree, live (protocol §9.4)."""
+"""Reads the input of `decide.deletion_guards`: the whole tree of objects, live (protocol §9.4)."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ class Descendant(NamedTuple):
     policies: Policies
     has_resource: bool
     keeps_resource: bool
-    """Whether its resource stays when the object is deleted."""
+    """Whether its resource is kept when the object is deleted."""
     managed_elsewhere: bool
     outside_users: tuple[OtherObject, ...] = ()
     """The objects that use it and are not deleted with it."""
 
 
 class DeletionFacts(NamedTuple):
-    """What surrounds an object that is being deleted. The context has the owners above it."""
+    """What the deletion guards know about an object that is being deleted. The context has its ancestors."""
 
     deletes_resource: bool
     """Whether the object's own resource is deleted, and not released."""
@@ -125,7 +125,7 @@ async def _read_tree(
 
 
 class _ObjectLister:
-    """All objects of some kinds, each kind listed at most once."""
+    """Lists all objects of a kind on demand, at most once per pass."""
 
     def __init__(self, cache: CandidateCache, kube: KubePort, deadline: Deadline) -> None:
         self._cache, self.kube, self.deadline = cache, kube, deadline
@@ -201,7 +201,7 @@ async def _describe_descendants(
 
 
 def _index_by_target(users: Sequence[OtherObject]) -> dict[str, list[OtherObject]]:
-    """Indexes objects by the names and IDs of what they refer to. One that is on its way out holds nothing."""
+    """Indexes users by the names and IDs that they refer to. Users in deletion are skipped, unless they are stalled."""
     index: dict[str, list[OtherObject]] = {}
     for user in users:
         if user.deleting and condition_of(user.status, "Stalled").get("status") != "True":
@@ -230,7 +230,7 @@ def _build_descendant(
 
 
 async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort, deadline: Deadline) -> Dependents:
-    """Leaves out the children that may neither hold this deletion nor be deleted with it.
+    """Drops the children in other Namespaces that may neither block this deletion nor be deleted with it.
 
     The admission policies refuse to delete an object that is protected or has the annotation used-by.
     """

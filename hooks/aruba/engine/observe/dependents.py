@@ -1,4 +1,4 @@
-"""Finds the objects that depend on one that is being deleted: its children, and others that use it (protocol §9.1)."""
+"""Finds the children and users of an object that is being deleted (protocol §9.1)."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Related
 
 OWNERS_PER_LIST = 40
-"""How many owners one label selector names, since it is part of a URL."""
+"""Maximum number of owners in one label selector, which is part of a URL."""
 
 
 class DependentState(Enum):
@@ -36,13 +36,13 @@ class DependentState(Enum):
     PROTECTED = auto()
     """The deletion must wait, for a person or for the other changes of the same commit."""
     ORPHANED = auto()
-    """An owner keeps its resource with all that is in it, so this one stays too."""
+    """An owner is orphaned with all its contents, so this resource is kept too."""
     UNKNOWN = auto()
     """The dependents could not be listed."""
 
 
 class Dependents(NamedTuple):
-    """The objects that depend on one, or why they are unknown."""
+    """The children and users of an object, or the failure to list them."""
 
     children: tuple[OtherObject, ...] = ()
     users: tuple[OtherObject, ...] = ()
@@ -63,7 +63,7 @@ class Dependents(NamedTuple):
     def deletable_children(self) -> tuple[OtherObject, ...]:
         """Returns the children to delete now: a child waits while a sibling of another kind may use it.
 
-        Copies wait for the servers too: if one of them cannot be deleted, its volumes stay, and need their copies.
+        Copies wait for the servers too: if a server cannot be deleted, its volumes remain and need their copies.
         """
         kinds = {child.kind.names.kind: child.kind for child in self.children}
         used = {name for name in kinds if any(refers(kind, name) for other, kind in kinds.items() if other != name)}
@@ -90,15 +90,15 @@ def has_cascade_started(status: Raw) -> bool:
 
 
 def was_just_deleted(ctx: Context) -> bool:
-    """Whether a deletion that only waits may leave it to a later pass to notice that the CRD is being deleted too."""
+    """Whether the deletion is so recent that a later pass can check whether the CRD is being deleted too."""
     began = ctx.parent.metadata.deletionTimestamp or ctx.now
     return (ctx.now - began).total_seconds() < MAX_WAIT
 
 
 def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
-    """Returns the dependents in the hook call if the deletion can only wait for them, so that it needs no live read.
+    """Returns the dependents in the webhook call if the deletion can only wait for them, which saves a live read.
 
-    Each change of a dependent starts another pass. After the timeout the hook call is no longer trusted.
+    Each change of a dependent starts another pass. After the timeout, the call is no longer trusted.
     """
     unusual = (
         ctx.goal_failure or ctx.policies.protected or ctx.tenant_violations or ctx.overdue or ctx.reconcile_requested
@@ -111,7 +111,7 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
 
 
 def _cached_dependents(ctx: Context, related: Related) -> Dependents:
-    """Returns the dependents in the hook call, which may show an older state."""
+    """Returns the dependents in the webhook call, which may be stale."""
     children = [other for child in ctx.catalog.children(ctx.kind) for other in objects_of(child, related)]
     users = [other for user in ctx.catalog.users(ctx.kind) for other in objects_of(user, related)]
     return _verify_dependents(ctx, children, users)
@@ -135,12 +135,12 @@ async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> D
                 return Dependents(failure=found)
             into += [wrap_object(other, raw) for raw in found]
         if any(ctx.relatives.is_child(child) and ctx.relatives.may_block(child) for child in children):
-            break  # users further down in the family matter only when the children are gone
+            break  # users among the descendants matter only when the children are gone
     return _verify_dependents(ctx, children, users)
 
 
 def _verify_dependents(ctx: Context, children: list[OtherObject], users: list[OtherObject]) -> Dependents:
-    """Keeps the objects that really depend on this one, because anybody can set a label."""
+    """Returns only the objects that really depend on this object, because anybody can set a label."""
     owned = sorted(filter(ctx.relatives.is_child, children), key=str)
     using = sorted(filter(ctx.relatives.is_user, users), key=str)
     outside = tuple(user for user in using if user.kind in ctx.catalog.outside_users(ctx.kind))
@@ -150,7 +150,7 @@ def _verify_dependents(ctx: Context, children: list[OtherObject], users: list[Ot
 async def list_descendants(
     ctx: Context, children: Sequence[OtherObject], kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
-    """Lists the whole subtree live, as far as its objects may hold the deletion."""
+    """Lists the whole subtree live, without the objects that may not block the deletion."""
     found: list[OtherObject] = []
     level = list(filter(ctx.relatives.may_block, children))
     while level:
@@ -165,7 +165,7 @@ async def list_descendants(
 async def _list_children(
     ctx: Context, level: list[OtherObject], kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
-    """Lists the children of these objects that may hold their deletion."""
+    """Lists the children of these objects that may block their deletion."""
     children: list[OtherObject] = []
     for kind in {other.kind.names.kind: other.kind for other in level}.values():
         owners = {other.uid: other for other in level if other.kind is kind}

@@ -16,9 +16,9 @@ from hooks.common.reconcile.ports import KubePort
 
 
 async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:
-    """Takes out of the pending changes what would detach a protected resource, and says why.
+    """Removes the detachment of protected resources from the pending changes, and records why.
 
-    The objects are read live: the spec no longer names them, and a protection may be a moment old.
+    The objects are read live: the spec no longer refers to them, and the protection may be very recent.
     """
     changes: list[PendingChange] = []
     protected: list[str] = []
@@ -55,7 +55,7 @@ async def _list_by_ids(
 async def _find_protected(
     ctx: Context, found: list[OtherObject], kube: KubePort, deadline: Deadline
 ) -> dict[str, str] | KubeFailure:
-    """Says which of the objects protect their resources, by ID."""
+    """Returns a message for each protected object, by the ID of its resource."""
     namespaces = await read_namespace_annotations(found, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
@@ -73,7 +73,7 @@ def _shared_owner(ctx: Context, kind: Kind) -> OtherObject | None:
 
 
 def _exclude_ids(pending: PendingChange, field: FieldSpec, kept: frozenset[str]) -> list[PendingChange]:
-    """Returns what is left of a change; a single reference is replaced completely or not at all."""
+    """Returns the change without detaching `kept`. A single reference is replaced completely or not at all."""
     if not kept:
         return [pending]
     add, remove = pending.add if field.many else frozenset(), pending.remove - kept

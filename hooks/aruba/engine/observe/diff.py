@@ -38,14 +38,14 @@ class DiffKind(Enum):
 
     NONE = auto()
     PENDING = auto()
-    """A request can settle it."""
+    """A request can resolve the difference."""
     IMMUTABLE = auto()
-    """No request can settle it."""
+    """No request can resolve the difference."""
     BOTH = auto()
 
 
 class ImmutableField(NamedTuple):
-    """A difference that no request can settle."""
+    """A difference that no request can resolve."""
 
     field: str
     wanted: Any
@@ -60,7 +60,7 @@ class UnmanagedLink(NamedTuple):
 
 
 class PendingChange(NamedTuple):
-    """One request that settles the differences in `fields`; for an action, `add` and `remove` are IDs."""
+    """One request that resolves the differences in `fields`; for an action, `add` and `remove` are IDs."""
 
     change: Change
     fields: tuple[str, ...]
@@ -68,7 +68,7 @@ class PendingChange(NamedTuple):
     add: frozenset[str] = frozenset()
     remove: frozenset[str] = frozenset()
     detached: tuple[OtherObject, ...] = ()
-    """The objects of what is removed, as far as they were looked up."""
+    """The objects of the IDs in `remove`, as far as they were looked up."""
 
 
 class Diff(NamedTuple):
@@ -91,17 +91,17 @@ class Diff(NamedTuple):
     digest: str = ""
     """Digest of the desired values; empty while the ID of a reference is unknown."""
     protected: tuple[str, ...] = ()
-    """Why resources stay attached that the spec no longer names, one clause each."""
+    """Why resources that the spec has dropped remain attached, one clause each."""
     failure: KubeFailure | None = None
-    """Why it is unknown which resources are protected: no change may be sent yet."""
+    """The failure to read which resources are protected. If it is set, no change may be sent."""
     replaced: tuple[str, ...] = ()
-    """The edited fields for which the resource gets a successor."""
+    """The edited fields that require a replacement of the resource."""
     irreplaceable: str = ""
-    """Why it gets none, although its kind would allow that."""
+    """Why the resource is not replaced, although its kind supports replacement."""
 
     @property
     def unresolved_fields(self) -> list[str]:
-        """The fields whose difference stays until a person acts."""
+        """The fields that differ until a person acts."""
         reported = (name for change in self.drift for name in change.fields)
         return sorted({*(field.field for field in self.immutable), *reported, *self.defaulted})
 
@@ -120,7 +120,7 @@ def compute_diff(ctx: Context, live: Live | None) -> Diff:
 
 
 def _refuse_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
-    """Refuses references that were edited to lead to another resource, also if no value in the cloud contradicts."""
+    """Marks references that were edited to lead to another resource as immutable, even if the cloud hides the value."""
     references = redirected_references(ctx.kind, ctx.references, ctx.previous)
     if not references:
         return diff
@@ -169,7 +169,7 @@ def _compare_values(ctx: Context, live: Live) -> Diff:
 
 
 def compared_values(ctx: Context, live: Live) -> tuple[FieldValues, FieldValues]:
-    """Returns the desired and the actual values. The latter lack the items of a list that are somebody else's."""
+    """Returns the desired and the actual values. The actual values omit list items that somebody else created."""
     desired, actual = desired_values(ctx.kind, ctx.references), dict(actual_values(ctx.kind, live))
     for field in ctx.kind.keyed:
         if (items := actual[field.name]) is not None:
@@ -212,10 +212,10 @@ def _is_verified_source(ctx: Context, field: FieldSpec) -> bool:
 
 
 def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], desired_digest: str) -> bool:
-    """Tells drift from an edit: the spec is still the one that the cloud was last seen to match.
+    """Whether the changes are due to drift, not to an edit: the spec is still the last applied spec.
 
-    While the ID of a reference is unknown, a difference counts as drift. So does what the Go operator left different,
-    until the spec is edited.
+    While the ID of a reference is unknown, a difference counts as drift. Differences that the Go operator left also
+    count as drift until the spec is edited.
     """
     applied = ctx.previous.applied_spec
     if not changes:
@@ -232,7 +232,7 @@ def _immutable_fields(
 
 
 def _moved_references(ctx: Context) -> Iterator[ImmutableField]:
-    """References to another parent than the one that the resource was created in: it cannot be moved."""
+    """Yields the references that now name another parent. A resource cannot be moved."""
     for name, created_in in ctx.kind.collection.ids(ctx.path or "").items():
         field = ctx.kind.parent_field(name)
         desired = ctx.references.ids(field)
@@ -258,7 +258,7 @@ def _wrong_parents(ctx: Context, live: Live) -> Iterator[Violation]:
 
 
 def _is_changeable(kind: Kind, field: FieldSpec, desired: FieldValues, actual: FieldValues) -> bool:
-    """Whether a request can settle the difference in this field."""
+    """Whether a request can resolve the difference in this field."""
     if field.name not in kind.mutable:
         return False
     return not (field.grows and field.exceeds(actual[field.name] or 0, desired[field.name]))
@@ -267,10 +267,10 @@ def _is_changeable(kind: Kind, field: FieldSpec, desired: FieldValues, actual: F
 def _plan_change(
     ctx: Context, change: Change, differing: list[FieldSpec], values: tuple[FieldValues, FieldValues]
 ) -> Iterator[PendingChange]:
-    """The request for this change, if one is needed.
+    """Yields the request for this change, if one is needed.
 
-    An action removes only what the operator attached, and only while the ID of every reference in the list is known:
-    an object that is missing for a moment must not detach anything.
+    An action removes only what the operator attached, and only while the ID of every reference in the list is known: an
+    object that is briefly missing must not detach anything.
     """
     desired, actual = values
     fields = [f for f in differing if f.name in change.fields and _is_changeable(ctx.kind, f, desired, actual)]
@@ -301,7 +301,7 @@ def managed_ids(ctx: Context, field: FieldSpec) -> frozenset[str]:
 
 
 def _attach_blockers(ctx: Context, differing: list[FieldSpec], actual: FieldValues) -> Iterator[str]:
-    """Why a reference is not attached although its ID is known, for example because its resource is lost."""
+    """Yields why a reference with a known ID cannot be attached, for example because its resource is lost."""
     for field in differing:
         if field.name in ctx.kind.mutable and field.to is not None:
             attached = as_set(actual[field.name])

@@ -1,6 +1,6 @@
 """Decides when the next lookup is due, and how recent a reading must be for it (protocol §7.1, §8).
 
-The times follow from the object. What the replica has learned only leaves out the first lookups of a slow job.
+The times are derived from the object. The replica's `JobDurationEstimator` only skips the first lookups of a slow job.
 """
 
 from __future__ import annotations
@@ -30,9 +30,9 @@ def fresh_since_by_id(ctx: Context) -> datetime | None:
 
 
 def _since_reference_lost(ctx: Context) -> datetime | None:
-    """Rejects readings from before a referenced resource was lost or replaced, since this one may be gone with it.
+    """Returns when a referenced resource was lost or replaced. This resource may be gone too, so older readings fail.
 
-    The time of a condition has whole seconds.
+    One second is added, because the time of a condition has whole seconds.
     """
     lost = lost_references(ctx.kind, ctx.references, ctx.previous) if ctx.goal is Goal.KEEP else ()
     last = max(filter(None, (reference.last_transition for reference in lost)), default=None)
@@ -65,9 +65,9 @@ def _since_for_phase(ctx: Context) -> datetime | None:
 
 
 def _not_before_active(ctx: Context, since: datetime) -> datetime:
-    """Rejects readings from before the object became Active: another replica may still have one.
+    """Raises `since` to the time when the object became Active, because another replica may cache an older reading.
 
-    The same holds for the server that uses a volume or an address: an older reading does not show that it is attached.
+    The same applies to the server that uses a volume or an address: an older reading does not show the attachment.
     """
     active = ctx.previous.condition(Phase.ACTIVE)
     active_at = parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
@@ -122,5 +122,5 @@ def poll_times(ctx: Context, start: datetime) -> tuple[datetime | None, datetime
 
 
 def _relax_for_sharing(start: datetime, due: datetime | None) -> datetime | None:
-    """Accepts a slightly earlier reading, so that objects created together share one; never that of the last lookup."""
+    """Moves `due` slightly earlier, so that objects created together share a reading, but never to the previous poll."""
     return None if due is None else due - min(SHARING_WINDOW, (due - start) / 7)

@@ -1,7 +1,7 @@
-"""Learns how long the cloud's jobs take, so that the first lookup is early for quick jobs and late for slow ones.
+"""Estimates how long the cloud's jobs take, so that the first lookup is early for quick jobs and late for slow jobs.
 
 Only lookups that found a job still running raise an estimate: a late pass says nothing about the cloud. Each replica
-learns on its own, and an estimate only decides which of the first lookups are left out (protocol §8).
+has its own estimates, and they only decide which of the first lookups are skipped (protocol §8).
 """
 
 from __future__ import annotations
@@ -23,13 +23,13 @@ from hooks.common.reconcile import requeue
 
 MAX_JOBS = 5_000
 SAMPLE_COUNT = 3
-"""The median of this many jobs counts, so that a single slow one delays no other."""
+"""The estimate is the median of this many jobs, so that a single slow job delays no others."""
 FIRST_POLL_FRACTION = 0.65
-"""Lookups start at this part of the usual time."""
+"""Lookups start after this fraction of the estimated duration."""
 DECAY = 0.75
-"""A job that was over at the first lookup counts as this part of the estimate, so that a quicker cloud is noticed."""
+"""Factor for the estimate if a job was done at the first lookup, so that a faster cloud is noticed."""
 MAX_FIRST_POLL = 15.0
-"""Seconds after which the lookups of every job start."""
+"""Maximum seconds before the first lookup."""
 MAX_GUESS = 5.5
 """Limit in seconds for an estimate that comes from other jobs."""
 _CONCLUSIVE_STATES = frozenset(
@@ -40,16 +40,16 @@ _CONCLUSIVE_STATES = frozenset(
 @dataclass
 class _Job:
     key: tuple[str, str]
-    """The kind, and what the cloud does."""
+    """The kind, and the operation: create, update or delete."""
     start: datetime
     estimate: float
-    """The usual time when the job began."""
+    """The estimated duration when the job began."""
     at_least: float = 0.0
     """The time of the lookup after the last one that found the job running."""
 
 
 class JobDurationEstimator:
-    """The running jobs by the UID of their object, and the times of the last ones of each kind."""
+    """Tracks the running jobs by the UID of their object, and the last durations of each kind and operation."""
 
     def __init__(self) -> None:
         self._jobs: LRUCache[str, _Job] = LRUCache(MAX_JOBS)
@@ -68,7 +68,7 @@ class JobDurationEstimator:
         return min(job.estimate * FIRST_POLL_FRACTION, MAX_FIRST_POLL)
 
     def record_pass(self, ctx: Context, observation: Observation, done: bool) -> None:
-        """Takes the result of a pass. `done`: the object no longer waits for the cloud."""
+        """Updates the estimate after a pass. `done` means that the object no longer waits for the cloud."""
         uid = ctx.parent.metadata.uid
         job = self._jobs.get(uid)
         if job is None or job.start != ctx.previous.phase_start or observation.state not in _CONCLUSIVE_STATES:
@@ -82,7 +82,7 @@ class JobDurationEstimator:
             job.at_least = (requeue.poll_times(job.start, ctx.now, first=0.0)[1] - job.start).total_seconds()
 
     def _estimate(self, kind: str, operation: str) -> float:
-        """Returns the usual time. A first job is like most others."""
+        """Returns the estimated seconds. Without samples of its own, an operation gets the median of the others."""
         medians = {key: median_low(times) for key, times in self._samples.items()}
         if (kind, operation) in medians:
             return medians[kind, operation]
@@ -90,7 +90,7 @@ class JobDurationEstimator:
 
 
 def _running_operation(previous: PreviousStatus) -> str:
-    """Returns the job that the cloud accepted at the last progress; empty if there is none."""
+    """Returns the operation that the cloud accepted at the last progress; empty if there is none."""
     if previous.phase == Phase.DELETING:
         return "delete" if previous.delete_accepted and previous.next_attempt is None else ""
     if previous.phase in (Phase.CREATING, Phase.PROVISIONING):

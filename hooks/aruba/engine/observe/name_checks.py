@@ -18,7 +18,7 @@ from hooks.common.times import format_time
 
 
 async def check_name_free(ctx: Context, path: str, ports: Ports, deadline: Deadline) -> Failure | KubeFailure | None:
-    """Before a create: checks that no other object has a better claim to the name, and that it is free right now."""
+    """Checks before a create that no other object has a better claim to the name, and that the name is free."""
     if ctx.kind.collection.by_name is None:
         return None
     others, name = await list_others(ctx, ports.kube, deadline), ctx.references.resource_name(ctx.kind)
@@ -36,7 +36,7 @@ async def check_name_free(ctx: Context, path: str, ports: Ports, deadline: Deadl
 
 
 def _has_priority(other: OtherObject, ctx: Context, path: str, name: str) -> bool:
-    """An object that has sent its request comes first, then the older one. Only the operator writes a status."""
+    """Whether `other` has the better claim: it has sent its request, or is older. The status cannot be forged."""
     kind, meta = ctx.kind, ctx.parent.metadata
     assert kind.collection.by_name is not None, "the caller has checked that"
     parents = {key: other.status.get(kind.parent_field(key).id_field) for key in kind.collection.placeholders}
@@ -51,7 +51,7 @@ def _has_priority(other: OtherObject, ctx: Context, path: str, name: str) -> boo
 
 
 async def check_name_not_reused(ctx: Context, live: Live, ports: Ports, deadline: Deadline) -> Failure | Stale | None:
-    """Before a DELETE: checks that nobody has deleted the resource and used its name again."""
+    """Checks before a DELETE that nobody has deleted the resource and reused its name."""
     if ctx.kind.collection.by_name is None:
         return None
     reading = await ports.cloud.get_resource(

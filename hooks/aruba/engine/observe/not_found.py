@@ -1,6 +1,6 @@
 """Decides whether a 404 or an empty list proves that a resource does not exist (protocol §7.3).
 
-A misconfigured gateway or a wrong API key returns 404 for everything. So the project must answer too.
+A misconfigured gateway or a wrong API key returns 404 for everything. So the project must be visible too.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ def _is_project_loss_expected(ctx: Context, visibility: ProjectVisibility, resou
 
 
 def _is_missing_long_enough(ctx: Context) -> bool:
-    """Whether a deletion has seen the same for long enough."""
+    """Whether the project has been missing for long enough that a deletion accepts its loss."""
     since = ctx.previous.missing_since
     if ctx.goal is not Goal.DELETE or since is None:
         return False

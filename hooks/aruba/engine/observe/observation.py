@@ -15,7 +15,7 @@ from hooks.common.times import parse_time
 
 
 class MaxAge:
-    """How old a reading of the cloud may be. What changes meanwhile, the API itself refuses or a later pass sees."""
+    """The maximum age of a cloud reading, by purpose. The API or a later pass catches changes within that time."""
 
     BEFORE_FIRST_ATTEMPT = timedelta(seconds=60)
     """To prove that no resource exists yet: this operator cannot have created one since."""
@@ -39,7 +39,7 @@ class ResourceState(Enum):
     NOT_CHECKED = auto()
     """The next lookup is not due yet, or none is needed."""
     UNREACHABLE = auto()
-    """The cloud did not answer, or its answer cannot be trusted."""
+    """The cloud did not respond, or its response cannot be trusted."""
     NOT_FOUND = auto()
     """The lookup did not show it, which does not prove that it does not exist."""
     GONE = auto()

@@ -38,13 +38,13 @@ def policies_of(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mappi
 
 
 def as_parent(other: OtherObject) -> Parent:
-    """Returns the object in the form of a hook call."""
+    """Returns the object as the parent of a webhook call."""
     type_meta = {"apiVersion": API_VERSION, "kind": other.kind.names.kind}  # objects in a list may lack both
     return Parent.model_validate((other.raw or {}) | type_meta)
 
 
 def was_recovered(other: OtherObject) -> bool:
-    """Whether it was adopted after its own request, whose answer was lost. Its resource goes with its owner's."""
+    """Whether the object adopted the result of its own create after a lost response. It is deleted with its owner."""
     attempt = create_attempt(other.meta)
     requested = (
         attempt.at is not None and not attempt.refused and other.recorded_value(REQUESTED) == unstamped(other.id)

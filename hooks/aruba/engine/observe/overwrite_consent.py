@@ -18,7 +18,7 @@ def overwrite_target(ctx: Context) -> OtherObject | None:
 
 
 def own_entry(ctx: Context) -> str:
-    """Returns what the annotation overwritten-by of the target says of this object."""
+    """Returns this object's entry in the target's annotation overwritten-by."""
     meta = ctx.parent.metadata
     return f"{meta.namespace}/{meta.name} {meta.uid}"
 
@@ -28,7 +28,7 @@ def overwriters(target: OtherObject) -> list[str]:
 
 
 def check_consent(ctx: Context, target: OtherObject) -> Violation | None:
-    """Returns why no request may be sent, although the cloud shows no record of one."""
+    """Returns a violation if the target has not consented, or if an earlier request may already have run."""
     if ctx.mark is CreateMark.EXPIRED or (own_entry(ctx) in overwriters(target) and ctx.mark is not CreateMark.REFUSED):
         return may_have_run_violation(ctx)
     meta, allowed = ctx.parent.metadata, target.annotation(ALLOW_RESTORE).strip()
@@ -45,7 +45,10 @@ def check_consent(ctx: Context, target: OtherObject) -> Violation | None:
 
 
 def _reason_to_require_uid(ctx: Context, target: OtherObject) -> str:
-    """A name can come back, from Git or a backup. So it counts once, and only if the target knows its whole past."""
+    """Returns why the consent must name this object's UID, or an empty string if its name is enough.
+
+    A name can return from Git or a backup, so it is valid only once, and only if the target has a complete history.
+    """
     earlier = {item.partition(" ")[0] for item in overwriters(target) if item != own_entry(ctx)}
     if is_copy(ctx.parent.metadata) or own_entry(ctx).partition(" ")[0] in earlier:
         return ": an earlier object with this name or manifest has had its turn"

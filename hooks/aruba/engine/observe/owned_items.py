@@ -1,8 +1,8 @@
-"""Finds the items of a keyed list, such as node pools, that the operator made. It removes no others.
+"""Tracks which items of a keyed list, such as node pools, the operator created. It never removes other items.
 
-The annotation `items-requested` announces a key before the request, so neither a kill nor a lost reply loses it. The
-next reading settles the announcement: the status records the item's date, or that it never came. So an item that a
-person makes later under the same key is not the operator's.
+The annotation `items-requested` announces a key before the request, so that neither a crash nor a lost reply loses it.
+After the next reading, the status records the item's creation date, or that it was never created. An item that a person
+creates later under the same key therefore does not count as the operator's.
 """
 
 from __future__ import annotations
@@ -29,12 +29,12 @@ class ItemRecord(NamedTuple):
     request: str
 
     def matches(self, date: str | None) -> bool:
-        """Whether an item with this date is the one that was recorded. None: the cloud has no such item."""
+        """Whether an item with this creation date is the recorded item. None means that the cloud has no such item."""
         return date is not None and self.date != NEVER_CREATED and (self.date == date or UNDATED in (self.date, date))
 
 
 def owned_keys(ctx: Context, field: FieldSpec, live: Live) -> frozenset[str]:
-    """Returns the keys of the items that the cloud has and the operator made."""
+    """Returns the keys of the existing items that the operator created."""
     dates = _creation_dates(ctx, field, live) or {}
     return frozenset(record.key for record in item_records(ctx, field, live) if record.matches(dates.get(record.key)))
 
@@ -61,7 +61,7 @@ def item_records(ctx: Context, field: FieldSpec, live: Live) -> list[ItemRecord]
 
 
 def announce_items(ctx: Context, live: Live | None) -> dict[str, str | None]:
-    """Returns the annotation for the items that the next request adds, or nothing. Without `live`: for the create."""
+    """Returns the annotation for the items that the next request adds, if any. `live` is None for a create."""
     spec, meta = ctx.references.spec, ctx.parent.metadata
     assert spec is not None, "an invalid spec sends nothing"
     request = f"{live.id.lower() if live else NEW}@{meta.resourceVersion}"
@@ -104,7 +104,7 @@ def _read_records(ctx: Context, field: FieldSpec) -> dict[str, ItemRecord]:
 
 
 def _creation_dates(ctx: Context, field: FieldSpec, live: Live) -> dict[str, str] | None:
-    """Returns when the cloud made each item. The translation drops that, because no request has it."""
+    """Returns the creation date of each item. It is read from the untranslated response, as requests have no dates."""
     assert field.keyed is not None
     keys = keyed.rows(field, ctx.kind.translated(live))
     return (

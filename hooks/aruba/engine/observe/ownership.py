@@ -1,9 +1,7 @@
-"""Decides whether a cloud resource is this object's, and finds the owners of others (protocol §3).
+"""Decides whether a cloud resource belongs to this object, and finds the owners of other resources (protocol §3).
 
-Every step that uses a resource calls `ownership_of`.
-
-The owner tag alone proves nothing, because anybody can copy it in the console. A resource is the object's if the object
-recorded its ID, or if it fits the object's own last create request: tag, name and time of creation.
+Every step that uses a resource calls `ownership_of`. The owner tag alone proves nothing, because anybody can copy it in
+the console. The object must have recorded the ID, or tag, name and creation time must match its last create.
 """
 
 from __future__ import annotations
@@ -49,7 +47,7 @@ class Ownership(Enum):
 
 
 def ownership_of(ctx: Context, live: Live) -> Ownership:
-    """Decides about a resource of this object's kind, in the place where its resource was or would be created."""
+    """Returns the ownership of a resource in the collection where this object's resource was or would be created."""
     if live.id.lower() == ctx.previous.resource_id.lower():
         return _ownership_of_recorded(ctx, live)
     if ctx.previous.is_replaced(live.id):
@@ -67,7 +65,7 @@ def ownership_of(ctx: Context, live: Live) -> Ownership:
 
 
 def has_matching_name(ctx: Context, live: Live) -> bool:
-    """Where the cloud chooses the names, any resource counts that a request of this object may have made."""
+    """Whether the resource has this object's name or, if the cloud chooses the names, may come from its request."""
     if not ctx.kind.collection.cloud_names:
         return live.name == ctx.name
     created, meta = parse_time(live.meta("creationDate")), ctx.parent.metadata
@@ -84,7 +82,7 @@ def has_other_source(ctx: Context, live: Live) -> bool:
 
 
 def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
-    """Without tags, only the time tells. If the cloud has accepted the request, the object has recorded the name."""
+    """Returns the ownership of a resource without ID and tags, from the recorded name and the creation time."""
     recorded = ctx.previous.resource_id
     if live.name != ctx.name:
         return Ownership.OTHERS
@@ -97,7 +95,7 @@ def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
 
 
 def is_from_lost_request(ctx: Context, live: Live) -> bool:
-    """Whether a resource without tags fits a request whose answer was lost. A person may have made it just then."""
+    """Whether an untagged resource matches a create whose response was lost. A person may have created it instead."""
     lost = not ctx.previous.resource_id and ctx.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
     return (
         bool(ctx.kind.collection.by_name) and lost and live.name == ctx.name and _was_created_during_attempt(ctx, live)
@@ -105,7 +103,7 @@ def is_from_lost_request(ctx: Context, live: Live) -> bool:
 
 
 def creation_tag(ctx: Context, live: Live) -> str:
-    """Returns the tag under which an adoption counts as a creation. Data that a person may have made never does."""
+    """Returns the tag with which an adoption counts as a creation. Empty for data that a person may have created."""
     meta = ctx.parent.metadata
     restored = ctx.policies.restoring and not ctx.named_id
     if ctx.kind.collection.by_name is None:
@@ -127,7 +125,7 @@ def _was_created_during_attempt(ctx: Context, live: Live) -> bool:
 
 
 def _ownership_of_recorded(ctx: Context, live: Live) -> Ownership:
-    """The object recorded this ID. Another object's tag contradicts that, unless this object adopted the resource.
+    """Returns the ownership of the recorded ID. Another object's tag contradicts it, unless it was adopted.
 
     If only the status has the ID, and the tag is gone too, a person must confirm the deletion.
     """
@@ -141,9 +139,9 @@ def _ownership_of_recorded(ctx: Context, live: Live) -> Ownership:
 
 
 def _fits_last_request(ctx: Context, live: Live) -> bool:
-    """Whether the last create request, whose answer was lost, may have created this resource.
+    """Whether the last create request, whose response was lost, may have created this resource.
 
-    An object that knows the ID of its resource has no such request: then anything else with its tag is a copy.
+    If the object knows the ID of its resource, any other resource with its tag is a copy.
     """
     if ctx.previous.resource_id or ctx.mark is CreateMark.INTENT:
         return False
@@ -151,7 +149,7 @@ def _fits_last_request(ctx: Context, live: Live) -> bool:
 
 
 def _may_have_lost_its_tags(ctx: Context, live: Live) -> bool:
-    """Whether this namesake without tags may come from the last request: somebody or some service removed the tags."""
+    """Whether this untagged resource may come from the last request, and somebody or some service removed its tags."""
     response_lost = not ctx.previous.resource_id and ctx.mark is CreateMark.EXPIRED
     return (
         response_lost
@@ -202,7 +200,7 @@ async def _find_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadli
 async def find_owners(ctx: Context, observation: Observation, kube: KubePort, deadline: Deadline) -> dict[str, str]:
     """Returns the objects that own other resources, by the resource's ID in lower case.
 
-    Looks only for the owner of a resource that is in the way, and of new namesakes.
+    It looks only for the owner of a resource that blocks this object, and for the owners of new name conflicts.
     """
     live = observation.live
     if observation.state is ResourceState.NOT_OURS and live is not None:
@@ -223,7 +221,7 @@ async def find_owners(ctx: Context, observation: Observation, kube: KubePort, de
 async def check_sole_owner(
     ctx: Context, live: Live, kube: KubePort, deadline: Deadline
 ) -> Failure | KubeFailure | None:
-    """Before a request: checks that no other object has recorded this resource too.
+    """Checks before a request that no other object has recorded this resource too.
 
     Anybody can write the ID of a resource on an object. Only the tag of the object's own UID makes the check needless.
     """

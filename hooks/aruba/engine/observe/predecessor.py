@@ -1,4 +1,4 @@
-"""Finds the resource that an object takes over from the one that its annotation moved-from names (protocol §20)."""
+"""Finds the resource that a renamed object takes over from the object in its annotation moved-from (protocol §20)."""
 
 from __future__ import annotations
 
@@ -37,13 +37,13 @@ async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: De
 
 
 def refuse_empty_move(ctx: Context) -> Observation | None:
-    """Before a create: refuses to make an empty resource for an object that was meant to take over another one."""
+    """Refuses to create an empty resource for an object that was meant to take over an existing resource."""
     old = ctx.move.predecessor
     return None if old is None or (old.raw is None and not ctx.kind.may_contain_data) else _refuse_unavailable(ctx, old)
 
 
 def _refuse_unavailable(ctx: Context, old: OtherObject) -> Observation:
-    """The text is the same whether an object in another Namespace is missing or has not agreed."""
+    """Returns the refusal. It does not reveal whether an object in another Namespace is missing or has not agreed."""
     meta = ctx.parent.metadata
     if old.namespace != meta.namespace:
         cause = f"does not exist, or has not agreed: delete that object, or set {MOVED_TO}: {meta.path} on it"

@@ -33,7 +33,7 @@ LOST_COPY = (
 async def check_before_create(
     ctx: Context, path: str, rows: Sequence[Live], cloud: CloudPort, deadline: Deadline
 ) -> Observation | None:
-    """Before the first create: checks the other resources of the collection, and resources that the spec names."""
+    """Checks the other resources of the collection, and the resources that the spec names, before the first create."""
     target = overwrite_target(ctx) if ctx.goal is Goal.KEEP else None
     if target and (target.ready or ctx.mark is CreateMark.EXPIRED) and (refusal := check_consent(ctx, target)):
         return Observation(ResourceState.NOT_OURS, violation=refusal)
@@ -76,7 +76,7 @@ async def _check_pointer(
 
 
 async def check_exclusive_use(ctx: Context, ids: Iterable[str], ports: Ports, deadline: Deadline) -> Failure | None:
-    """Checks whether another resource uses one of these, which serve only one user at a time."""
+    """Checks that no other resource uses one of these IDs, if they serve only one user at a time."""
     needed = frozenset(ids)
     exclusive = {field.name for field in ctx.kind.references if field.exclusive}
     for reference in ctx.references.objects:
@@ -88,7 +88,7 @@ async def check_exclusive_use(ctx: Context, ids: Iterable[str], ports: Ports, de
 
 
 async def check_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) -> Failure | None:
-    """Before a create: checks that the referenced resources contain what the kind declares as prerequisites.
+    """Checks before a create that the referenced resources contain what the kind declares as prerequisites.
 
     It reads the cloud rather than the objects, because a resource that was made in the console counts too.
     """
@@ -149,7 +149,7 @@ async def _describe_holder(ctx: Context, holder: str, ports: Ports, deadline: De
 
 
 async def check_delete_blockers(ctx: Context, item: str, ports: Ports, deadline: Deadline) -> Failure | None:
-    """Before a DELETE: checks for resources that need the one at `item`, such as snapshots of a volume."""
+    """Checks before a DELETE for resources that depend on the resource at `item`, such as snapshots of a volume."""
     for holder in ctx.kind.held_by:
         project = ctx.kind.collection.ids(ctx.path or "").get("project", "")
         path = f"/projects/{project}/providers/{holder.collection}"

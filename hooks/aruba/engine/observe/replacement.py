@@ -1,4 +1,4 @@
-"""Finds out whether an edit that no request can send replaces the resource (protocol §16)."""
+"""Decides whether an edit of immutable fields replaces the resource (protocol §16)."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def create_only_digest(ctx: Context) -> str:
 
 
 def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
-    """Turns differences in replaceable fields into a replacement, if they come from an edit."""
+    """Converts differences in replaceable fields to a replacement, if they come from an edit."""
     fields = ctx.kind.replace.fields
     if not fields or live is None or ctx.references.spec is None:
         return diff
@@ -35,10 +35,10 @@ def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
 
 
 def _edited_fields(ctx: Context, diff: Diff, live: Live) -> tuple[str, ...]:
-    """Returns the fields that need a new resource.
+    """Returns the edited fields that need a new resource.
 
-    If the cloud shows other values than it was sent, a successor would too. And what was different before the last
-    edit, or since the time of the Go operator, is only reported.
+    Values that the cloud altered at the create do not count, because it would alter them again. Differences that
+    predate the last edit, or that the Go operator left, are only reported.
     """
     fields = ctx.kind.replace.fields
     differing = tuple(item.field for item in diff.immutable if item.field in fields)

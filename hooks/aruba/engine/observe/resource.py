@@ -1,6 +1,8 @@
-"""Finds the cloud resource of the object, by ID or by owner tag (protocol §7, §8).
+"""Finds the object's cloud resource, by ID or by owner tag (protocol §7, §8).
 
-A lookup uses a shared reading if it is recent enough for its purpose, and does nothing while no lookup is due.
+A lookup uses a cached reading if that is recent enough, and does nothing until it is due. A read with `proof=False` may
+use a row of a cached listing, so a miss proves nothing. With `proof=True` it is a GET of the resource's own URL, or a
+verified complete listing, so a miss proves absence.
 """
 
 from __future__ import annotations
@@ -106,7 +108,7 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
 
 
 async def _confirm_absent_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
-    """The recorded resource is gone unexpectedly: checks that nothing else may be this object's resource."""
+    """Checks that no other resource may be this object's, after the recorded resource has disappeared unexpectedly."""
     listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_CONFIRM, deadline, proof=True)
     if isinstance(listing, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=listing)
@@ -182,7 +184,7 @@ async def _look_up_by_id(ctx: Context, path: str, cloud: CloudPort, deadline: De
 async def _confirm_absent_by_listing(
     ctx: Context, path: str, since: datetime, cloud: CloudPort, deadline: Deadline
 ) -> Reading | None:
-    """After an accepted DELETE, a complete list counts in place of a GET that the cloud refuses (api §7.2)."""
+    """Proves the absence with a complete listing, if the cloud refuses the GET after an accepted DELETE (api §7.2)."""
     listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
     if isinstance(listing, Failure) or not listing.complete:
         return None
@@ -193,7 +195,7 @@ async def _confirm_absent_by_listing(
 async def _read_recent(
     ctx: Context, path: str, since: datetime, cloud: CloudPort, deadline: Deadline
 ) -> Reading | Failure:
-    """Finds the resource in any recent reading. One that it does not find may still exist."""
+    """Reads the resource from the cache, and again if that reading may mislead. A miss does not prove absence."""
     resource_id = ctx.previous.resource_id
     reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
     if isinstance(reading, Reading) and may_predate_active(ctx, reading):
@@ -229,7 +231,7 @@ def _may_be_incomplete(ctx: Context, reading: Reading) -> bool:
 async def _fetch_missing_tags(
     ctx: Context, path: str, listing: Listing | Failure, cloud: CloudPort, deadline: Deadline
 ) -> Listing | Failure:
-    """Reads the namesakes that have no tags in the list, which may just not show them."""
+    """Completes untagged rows with a matching name by a GET, because a listing may omit the tags."""
     if isinstance(listing, Failure) or ctx.mark is CreateMark.INTENT:
         return listing
     for row in _candidate_rows(ctx, listing):
@@ -245,7 +247,7 @@ async def _fetch_missing_tags(
 async def _recheck_ownership(
     ctx: Context, path: str, live: Live, cloud: CloudPort, deadline: Deadline
 ) -> Live | Failure | None:
-    """Reads again who owns the resource, because `live` may be minutes old. None if only a GET can tell.
+    """Checks the ownership again before a deletion, because `live` may be minutes old. None if only a GET can tell.
 
     One inventory of the project serves all deletions that were requested before it began.
     """
@@ -273,7 +275,7 @@ def _shows_stale_user(ctx: Context, live: Live | None) -> bool:
 
 
 def _foreign_name_conflicts(ctx: Context, rows: tuple[Live, ...] | None) -> tuple[Live, ...] | None:
-    """Keeps the namesakes that other objects created and that are not being deleted."""
+    """Returns the resources with the same name that other objects created and that are not being deleted."""
     if rows is None:
         return None
     created = (row for row in rows if any(map(is_owner_tag, row.tags)) and not ctx.previous.is_replaced(row.id))
@@ -329,13 +331,13 @@ async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: D
 
 
 def _candidate_rows(ctx: Context, listing: Listing) -> Sequence[Live]:
-    """Returns the rows that `ownership_of` may count as this object's."""
+    """Returns the rows that `ownership_of` may attribute to this object."""
     keys = ctx.previous.resource_id.lower(), *ctx.names, ctx.owner_tag
     return listing.rows if ctx.kind.collection.cloud_names else listing.matching(*keys)
 
 
 def _match_by_name(ctx: Context, rows: list[Live]) -> Observation | None:
-    """Considers resources of the same name: before the first attempt, or if the Go operator may have created one."""
+    """Looks for a resource with the same name: before the first attempt, or if the Go operator may have created it."""
     named = (row for row in rows if row.name in ctx.names or _belongs_to_earlier_object(ctx, row))
     conflicts = [row for row in named if not ctx.previous.is_replaced(row.id)] or _copies_of_lost_cluster(ctx, rows)
     if conflicts and is_from_lost_request(ctx, conflicts[0]):  # the adoption checks that no other object has it
@@ -351,15 +353,15 @@ def _match_by_name(ctx: Context, rows: list[Live]) -> Observation | None:
 
 
 def _belongs_to_earlier_object(ctx: Context, row: Live) -> bool:
-    """Where the cloud chooses the names, a restored manifest knows its resource by the ID or the tag."""
+    """Whether a restored manifest identifies this resource by ID or tag. Only for kinds that the cloud names itself."""
     created = ctx.parent.metadata.annotations.get(CREATED_ID, "").partition(" ")[0]
     return ctx.kind.collection.cloud_names and (created == row.id != "" or owner_tag(ctx.earlier_uid) in row.tags)
 
 
 def _copies_of_lost_cluster(ctx: Context, rows: list[Live]) -> list[Live]:
-    """Where the cloud chooses the names, a manifest from Git has only its source to find its copy by.
+    """Returns the copies that a restore may adopt: those of the same source that are older than the source's object.
 
-    In a restore, it considers the copies that are older than the object of the source.
+    If the cloud chooses the names, a manifest from Git can identify its copy only by the source.
     """
     sources = (
         ctx.references.for_field(ctx.kind.source.name) if ctx.kind.source and ctx.kind.collection.cloud_names else ()
@@ -372,7 +374,7 @@ def _copies_of_lost_cluster(ctx: Context, rows: list[Live]) -> list[Live]:
 
 
 def _match_by_tag(ctx: Context, rows: list[Live]) -> Observation | None:
-    """Considers the resources that a request of this object created, or may have created."""
+    """Looks for the resource that a request of this object created, or may have created."""
     owners = [(row, ownership_of(ctx, row)) for row in rows]
     ours = [row for row, ownership in owners if ownership is Ownership.OURS]
     unproven = [row for row, ownership in owners if ownership is Ownership.UNPROVEN and not _has_go_create_pending(ctx)]
@@ -385,7 +387,7 @@ def _match_by_tag(ctx: Context, rows: list[Live]) -> Observation | None:
 
 
 def _ambiguous_observation(rows: list[Live]) -> Observation:
-    """A person must say whether one of these is the object's resource."""
+    """Returns the observation that a person must say which of these resources, if any, belongs to the object."""
     return Observation(ResourceState.AMBIGUOUS, rows[0], candidates=tuple(row.id for row in rows))
 
 

@@ -1,4 +1,4 @@
-"""Finds out whether the value of a Secret must be sent: when it is a new one, or when a person confirms it."""
+"""Decides whether the value of a Secret must be sent to the cloud: when it is new, or when a person confirms it."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from hooks.aruba.model.live import Live
 from hooks.common.kube_types.objects import Raw
 
 NO_SECRET = Fingerprint("none", unsent=True)
-"""The resource was adopted without a Secret. To name one later is a request to send its value."""
+"""The resource was adopted without a Secret. If the spec names a Secret later, its value is sent."""
 NOT_SEEN = Fingerprint(UNKNOWN, unsent=True)
 """The resource was adopted with a Secret that could not be read yet."""
 
@@ -28,7 +28,7 @@ def keeps_own_value(ctx: Context) -> bool:
 
 
 def with_rotation(ctx: Context, diff: Diff, ready: Live | None) -> Diff:
-    """Adds the change for a value that the cloud does not have. To repeat it does no harm."""
+    """Adds a change if the cloud does not have the Secret's current value. Sending it twice is harmless."""
     rotation = ctx.kind.rotation
     if rotation is None or ready is None or ctx.goal is not Goal.KEEP or ctx.secret.error or not _needs_rotation(ctx):
         return diff
@@ -37,12 +37,12 @@ def with_rotation(ctx: Context, diff: Diff, ready: Live | None) -> Diff:
 
 
 def secret_error(ctx: Context) -> str:
-    """Returns why the resource cannot follow its Secret. The rules for a value apply only if it must be sent."""
+    """Returns why the Secret cannot be used. The value is validated only if it must be sent."""
     return ctx.secret.error if not ctx.secret.fingerprint.version or _needs_rotation(ctx) else ""
 
 
 def current_fingerprint(ctx: Context) -> Fingerprint:
-    """Returns the value that needs no request: the recorded one, with the present version if that still has it."""
+    """Returns the fingerprint to keep if nothing is sent. It gets the Secret's new version if the value is the same."""
     recorded, present = Fingerprint.from_status(ctx.previous.raw), ctx.secret.fingerprint
     if ctx.kind.rotation and recorded in (Fingerprint(), NOT_SEEN) and keeps_own_value(ctx):
         # An earlier release recorded nothing without a Secret. With one, the object was never Ready without a record.
@@ -72,7 +72,7 @@ def _may_be_replaced(ctx: Context, recorded: Fingerprint) -> bool:
 
 
 def _needs_rotation(ctx: Context) -> bool:
-    """A plan that may not read the Secret has no version. It still knows that a newly named Secret is sent."""
+    """Whether the value must be sent. A newly named Secret always is, even in a plan that cannot read its version."""
     current, version = current_fingerprint(ctx), ctx.secret.fingerprint.version
     if current == NO_SECRET:
         return rotated_key(ctx.kind, ctx.parent.spec) is not None

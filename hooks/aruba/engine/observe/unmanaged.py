@@ -28,7 +28,7 @@ _SLASHES_OF_A_CHILD = "/projects/ID/providers/Aruba.Network/vpcs/ID".count("/")
 
 
 class UnmanagedContents(NamedTuple):
-    """What one collection inside the resource of `container` has without an object."""
+    """The resources without an object in one collection inside the resource of `container`."""
 
     container: OtherObject
     kind: Kind | None
@@ -65,7 +65,7 @@ class _UnmanagedFinder:
         self._deletes_addresses = any(raw_at(o.spec, f.name) for o in tree for f in o.kind.fields if f.on_delete)
 
     async def register_parts(self, kind: Kind) -> list[UnmanagedContents]:
-        """Counts what the cloud has made for the resources of this kind as managed, such as the subnet of a cluster."""
+        """Marks the parts that the cloud created for resources of this kind as managed, such as a cluster's subnet."""
         if kind is self._ctx.kind:
             return []
         listed = await self._list(
@@ -124,7 +124,7 @@ class _UnmanagedFinder:
 
 
 def _outlasts_or_holds_data(kind: Kind) -> bool:
-    """Whether a resource of this kind matters. The cloud deletes users, grants and records along."""
+    """Whether this kind must be listed. The cloud deletes users, grants and restore records with their parent."""
     return kind.holds_data or not (kind.collection.by_name or kind.overwrites)
 
 

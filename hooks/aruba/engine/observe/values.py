@@ -1,4 +1,4 @@
-"""Brings the values of a spec and of a cloud resource into one form, compares them, and makes their digests.
+"""Normalizes the values of a spec and of a cloud resource, compares them, and computes their digests.
 
 A field that the spec leaves unset is never a difference. Lists compare as sets, names from the platform without regard
 to case, references by ID (protocol §14).
@@ -55,7 +55,7 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
 
 
 def value_pairs(field: FieldSpec, left: Any, right: Any) -> Iterable[tuple[str, Any, Any]]:
-    """Returns the name and two values of a field for people. Of a keyed list, it returns each part that differs."""
+    """Returns the name and both values of a field, for messages. For a keyed list, it returns each differing part."""
     return [(field.name, left, right)] if field.keyed is None else keyed.differences(field, left or {}, right or {})
 
 
@@ -85,7 +85,7 @@ def _normalize(field: FieldSpec, value: Any) -> Any:
 
 
 def _desired_value(field: FieldSpec, references: ResolvedReferences) -> Any:
-    """Returns None for an unset field: the cloud's value stays. An empty list removes everything."""
+    """Returns the desired value. None, for an unset field, keeps the cloud's value; an empty list removes everything."""
     if field.to is not None:
         return references.ids(field)
     assert references.spec is not None

@@ -1,1 +1,4 @@
-"""Step 1 of a pass, reading: the object's spec, references, policies and earlier status. The cloud is not asked yet."""
+"""Step 1 of a pass: reads the object's spec, references, policies and previous status, without calling the cloud.
+
+Called by `reconcile`. Start with `context`.
+"""

@@ -1,4 +1,4 @@
-"""Tells a reference that was edited to lead elsewhere from one whose object was renamed or got a new resource.
+"""Distinguishes an edited reference from a reference whose object was renamed or got a new resource.
 
 The API server accepts every new name in a reference, because its rules cannot see what a name leads to. The cloud does
 not show all references, and the source of a copy may get a new resource. So the status records each name with its ID.

@@ -1,4 +1,4 @@
-"""Everything that a pass knows about its object before it asks the cloud."""
+"""`Context`: everything that a pass knows about its object before it calls the cloud."""
 
 from __future__ import annotations
 
@@ -67,18 +67,18 @@ class Goal(Enum):
     """What should happen to the resource."""
 
     KEEP = auto()
-    """It exists and follows the spec."""
+    """The resource exists and matches the spec."""
     DELETE = auto()
-    """It is deleted, and its dependents before it."""
+    """The resource is deleted after its dependents."""
     ORPHAN = auto()
-    """It stays in the cloud. The object is released once its dependents are gone."""
+    """The resource is kept in the cloud. The object is released once its dependents are gone."""
     RELEASE = auto()
-    """It stays in the cloud. The object is released at once."""
+    """The resource is kept in the cloud. The object is released at once."""
 
 
 @dataclass
 class Context:
-    """The object, its references and its past. Only `reconcile` sets fields later; `frozen` would double its cost."""
+    """The object, its references and history. Treat it as frozen outside `reconcile`; `frozen` doubles its cost."""
 
     kind: Kind
     catalog: Catalog
@@ -87,7 +87,7 @@ class Context:
     now: datetime
     goal: Goal
     goal_failure: KubeFailure | None
-    """Why the goal of a deletion is not certain: nothing may be deleted yet."""
+    """The failure to read the policies of a deletion. If it is set, nothing may be deleted."""
     policies: Policies
     previous: PreviousStatus
     history: History
@@ -98,7 +98,7 @@ class Context:
     relatives: RelativeFilter
     adoptable_projects: frozenset[str]
     users: tuple[OtherObject, ...]
-    """The servers that use this volume or address, as the hook call shows them; empty for other kinds."""
+    """The servers in the webhook call that use this volume or address; empty for other kinds."""
     metadata_patch: MetadataPatch
     installation: Installation
     """This installation of the operator."""
@@ -111,7 +111,7 @@ class Context:
     violations: tuple[Violation, ...]
     """Rules that the spec breaks, alone or together with its references."""
     tenant_violations: tuple[Violation, ...]
-    """Those of them that forbid every call to the cloud, deletion included."""
+    """The violations that forbid every call to the cloud, deletion included."""
     create_violations: tuple[Violation, ...]
     """Rules that only a creation would break; empty once the resource exists."""
     reconcile_requested: bool
@@ -121,12 +121,12 @@ class Context:
     """The Namespaces whose annotations decided something, by name, as the pass saw them."""
     _: KW_ONLY
     secret: SecretRead = SecretRead()  # noqa: RUF009 - a tuple cannot change
-    """The version of the Secret whose changes the resource follows."""
+    """The version of the Secret whose changes are sent to the cloud."""
     move: Move = Move()  # noqa: RUF009 - a tuple cannot change
     ancestors: tuple[Ancestor, ...] = ()
     """The owners of an object that is being deleted, the outermost one first."""
     affected_users: tuple[OtherObject, ...] = ()
-    """The users that the spec harms, such as the jobs of a server with a powerState."""
+    """The users that conflict with the spec, such as the jobs of a server with a powerState."""
     shows_last_reply: bool = False
     """Whether the status is known to be the current one, without a live read."""
     keeps_changing: bool = False
@@ -141,7 +141,7 @@ class Context:
 
     @property
     def may_create(self) -> bool:
-        """Whether the next request may be the create, so that other resources can be in its way."""
+        """Whether the next request may be the create, so that conflicts with other resources matter."""
         return self.goal is Goal.KEEP and self.mark in NOTHING_PENDING and self.retry_due
 
     @property
@@ -170,7 +170,7 @@ class Context:
     def recreates_lost(self) -> bool:
         """Whether a resource that was deleted in the cloud is created again or only reported.
 
-        One whose ID the cloud returned, but which it never showed, may still appear: a person must allow a new one.
+        A resource that got an ID but was never visible may still appear, so a person must allow its replacement.
         """
         if self.kind.overwrites or self.expiry_violations:
             return False
@@ -181,7 +181,10 @@ class Context:
 
     @property
     def earlier_uid(self) -> str:
-        """The object that this one is a copy of, if no name leads to its resource. A replace loses other records."""
+        """The UID of the object that this manifest was copied from; only for kinds that the cloud names itself.
+
+        It is read from the annotation `installation`, because `kubectl replace` loses the other records.
+        """
         installation, _, uid = self.parent.metadata.annotations.get(INSTALLATION, "").rpartition(" ")
         return uid if self.kind.collection.cloud_names and installation and uid != self.parent.metadata.uid else ""
 
@@ -239,7 +242,7 @@ class Context:
 
     @property
     def as_object(self) -> OtherObject:
-        """This object, in the form that other objects have."""
+        """This object as an `OtherObject`."""
         meta = self.parent.metadata
         raw = {"metadata": meta.model_dump(mode="json"), "spec": self.parent.spec, "status": self.previous.raw}
         return OtherObject(self.kind, meta.namespace or "", meta.name, raw)
@@ -258,7 +261,7 @@ class Context:
 def build_context(
     kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, now: datetime, live: LiveState = NOT_READ
 ) -> Context:
-    """Combines the hook call with what was read live."""
+    """Combines the webhook call with what was read live."""
     parent = in_long_form(kind, catalog, call.parent, _visible_objects(kind, call.parent, call.related, live))
     meta = parent.metadata
     previous, attempt = read_status(parent), create_attempt(meta)
@@ -345,7 +348,7 @@ def decide_goal(
 
 
 def _own_namespace(call: SyncCall, live: LiveState) -> Raw | None:
-    """Returns the object's Namespace: as read live for a deletion, else as the hook call shows it."""
+    """Returns the object's Namespace: as read live for a deletion, else from the webhook call."""
     cached = call.related.get("Namespace.v1", {}).get(call.parent.metadata.namespace or "")
     return live.own_namespace or cached
 

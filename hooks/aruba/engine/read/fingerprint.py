@@ -1,7 +1,7 @@
-"""Recognises the value of a Secret that the cloud has, without showing it in the status.
+"""`Fingerprint` identifies the Secret value that the cloud has, without revealing it in the status.
 
 The digest is slow to compute and has a salt, so that a reader of the status cannot try many passwords. The salt is
-stored with the digest and does not depend on the object, so a status stays valid for a renamed or restored object.
+stored with the digest and does not depend on the object, so a status remains valid for a renamed or restored object.
 """
 
 from __future__ import annotations
@@ -62,5 +62,5 @@ def short_digest(text: str) -> str:
 
 
 def _scrypt_digest(value: bytes, salt: str) -> str:
-    """Takes 16 MiB and a few hundredths of a second."""
+    """Returns the salt and the scrypt hash, which takes 16 MiB and a few hundredths of a second."""
     return f"{salt}:{scrypt(value, salt=salt.encode(errors='replace'), n=2**14, r=8, p=1, dklen=12).hex()}"

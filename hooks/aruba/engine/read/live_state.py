@@ -1,4 +1,4 @@
-"""Reads from the Kubernetes API what a pass must not take from the hook call.
+"""Reads from the Kubernetes API what a pass must not take from the webhook call.
 
 The call comes from a cache that may be older than a protection that a person just set, and a forged call could name any
 tenant. During a deletion it also lacks the referenced objects.
@@ -35,7 +35,7 @@ EMPTY: Mapping[str, Any] = MappingProxyType({})
 
 
 class LiveState(NamedTuple):
-    """What the pass read live."""
+    """What the pass has read live from the Kubernetes API."""
 
     namespaces: Mapping[str, NamespaceGrants] = EMPTY
     """Namespaces whose annotations allow tenants and references; empty unless the settings ask for them."""
@@ -49,14 +49,14 @@ class LiveState(NamedTuple):
     installation: Installation = Installation()
     """This installation of the operator."""
     failure: KubeFailure | None = None
-    """Why the policies of a deletion are unknown: nothing may be deleted yet."""
+    """The failure to read the policies of a deletion. If it is set, nothing may be deleted."""
     secret: SecretRead = SecretRead()
-    """The version of the Secret whose changes the resource follows."""
+    """The version of the Secret whose changes are sent to the cloud."""
     move: Move = Move()
     successors: Mapping[str, Mapping[str, Raw]] = EMPTY
     """The new objects of referenced ones that were renamed, under their old names."""
     owners: tuple[Ancestor, ...] = ()
-    """The objects above this one, if it is being deleted."""
+    """The ancestors of the object, if it is being deleted."""
 
 
 NOT_READ = LiveState()
@@ -101,7 +101,7 @@ async def _read_references(
     kube: KubePort,
     deadline: Deadline,
 ) -> LiveState | KubeFailure:
-    """Adds the referenced objects that the hook call lacks: those that were renamed, and the inherited ones."""
+    """Adds the renamed and the inherited references, which the webhook call lacks."""
     status = call.parent.status or {}
     renamed = await follow_references(
         _permitted_references(kind, catalog, call.parent, call.related, state), status, kube, deadline
@@ -167,7 +167,7 @@ async def read_deletion_state(
 ) -> LiveState:
     """Reads whether the CRD is being deleted too, and the policies of the Namespace and of the owners.
 
-    `delete-policy: orphan` on the object is the way out of every failure, so it depends on as few reads as possible.
+    `delete-policy: orphan` on the object must work despite any failure, so it depends on as few reads as possible.
     """
     state = await _read_policies(kind, parent, state, kube, deadline)
     if state.failure or state.crd_deleting or state.move.handed_over:
@@ -198,7 +198,7 @@ async def _read_policies(kind: Kind, parent: Parent, state: LiveState, kube: Kub
 async def _read_locating_references(
     kind: Kind, catalog: Catalog, parent: Parent, fields: set[str], kube: KubePort, deadline: Deadline
 ) -> Related:
-    """Reads the referenced objects that tell where the resource is, or under which tenant, if no record does."""
+    """Reads the referenced objects that determine the collection or the tenant, if the object has no record of them."""
     found: Related = {}
     for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
         if field.name in fields and field.to is not None:

@@ -1,4 +1,4 @@
-"""Says where the resource of an object is: its tenant and its collection."""
+"""Determines the location of an object's cloud resource: its tenant and its collection."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from hooks.common.webhook_api.requests import Parent
 
 
 def _may_exist(previous: PreviousStatus, mark: CreateMark) -> bool:
-    """Whether the records of an earlier creation apply, and not what the spec says by now."""
+    """Whether a resource may exist, so that its recorded location overrides the current spec."""
     return bool(previous.resource_id) or mark in (CreateMark.RECENT, CreateMark.EXPIRED, CreateMark.REFUSED)
 
 

@@ -48,7 +48,7 @@ class MetadataPatch(NamedTuple):
 
     @property
     def is_empty(self) -> bool:
-        """Whether the metadata already is as it should be."""
+        """Whether the metadata needs no change."""
         return not self.annotations and not self.labels
 
 
@@ -61,10 +61,9 @@ def ownership_patch(
     origin: Origin,
     installation: Installation,
 ) -> MetadataPatch:
-    """Compares the metadata with the references.
+    """Returns the changes that make the annotations and labels match the references.
 
-    The ID of the resource is also kept as an annotation: no backup of the status can replace it, and it is still there
-    if the status was lost.
+    The ID of the resource is also kept as an annotation, which survives a lost or restored status.
     """
     annotations: dict[str, str | None] = {}
     not_created = origin in (Origin.ADOPTED, Origin.GO_OPERATOR)

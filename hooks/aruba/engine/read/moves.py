@@ -25,7 +25,7 @@ MAX_RENAME_CHAIN = 4
 
 
 class Move(NamedTuple):
-    """The part that this object has in a rename."""
+    """This object's role in a rename."""
 
     predecessor: OtherObject | None = None
     """The object that `moved-from` names, until this one has a resource. It may not exist."""
@@ -71,7 +71,7 @@ async def read_move(
 async def _has_consented(
     old: OtherObject, new: ReferencedName, settings: EngineSettings, kube: KubePort, deadline: Deadline
 ) -> bool | KubeFailure:
-    """Checks the old object's side. Without this, anybody who may adopt could take a resource from another team."""
+    """Whether the old object allows the move. Otherwise anybody who may adopt could take another team's resource."""
     if old.namespace == new.namespace or parse_name(old.annotation(MOVED_TO), old.namespace) == new:
         return True
     if not old.deleting:
@@ -116,7 +116,7 @@ async def follow_rename(
         successor = next((other for other in found if _is_successor(other, named, recorded_ids)), None)
         if successor is None:
             break
-        # A list has only summaries, and the name may be in use again without the hook call showing it yet.
+        # A list has only summaries, and the name may be in use again without the webhook call showing it yet.
         before, after = await kube.gather(_read_again(other, kube, deadline) for other in (named, successor))
         if isinstance(before, KubeFailure) or (before.raw is not None and not before.handed_over):
             return before
@@ -175,7 +175,7 @@ async def _find_renamed(
 
 
 def merge_related(*parts: Mapping[str, Mapping[str, Raw]]) -> Related:
-    """Returns all objects of these parts. Of two under one name, the later one counts."""
+    """Merges these sets of related objects. If two objects have the same name, the later set wins."""
     found: Related = {}
     for part in parts:
         for group, objects in part.items():

@@ -16,7 +16,7 @@ from hooks.common.times import parse_time
 
 
 class OtherObject:
-    """One object of the cluster beside the one that the pass is about."""
+    """An object other than the object that is being reconciled."""
 
     def __init__(self, kind: Kind, namespace: str, name: str, raw: Raw | None, field: str = "") -> None:
         self.kind, self.namespace, self.name = kind, namespace, name
@@ -79,7 +79,7 @@ class OtherObject:
 
     @property
     def progressing(self) -> bool:
-        """Whether it becomes Active without the help of a person, as far as its phase tells."""
+        """Whether its phase suggests that it will become Active without a person's help."""
         return not (self.raw is None or self.deleting or self.managed_by or self.phase == Phase.FAILED)
 
     @property

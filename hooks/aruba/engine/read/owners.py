@@ -1,4 +1,4 @@
-"""Reads the objects above one that is being deleted, with the policies that reach down to it (protocol §9.4)."""
+"""Reads the ancestors of an object that is being deleted, with the policies that apply to it (protocol §9.4)."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class Ancestor(NamedTuple):
     verified: bool = False
     """Whether the object exists and has that resource. Otherwise the policies of the real owner are unknown."""
     policies: Policies = Policies()
-    """Without the defaults that apply to the inner object too, because that object may override them."""
+    """Its policies, without the defaults that it shares with the deleted object, which may override them."""
     deleted_at: datetime | None = None
     """When the deletion of the object or of its Namespace was requested."""
 
@@ -47,7 +47,7 @@ class Ancestor(NamedTuple):
 async def read_ancestors(
     kind: Kind, catalog: Catalog, parent: Parent, own_namespace: Raw | None, kube: KubePort, deadline: Deadline
 ) -> tuple[Ancestor, ...] | KubeFailure:
-    """Reads the owners live, the outermost one first. An object that never asked for a resource needs none."""
+    """Reads the ancestors live, outermost first. Returns nothing for an object that never requested a resource."""
     meta, previous = parent.metadata, read_status(parent)
     if not (previous.resource_id or previous.intent_recorded):
         return ()

@@ -42,7 +42,7 @@ class EngineSettings(NamedTuple):
     references: str = "any"
     """Which objects a spec may refer to: `any`, `same-tenant`, or those whose Namespace has `granted` it."""
     act_within: timedelta = timedelta(seconds=5)
-    """How long after its fence a POST may still leave."""
+    """Maximum time between the fenced write and the POST."""
     hook_timeout: timedelta = timedelta(seconds=30)
     cluster_name: str = ""
     adoption: str = "any"
@@ -167,7 +167,7 @@ def namespace_annotations(raw: Mapping[str, Any] | None) -> Mapping[str, str]:
 
 
 def keeps_resource(policies: Policies, origin: Origin) -> bool:
-    """Whether the cloud resource stays when its object is deleted. An adopted one stays by default."""
+    """Whether the cloud resource is kept when its object is deleted. An adopted resource is kept by default."""
     if origin is Origin.ADOPTED:
         return policies.own_deletion != "delete"
     return policies.deletion == "orphan"

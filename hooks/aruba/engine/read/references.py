@@ -45,7 +45,7 @@ class ResolvedReferences(NamedTuple):
     spec: BaseSpec | None
     """None if the stored spec does not fit the model."""
     error: str
-    """Why it does not fit."""
+    """The validation error, if the spec does not fit the model."""
     objects: tuple[OtherObject, ...]
     waits: tuple[str, ...]
     """Why the resource cannot be created yet, one clause per object."""
@@ -58,7 +58,7 @@ class ResolvedReferences(NamedTuple):
 
     @property
     def awaits_new_resource(self) -> bool:
-        """Whether a create waits for an object that has lost its resource. An earlier refusal then counts no more."""
+        """Whether a create waits for an object that has lost its resource. An earlier refusal is then ignored."""
         return any(reference.lost and reference.problem in self.waits for reference in self.objects)
 
     def describe_wait(self, waits: tuple[str, ...]) -> str:
@@ -123,7 +123,7 @@ def in_long_form(kind: Kind, catalog: Catalog, parent: Parent, visible: Related)
 def resolve_references(
     kind: Kind, catalog: Catalog, parent: Parent, visible: Related, installation: Installation
 ) -> ResolvedReferences:
-    """Reads the spec, and finds the objects that it refers to among those of the hook call."""
+    """Reads the spec, and finds the objects that it refers to in the webhook call."""
     objects = tuple(
         _find_object(catalog[field.to.kind], field, ref, visible, installation)
         for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
@@ -144,7 +144,7 @@ def resolve_references(
 
 
 def _missing_supplied_values(kind: Kind, spec: BaseSpec | None, objects: tuple[OtherObject, ...]) -> Iterator[str]:
-    """Yields why a reference does not give its value yet."""
+    """Yields a message for each reference that cannot supply its value yet."""
     for reference in objects:
         supplies = kind.by_name[reference.field].supplies
         if supplies is not None and spec is not None and value_at(spec, supplies.field) is None:

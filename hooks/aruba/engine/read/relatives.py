@@ -1,4 +1,4 @@
-"""Decides which other objects count as children or users, and which of them may hold a deletion.
+"""Decides which other objects count as children or users, and which of them may block a deletion.
 
 The author of an object writes its labels, annotations and spec, and knows its UID. Only the operator writes the status.
 So an object in another Namespace must prove with its status what it claims.
@@ -29,7 +29,7 @@ class RelativeFilter(NamedTuple):
     """The Namespaces that may refer to the target's."""
 
     def for_target(self, target: OtherObject) -> RelativeFilter:
-        """Returns the filter for another object of the family. The grants of another Namespace are not known."""
+        """Returns the filter for another target. The grants of another Namespace are not known."""
         same = target.namespace == self.target.namespace
         return self._replace(target=target, grants=self.grants if same else frozenset())
 
@@ -46,7 +46,7 @@ class RelativeFilter(NamedTuple):
         )
 
     def may_block(self, child: OtherObject) -> bool:
-        """Whether a child may hold the deletion, with a policy or by staying."""
+        """Whether a child may block the deletion, with a policy or by not being deleted."""
         return child.namespace == self.target.namespace or self._may_have_resource(child)
 
     def _refers_to_target(self, other: OtherObject, field: FieldSpec) -> bool:

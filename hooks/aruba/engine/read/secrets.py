@@ -24,7 +24,7 @@ CONFIRMED = "confirmed"
 
 
 class SecretRead(NamedTuple):
-    """The value that a field names, and why it cannot be sent."""
+    """The value of a Secret's key, or the reason why it cannot be sent."""
 
     value: bytes = b""
     fingerprint: Fingerprint = Fingerprint()
@@ -37,7 +37,7 @@ class SecretRead(NamedTuple):
 async def read_secret(
     field: FieldSpec, key: SecretKey, namespace: str, kube: KubePort, deadline: Deadline
 ) -> SecretRead:
-    """Says the same about a missing Secret and one of another type, so that nobody learns which ones exist."""
+    """Reads one key. A missing Secret and a Secret of another type give the same error, so that neither is revealed."""
     assert field.confidential is not None, "only such a field names a Secret"
     secret_type, prefix = field.confidential.secret_type, f"spec.{field.name} names the Secret {namespace}/{key.name}"
     found = await kube.secret_value(namespace, key.name, key.key, secret_type, deadline)
@@ -82,7 +82,7 @@ def confirm_command(namespace: str, key: SecretKey) -> str:
 
 
 def role_binding_advice(namespace: str, refusal: KubeFailure) -> str:
-    """Returns the step that allows a Namespace. The API server's refusal names the account of the webhooks."""
+    """Returns the advice to bind the Secrets role. The ServiceAccount is taken from the API server's refusal."""
     account = _SERVICE_ACCOUNT.search(refusal.text)
     return (
         f"ask an administrator to create the binding: kubectl -n {namespace} create rolebinding {SECRETS_ROLE} "
@@ -91,7 +91,7 @@ def role_binding_advice(namespace: str, refusal: KubeFailure) -> str:
 
 
 def rotated_key(kind: Kind, spec: Raw) -> tuple[FieldSpec, SecretKey] | None:
-    """Returns the field whose Secret the resource follows, and its value."""
+    """Returns the field that names the rotated Secret, and the field's value."""
     if kind.rotation is None:
         return None
     try:
@@ -101,7 +101,7 @@ def rotated_key(kind: Kind, spec: Raw) -> tuple[FieldSpec, SecretKey] | None:
 
 
 async def read_rotated_secret(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> SecretRead:
-    """Reads the Secret whose changes the resource follows, without its value. Metacontroller must not watch Secrets."""
+    """Reads the fingerprint of the rotated Secret, and drops its value. Metacontroller must not watch Secrets."""
     key_ref = rotated_key(kind, parent.spec)
     if key_ref is None or parent.metadata.deleting:
         return SecretRead()

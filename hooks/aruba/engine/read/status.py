@@ -80,7 +80,7 @@ _TEXT_FIELDS = (
 
 
 class WaitingChange(NamedTuple):
-    """A change that gave way to another one."""
+    """A change that was sent and then postponed in favour of another change."""
 
     accepted: bool
     due: datetime | None
@@ -94,7 +94,7 @@ class PreviousStatus(NamedTuple):
     resource_id: str
     """The recorded ID: from the annotation of a create request, which no restored status can replace, or the status."""
     origin: str
-    """One of the words below, for example `Created`; empty before the resource exists."""
+    """`Created`, `TakenOver` or `Adopted`; empty before the resource exists."""
     phase_start: datetime | None
     """When the phase began or last made progress. Lookups and the timeout count from here."""
     next_attempt: datetime | None
@@ -215,7 +215,7 @@ def _is_from_backup(parent: Parent) -> bool:
 
 
 def _forget_replaced_resource(raw: Raw) -> Raw:
-    """The reply that began a replacement was lost. The status must record it, before a request may follow."""
+    """Removes the replaced resource from a status whose update was lost, so that the intent is recorded again first."""
     conditions = [
         condition for name, condition in conditions_by_type(raw.get("conditions")).items() if name != Phase.CREATING
     ]
@@ -297,7 +297,7 @@ def history_of(previous: PreviousStatus, meta: ObjectMeta, now: datetime, retry_
 
 
 def _was_rejected_as_invalid(previous: PreviousStatus, generation: int, now: datetime) -> bool:
-    """Whether the cloud found the request for this generation invalid and the pause after it is not over."""
+    """Whether the cloud found the request for this generation invalid and its backoff is not over."""
     failed = previous.condition(Phase.FAILED)
     if failed.get("status") != "True" or failed.get("reason") != Reason.VALIDATION_FAILED:
         return False

@@ -12,7 +12,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.webhook_api.controller import finalizer_name
 
 MAX_ANNOTATION_LENGTH = 512
-"""Characters of an annotation. The value of a longer one is invalid, or only its presence counts."""
+"""Maximum characters of an annotation. A longer value is invalid anyway, or only its presence matters."""
 MAX_NAME_LENGTH = 253
 IDENTITY_FIELDS = (
     "name",
@@ -48,7 +48,7 @@ def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
 
 
 def _truncate(value: Any) -> Any:
-    """Shortens a list, and replaces a text that can be the name of nothing."""
+    """Truncates lists, and replaces strings that cannot be valid names."""
     if isinstance(value, list):
         return list(map(_truncate, value[:MAX_LIST_LENGTH]))
     if isinstance(value, dict):

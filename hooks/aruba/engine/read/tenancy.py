@@ -35,7 +35,7 @@ SAME_TENANT = "same-tenant"
 NOT_ALLOWED = "TenantNotAllowed"
 NOT_PERMITTED = "ReferenceNotPermitted"
 MAX_NAMESPACES = 10
-"""Namespaces that one pass reads. One that does not exist costs a request in every pass."""
+"""Maximum number of Namespaces that one pass reads. A missing Namespace costs a request in every pass."""
 
 
 class WildcardSet(frozenset[str]):
@@ -46,7 +46,7 @@ class WildcardSet(frozenset[str]):
 
 
 class NamespaceGrants(NamedTuple):
-    """A Namespace as Kubernetes has it now; without `raw` it allows nothing, and `error` may say why."""
+    """The grants in the annotations of a Namespace. Without `raw` it allows nothing, and `error` may say why."""
 
     raw: Raw | None
     error: str = ""
@@ -69,7 +69,7 @@ class NamespaceGrants(NamedTuple):
 
 
 class TenancyCheck(NamedTuple):
-    """Rules that the object breaks."""
+    """The tenancy rules that the object breaks."""
 
     for_calls: tuple[Violation, ...] = ()
     """They forbid every call to the cloud, deletion included."""
@@ -83,7 +83,7 @@ async def read_namespaces(
     """Reads the Namespaces whose annotations the settings ask for. Returns a KubeFailure only if a retry may help."""
     names = _relevant_namespaces(kind, call.parent, settings)
     orphaned = call.finalizing and call.parent.metadata.annotations.get(DELETE_POLICY) == "orphan"
-    if orphaned or not names:  # the way out of every failure must depend on as little as possible
+    if orphaned or not names:  # orphaning must work despite any failure, so it reads nothing
         return {}
     unread = NamespaceGrants(None, f"but one object can use at most {MAX_NAMESPACES} Namespaces: refer to fewer first")
     found = dict.fromkeys(names, unread)
@@ -143,7 +143,7 @@ def _project_reference(references: ResolvedReferences) -> OtherObject | None:
 def permitted_objects(
     kind: Kind, parent: Parent, related: Related, namespaces: Mapping[str, NamespaceGrants]
 ) -> Related:
-    """Removes the objects that this one may not refer to from those of the hook call."""
+    """Returns the related objects without those that this object may not refer to."""
     if not namespaces:
         return related
     hidden = {
@@ -218,7 +218,7 @@ def denied_references(
 
 
 def _check_grants(kind: Kind, parent: Parent, namespaces: Mapping[str, NamespaceGrants]) -> list[Violation]:
-    """Returns the same text whether the object exists or not."""
+    """Returns a violation for each denied reference. The text does not reveal whether the object exists."""
     own = parent.metadata.namespace
     return [
         Violation(

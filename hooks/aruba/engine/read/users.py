@@ -12,29 +12,29 @@ from hooks.common.webhook_api.requests import Related
 
 
 def watched_users(kind: Kind, catalog: Catalog) -> tuple[Kind, ...]:
-    """Returns the kinds whose objects start a pass of what they use: only of volumes and addresses.
+    """Returns the kinds of users whose changes start a pass of this kind. Only volumes and addresses have any.
 
-    These have one user. A VPC can have thousands: each change of one would start a pass of the VPC, with all of them in
-    the hook call. Copies and restores do not occupy their volume.
+    They have one user each. A VPC can have thousands, and each change would start a pass with all of them in the
+    webhook call. Copies and restores do not occupy their volume.
     """
     users = catalog.users(kind) if kind.used_by is not None else ()
     return tuple(user for user in users if not (user.source or user.overwrites))
 
 
 def user_conflicts(user: Kind, kind: Kind, spec: Raw) -> list[str]:
-    """Returns what existing objects of the kind `user` find wrong with this spec, such as a job with a powerState."""
+    """Returns the conflicts between this spec and objects of the kind `user`, such as a powerState and a job."""
     fields = {field.name for field in user.uses(str(kind))}
     checks = (check for check in user.reference_checks if check.lasting and check.reference in fields)
     return [text for check in checks if (text := check.test(spec))]
 
 
 def affected_kinds(kind: Kind, catalog: Catalog, spec: Raw) -> list[Kind]:
-    """Returns the kinds whose objects must be watched, so that the message can name those that this spec harms."""
+    """Returns the kinds of users that conflict with this spec. They are watched so that the message can name them."""
     return [user for user in catalog.users(kind) if user_conflicts(user, kind, spec)]
 
 
 def affected_users(relatives: RelativeFilter, catalog: Catalog, spec: Raw, related: Related) -> tuple[OtherObject, ...]:
-    """Returns the users in the hook call that this spec harms."""
+    """Returns the users in the webhook call that conflict with this spec."""
     cached = [
         other for user in affected_kinds(relatives.target.kind, catalog, spec) for other in objects_of(user, related)
     ]
@@ -47,11 +47,11 @@ def has_attached(kind: Kind, user_kind: Kind, used: Raw, user: Raw) -> bool:
 
 
 def cached_users(relatives: RelativeFilter, catalog: Catalog, related: Related) -> tuple[OtherObject, ...]:
-    """Returns the users in the hook call."""
+    """Returns the users in the webhook call."""
     labelled = [other for user in watched_users(relatives.target.kind, catalog) for other in objects_of(user, related)]
     return tuple(sorted(filter(relatives.is_user, labelled), key=str))
 
 
 def objects_of(kind: Kind, related: Related) -> list[OtherObject]:
-    """Returns the objects of a kind in the hook call."""
+    """Returns the objects of a kind in the webhook call."""
     return [wrap_object(kind, raw) for raw in related.get(f"{kind.names.kind}.{GROUP}/{VERSION}", {}).values()]

@@ -177,7 +177,7 @@ def check_create(kind: Kind, parent: Parent, references: ResolvedReferences) -> 
 
 
 def check_expiry(kind: Kind, references: ResolvedReferences, now: datetime) -> tuple[Violation, ...]:
-    """Returns why a resource would do nothing any more."""
+    """Returns a violation for each end time in the past, after which the resource would do nothing."""
     times = {name: parse_time(references.spec and value_at(references.spec, name)) for name in kind.ends}
     over = (name for name, time in times.items() if time and time <= now)
     return tuple(Violation("TimeAhead", f"spec.{name} has passed: set a later time") for name in over)

@@ -1,1 +1,4 @@
-"""Step 5 of a pass, reporting: status, conditions, Events and the time of the next call."""
+"""Step 5 of a pass: builds the status, its conditions, the Events and the requeue time.
+
+Called by `reconcile`. Start with `reply`.
+"""

@@ -29,7 +29,7 @@ ORPHAN_CLAUSE = f"you set {DELETE_POLICY}: orphan"
 
 
 def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
-    """The cloud accepted a change. It is sent again only after it had time to become visible."""
+    """Reports a change that the cloud accepted. It is sent again only after it has had time to become visible."""
     fields = ", ".join(f"spec.{name}" for name in assessment.diff.changes[0].fields)
     elapsed = (
         (assessment.now - (assessment.previous.phase_start or assessment.now)).total_seconds()
@@ -49,7 +49,7 @@ def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
 
 
 def report_deleting_replaced(assessment: Assessment, outcome: Outcome) -> PassReport:
-    """The new resource is ready, but the old one still has its effect."""
+    """Reports that the new resource is ready, while the replaced resource is still in effect."""
     text = f"Waiting until the cloud has deleted the replaced resource {assessment.pending_replaced[0].id}"
     begins = assessment.previous.phase not in (Phase.UPDATING, Phase.FAILED)
     sent = isinstance(outcome, Done) and outcome.live is not None
@@ -58,7 +58,7 @@ def report_deleting_replaced(assessment: Assessment, outcome: Outcome) -> PassRe
 
 
 def report_lost_with_reference(assessment: Assessment) -> PassReport | None:
-    """Ends Ready before the absence of the resource is proven, if a referenced resource is lost too."""
+    """Reports not Ready before the absence of the resource is proven, if a referenced resource is lost too."""
     lost = lost_references(assessment.kind, assessment.references, assessment.previous)
     missing = assessment.situation.resource in (ResourceState.GONE, ResourceState.NOT_FOUND)
     if (
@@ -75,7 +75,7 @@ def report_lost_with_reference(assessment: Assessment) -> PassReport | None:
 
 
 def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
-    """Nothing is left to send. Differences that no request can settle are reported."""
+    """Reports that nothing is left to send, with the differences that no request can resolve."""
     if assessment.diff.immutable or assessment.diff.protected or assessment.diff.drift:
         parts = [_describe_immutable(assessment)] if assessment.diff.immutable else []
         parts += assessment.diff.protected
@@ -114,7 +114,7 @@ def _describe_immutable(assessment: Assessment) -> str:
 
 
 def _immutable_advice(assessment: Assessment) -> str:
-    """Returns a step that keeps the resource. The difference usually comes from the cloud, as the CRD refuses edits."""
+    """Returns advice that keeps the resource. The difference usually comes from the cloud, as the CRD refuses edits."""
     fields = [assessment.kind.by_name[field.field] for field in assessment.diff.immutable]
     if assessment.diff.irreplaceable:
         return f"{assessment.diff.irreplaceable}, or restore the old value"
@@ -135,7 +135,7 @@ def _immutable_advice(assessment: Assessment) -> str:
 
 
 def _label_wanted(assessment: Assessment, field: ImmutableField) -> Any:
-    """Returns the wanted value. The ID of a referenced object, which may have been created again, gets its name."""
+    """Returns the desired value. An ID is followed by the name of its object, which may have been recreated."""
     named = ", ".join(map(str, assessment.references.for_field(field.field)))
     return f"{format_value(field.wanted)} ({named})" if named else field.wanted
 

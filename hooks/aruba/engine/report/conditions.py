@@ -18,7 +18,7 @@ CONDITION_ORDER = (*map(str, Phase), "Ready", "Stalled", "ChangeRefused", "Suspe
 
 
 def build_conditions(assessment: Assessment, report: PassReport, ended: datetime, observed: bool) -> list[Raw]:
-    """Returns all conditions. `observed`: this pass saw the resource in the cloud."""
+    """Returns all conditions. `observed` means that this pass saw the resource in the cloud."""
     previous, generation = assessment.previous, assessment.parent.metadata.generation
     earlier = [name for name in previous.conditions if name in _PHASES and name != report.phase]
     found = {name: _past_phase_condition(report, previous, name, observed) for name in earlier}
@@ -70,16 +70,16 @@ def _suspended_condition(message: str, generation: int) -> Condition:
 
 
 def suspended_status(assessment: Assessment, report: PassReport, ended: datetime) -> Raw:
-    """Returns the previous status with a new message and the condition Suspended; phase and Ready stay."""
+    """Returns the previous status with a new message and the condition Suspended; phase and Ready are kept."""
     others = [dict(item) for name, item in assessment.previous.conditions.items() if name != "Suspended"]
     suspended = _carry_suspended(assessment, report.message, ended)
     return {**assessment.previous.raw, "message": report.message, "conditions": [*others, suspended]}
 
 
 def resumed_status(assessment: Assessment, status: Raw, ended: datetime) -> Raw:
-    """Returns an otherwise unchanged status after a suspension: the message of Ready is shown again.
+    """Ends a suspension in an otherwise unchanged status, and restores the message from the condition Ready.
 
-    A healthy object has none, and Ready has the text of its phase.
+    A healthy object has no message: its condition Ready repeats the text of its phase.
     """
     if assessment.previous.condition("Suspended").get("status") != "True":
         return status

@@ -9,7 +9,7 @@ from hooks.common.text import capitalize
 
 
 def with_secret_result(report: PassReport, secret: SecretResult | None) -> PassReport:
-    """`Ready` waits for the Secret. A problem of the resource itself comes first."""
+    """Makes `Ready` depend on the Secret. A problem of the resource itself takes precedence."""
     if secret is None or not secret.text or report.ready != "True":
         return report
     if not secret.reason:

@@ -1,4 +1,4 @@
-"""Reports on a resource that is wanted and not ready yet."""
+"""Reports on a resource that should exist but is not ready yet."""
 
 from __future__ import annotations
 
@@ -85,10 +85,10 @@ def report_created(assessment: Assessment, outcome: Outcome) -> PassReport:
 
 
 def report_outcome_unknown(assessment: Assessment) -> PassReport | RetryLater:
-    """An earlier request may have created the resource.
+    """Reports that an earlier request may have created the resource.
 
-    While a hook call may still deliver its ID, the reply is 429: a status without the ID could overwrite one that has
-    it (protocol §6).
+    While another webhook call may still deliver the ID, the reply is 429, because a status without the ID could
+    overwrite the status that has it (protocol §6).
     """
     at = assessment.attempt.at or assessment.now
     wait = (requeue.poll_times(at, assessment.now)[1] - assessment.now).total_seconds()
@@ -122,7 +122,7 @@ def report_listing_incomplete(assessment: Assessment) -> PassReport:
 
 
 def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | RetryLater:
-    """The object has the resource now, unless another object has or wants it."""
+    """Reports an adoption, or the rival that prevented it."""
     live, started = assessment.observation.live, assessment.previous.intent_recorded
     assert live is not None, "only a resource that was seen can be adopted"
     phase = Phase.CREATING if started else Phase.PENDING
@@ -138,7 +138,7 @@ def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | Ret
 
 
 def _rival_advice(assessment: Assessment, outcome: Done) -> str:
-    """Names the way that keeps the resource first."""
+    """Returns advice about a rival, with the option that keeps the resource first."""
     if outcome.rival_unknown and is_copy(assessment.parent.metadata):
         return f"{RESTORE_ADVICE}. Only for a new, empty resource, remove the annotation {RESOURCE_ID}"
     if outcome.rival_unknown:
@@ -153,7 +153,7 @@ def _rival_advice(assessment: Assessment, outcome: Done) -> str:
 
 
 def report_not_ready(assessment: Assessment) -> PassReport:
-    """The resource exists and is not ready, or one in its place is being deleted."""
+    """Reports a resource that is not ready, or a resource with the same name that is being deleted."""
     live = assessment.observation.live
     if live is None:
         named = f"The resource {assessment.id_to_adopt[:64]} (annotation {RESOURCE_ID})"

@@ -35,7 +35,7 @@ from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import RetryLater
 
 ORPHAN_ADVICE = f". To remove the object and keep the resource, set the annotation {DELETE_POLICY}: orphan"
-"""The way out if the cloud does not answer: it needs neither credentials nor a response."""
+"""The advice if the cloud is unreachable: orphaning needs neither credentials nor a response."""
 UNREACHABLE_CAUSES = frozenset({Cause.TECHNICAL, Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.BLIND})
 DELETING_MESSAGE = "Waiting until the cloud has deleted the resource"
 ONE_USER_ADVICE = "it first, or remove the reference from its spec"
@@ -44,7 +44,7 @@ COPIES_ADVICE = "these first, if you no longer need their data"
 
 
 def report_deleting(step: Step, assessment: Assessment, outcome: Outcome) -> PassReport | RetryLater:
-    """Reports on an object whose resource should go, or that should be released."""
+    """Reports on an object that is being deleted or released."""
     if step is Step.RELEASE:
         return _report_released(assessment)
     if isinstance(outcome, Failure):
@@ -77,7 +77,7 @@ def _report_deleted(assessment: Assessment) -> PassReport:
 
 
 def _report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport:
-    """The Go operator created a resource without recording its ID. It is deleted, unless another object has it."""
+    """Reports a resource that the Go operator created without recording its ID. It is deleted unless a rival has it."""
     if isinstance(outcome, Done) and outcome.rival and not outcome.rival_yields:
         return _report_deleted(assessment)
     if isinstance(outcome, Done) and outcome.rival:
@@ -136,7 +136,7 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
 
 
 def _report_cloud_failure(assessment: Assessment) -> PassReport:
-    """The cloud accepted the DELETE, but could not delete the resource. The DELETE is repeated at growing intervals."""
+    """Reports that the cloud accepted the DELETE but then failed. The DELETE is retried with a backoff."""
     requested_at = assessment.parent.metadata.deletionTimestamp or assessment.now
     backoff = requeue.backoff(
         (assessment.now - requested_at).total_seconds(), assessment.parent.metadata.uid, MAX_RESEND_BACKOFF
@@ -148,7 +148,7 @@ def _report_cloud_failure(assessment: Assessment) -> PassReport:
 
 
 def _report_accepted(assessment: Assessment) -> PassReport:
-    """The cloud accepted the DELETE. An earlier failure stays in the status until the cloud shows another state."""
+    """Reports an accepted DELETE. An earlier failure remains in the status until the cloud shows another state."""
     after = 0.0 if assessment.kind.states is States.EXISTS else requeue.USUAL_FIRST_POLL
     if not _has_started(assessment) or assessment.previous.condition("Ready").get("reason") != "CloudFailed":
         return _progress(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting", restart=True, after=after)
@@ -193,7 +193,7 @@ def _progress(
 
 
 def _report_objections(assessment: Assessment) -> PassReport:
-    """Reports why nothing is deleted. No event tells of a change of an owner, so the first checks follow quickly."""
+    """Reports why nothing is deleted. Changes of an owner start no pass, so the first requeues are short."""
     first, causes = assessment.objections[0], "; ".join(objection.text for objection in assessment.objections)
     if first.effect is ObjectionEffect.ORPHAN:
         return _progress(assessment, Reason.SHALL_SYNCHRONIZE, f"{ORPHANED_PREFIX}{first.text}", "Deleting", after=0.05)
@@ -216,7 +216,7 @@ def _report_objections(assessment: Assessment) -> PassReport:
 def _report_blocked(
     assessment: Assessment, prefix: str, blockers: tuple[OtherObject, ...], ready_reason: str
 ) -> PassReport:
-    """Names the first objects in the way. The timeout starts again if one of them is gone or made progress."""
+    """Reports the objects that block the deletion. The timeout restarts when one of them is gone or makes progress."""
     text = prefix + list_first(
         [f"{other} (Failed)" if other.phase == Phase.FAILED else str(other) for other in blockers]
     )
@@ -253,14 +253,14 @@ def _has_fewer_blockers(assessment: Assessment, blockers: tuple[OtherObject, ...
 
 
 def _have_blockers_progressed(assessment: Assessment, blockers: tuple[OtherObject, ...]) -> bool:
-    """Whether the phase of one of them started after ours: a deep hierarchy may take longer than one timeout."""
+    """Whether a blocker made progress after this phase began. A deep tree may need more than one timeout."""
     starts = [requeue.last_progress(other.status) for other in blockers]
     own_start = assessment.previous.phase_start
     return own_start is not None and any(start is not None and start > own_start for start in starts)
 
 
 def _report_request_failed(assessment: Assessment, failure: Failure) -> PassReport | RetryLater:
-    """The DELETE was refused, or its result is unknown. The next pass checks the resource before it sends another."""
+    """Reports a DELETE that was refused or has an unknown result. The next pass reads the resource before a retry."""
     if failure.cause is Cause.BUSY:
         return retry_cloud(failure, 1)
     rule = failures.rule_for(failure, deleting=True)

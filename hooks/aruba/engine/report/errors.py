@@ -1,4 +1,4 @@
-"""Reports failures of a wanted resource, and what a person must correct."""
+"""Reports the failures of a resource that should exist, and what a person must correct."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ _TAGS_ERROR = re.compile(r"\btags?(\[\d+\])?:", re.IGNORECASE)
 
 
 def report_request_failed(assessment: Assessment, failure: Failure) -> PassReport | RetryLater:
-    """A create or a change failed, or its result is unknown."""
+    """Reports a create or a change that failed or has an unknown result."""
     if failure.cause is Cause.BUSY:
         return retry_cloud(failure, 1)
     failure, advice, retry_soon = _explain_refusal(assessment, failure)
@@ -98,7 +98,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
 
 
 def _explain_refusal(assessment: Assessment, failure: Failure) -> tuple[Failure, str, bool]:
-    """Returns a refused request with the class and the advice that the kind knows, and whether to repeat it soon."""
+    """Applies the kind's `refusals`. Returns the reclassified failure, the advice, and whether to retry soon."""
     if failure.cause is not Cause.SEMANTIC:
         return failure, "", False
     like_create = not assessment.previous.resource_id or assessment.kind.rotation is not None
@@ -141,7 +141,7 @@ def _tag_advice(assessment: Assessment) -> str:
 
 
 def report_unreachable(assessment: Assessment, failure: Failure) -> PassReport | RetryLater:
-    """A lookup failed. The phase stays, and so does a message that asks a person to correct the spec."""
+    """Reports a failed lookup. The phase is kept, as is a message that asks a person to correct the spec."""
     if _asks_for_correction(assessment):
         return report_unchanged(assessment, requeue.MAX_WAIT)
     if failure.cause is Cause.THROTTLED and not assessment.previous.phase:
@@ -169,7 +169,7 @@ def report_unreachable(assessment: Assessment, failure: Failure) -> PassReport |
 def _asks_for_correction(assessment: Assessment) -> bool:
     """Whether the status asks a person to correct the spec, and nobody has edited it since.
 
-    Before a creation, the status of a refused spec stays also after an edit: its generation tells the two apart.
+    If no resource exists yet, this is also true after an edit: the condition's generation shows which spec was refused.
     """
     reason = assessment.previous.condition(assessment.previous.phase).get("reason")
     if assessment.previous.phase == Phase.FAILED:
@@ -179,7 +179,7 @@ def _asks_for_correction(assessment: Assessment) -> bool:
 
 
 def describe_lookup_failure(assessment: Assessment, failure: Failure, rule: failures.FailureRule) -> str:
-    """Returns the message of a failed lookup. It stays while later lookups fail too, so it has its time."""
+    """Returns the message of a failed lookup. It includes the time, because it is kept while later lookups fail."""
     text = failure.text if failure.cause is Cause.BLIND else f"cannot read the cloud: {failure.text}"
     retry = f"The operator retries within {failures.describe_duration(rule.max_backoff)}"
     return f"{rule.append_advice(capitalize(text) + seen_at_suffix(assessment.now))}. {retry}"
@@ -209,7 +209,7 @@ def current_reason(assessment: Assessment, phase: Phase) -> Reason:
 
 
 def report_kubernetes_refusal(assessment: Assessment, refusal: KubeFailure) -> PassReport:
-    """The Kubernetes API refuses a read or write that the step needs, so nothing was sent to the cloud."""
+    """Reports that the Kubernetes API refused a request that the step needs, so nothing was sent to the cloud."""
     phase = current_phase(assessment)
     text = (
         f"Kubernetes refused a request of the operator: {refusal.text}. Check its RBAC rights and admission policies. "
@@ -222,7 +222,7 @@ def report_kubernetes_refusal(assessment: Assessment, refusal: KubeFailure) -> P
 
 
 def report_blocked(assessment: Assessment) -> PassReport:
-    """A person must act first."""
+    """Reports what a person must do before the operator can continue."""
     if assessment.all_violations:
         return _report_invalid(
             assessment, validation_message(assessment.all_violations), assessment.all_violations[0].reason
@@ -282,7 +282,7 @@ def _report_lost(assessment: Assessment) -> PassReport:
 
 
 def _report_invalid(assessment: Assessment, error: str, reason: str = "IntentionValidationFailed") -> PassReport:
-    """The spec is invalid. Only an object without a resource fails: dependents can continue to use a resource."""
+    """Reports an invalid spec. Only an object without a resource fails, so that users can still refer to the others."""
     resource = assessment.situation.resource
     if resource is ResourceState.FAILED:
         return report_not_ready(assessment)
@@ -300,14 +300,14 @@ def _report_invalid(assessment: Assessment, error: str, reason: str = "Intention
 
 
 def _phase_without_resource(assessment: Assessment) -> Phase:
-    """Returns the phase for an invalid spec if no lookup showed the resource: it stays while the resource may exist."""
+    """Returns the phase for an invalid spec if no lookup showed the resource. It is kept if the resource may exist."""
     unknown = assessment.situation.resource in (ResourceState.NOT_CHECKED, ResourceState.UNREACHABLE)
     may_exist = assessment.previous.resource_id and (unknown or assessment.history is History.CREATED)
     return Phase(assessment.previous.phase) if may_exist and assessment.previous.phase in set(Phase) else Phase.FAILED
 
 
 def _report_not_ours(assessment: Assessment, live: Live) -> PassReport:
-    """The resource belongs to another object, or several resources qualify."""
+    """Reports that the resource belongs to another object, or that its ownership is ambiguous."""
     ambiguous = assessment.situation.resource is ResourceState.AMBIGUOUS
     if ambiguous:
         advice = "delete this object" if assessment.kind.collection.by_name else "rename it in the cloud"
@@ -348,7 +348,7 @@ def describe_ambiguity(assessment: Assessment, live: Live) -> str:
 
 
 def _describe_name_conflict(assessment: Assessment, live: Live) -> str:
-    """Says who has the name. The way that keeps the resource comes first, because another name makes an empty one."""
+    """Describes who has the name. Advice that keeps the resource comes first: another name gives an empty resource."""
     exists = f"{live.name!r} already exists in the cloud with ID {live.id}"
     rename = f"choose another metadata.name, or set the annotation {RESOURCE_NAME}"
     rename = f"change spec.{by_name.field}" if (by_name := assessment.kind.collection.by_name) else rename

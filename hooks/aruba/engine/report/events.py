@@ -28,7 +28,7 @@ class PassEvent(NamedTuple):
 
 
 def record_events(step: Step, assessment: Assessment, outcome: Outcome, reply: Reply, kube: KubePort) -> None:
-    """Hands the Events to Kubernetes in the background."""
+    """Records the Events of a pass in the background."""
     meta = assessment.parent.metadata
     names = {"name": meta.name, "namespace": meta.namespace, "uid": meta.uid, "resourceVersion": meta.resourceVersion}
     involved = {"apiVersion": assessment.parent.apiVersion, "metadata": names}
@@ -44,9 +44,9 @@ def record_events(step: Step, assessment: Assessment, outcome: Outcome, reply: R
 
 
 def _dedup_key(step: Step, assessment: Assessment) -> str:
-    """Tells a second change from a repetition. Without it, the same text is dropped for ten minutes.
+    """Returns a key that distinguishes a new change from a retry. Equal Events are dropped for ten minutes.
 
-    A new password or drift needs no edit, but the object was Active in between.
+    A new password or drift does not change the generation, so the key includes when the object stopped being Active.
     """
     generation = str(assessment.parent.metadata.generation)
     if step is not Step.UPDATE:
@@ -71,7 +71,7 @@ def build_events(step: Step, assessment: Assessment, outcome: Outcome, reply: Re
 
 
 def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iterator[PassEvent]:
-    """Reports what the pass did."""
+    """Yields Events for what the pass did."""
     if step is Step.RELEASE and (
         assessment.goal in (Goal.RELEASE, Goal.ORPHAN) or assessment.situation.resource is ResourceState.NOT_OURS
     ):
@@ -120,7 +120,7 @@ def _deletion_events(step: Step, assessment: Assessment, outcome: Done) -> Itera
 
 
 def _status_events(assessment: Assessment, status: Raw) -> Iterator[PassEvent]:
-    """Reports a new phase, or a new reason for waiting or failure."""
+    """Yields Events for a new phase, or for a new reason to wait or fail."""
     before, after = assessment.previous.phase, str(status.get("phase") or "")
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     old_ready = assessment.previous.condition("Ready")
@@ -153,7 +153,7 @@ def _phase_events(before: str, after: str, resource_id: str) -> Iterator[PassEve
 INVALID_SPEC_REASONS = frozenset(
     {"IntentionValidationFailed", "ValidationFailed", "TenantMismatch", "TenantNotAllowed", "ReferenceNotPermitted"}
 )
-"""Faults of the spec. An object with a resource stays Active with them."""
+"""Reasons for an invalid spec. An object that has a resource remains Active with them."""
 WARNING_REASONS = frozenset(
     {
         "ChangeRefused",
@@ -184,6 +184,6 @@ WAITING_REASONS = frozenset(
 )
 REPORTED_REASONS = WARNING_REASONS | WAITING_REASONS
 ROUTINE_REASONS = WAITING_REASONS | {"Active", "Deleted"}
-"""Most Events of a life have these reasons. Each costs a write, and says no more than the status."""
+"""Reasons that are omitted by default. They are frequent, cost a write each, and only repeat the status."""
 MESSAGE_SENSITIVE_REASONS = INVALID_SPEC_REASONS | {"ChangeRefused", "DetachBlocked", "Drifted"}
-"""Causes with a message that names values: a new message is a new cause."""
+"""Reasons whose message contains values, so that a changed message causes a new Event."""

@@ -16,7 +16,7 @@ _RESOURCE_FIELDS = ("origin", "appliedSpec", "defaultedFields", "replaces")
 
 
 def report_moved(assessment: Assessment) -> PassReport:
-    """The object has handed its resource over."""
+    """Reports that the object has handed its resource over."""
     successor, deleting = assessment.move.successor, assessment.parent.metadata.deleting
     resource = assessment.previous.resource_id or "of this object"
     advice = "No action is needed" if deleting else "Delete this object, which has no effect in the cloud"

@@ -1,4 +1,4 @@
-"""Words that several reports share: values, changes, and texts without the parts that differ in each response."""
+"""Formats the parts of messages that several reports share, and compares messages without their volatile parts."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from hooks.common.text import one_line
 from hooks.common.times import format_time, parse_time
 
 FAILURE_MESSAGE_TTL = timedelta(minutes=2)
-"""How long the message of a failed lookup stays although the response differs: each new status starts another pass."""
+"""How long the message of a failed lookup is kept although the response differs. Each new status starts a pass."""
 EXPIRED_NOTE = "its time has passed, so it does nothing any more: set a later time in the spec, or delete this object"
 SETS_SECRET = "set the present value of spec."  # noqa: S105 - the start of a message
 ORPHANED_PREFIX = "The resource stays in the cloud, because "
@@ -32,12 +32,12 @@ _VOLATILE = re.compile(r"\S*\d\S*")
 
 
 def seen_at_suffix(now: datetime) -> str:
-    """Returns the part of a message that says when the cloud gave this answer."""
+    """Returns the suffix that says when the cloud sent this response."""
     return f" (seen at {format_time(now)})"
 
 
 def is_same_failure(text: str, before: str, now: datetime) -> bool:
-    """Whether the message of a failed lookup stays: the cause is the same, or the message is too new to change."""
+    """Whether to keep the message of a failed lookup: the cause is the same, or the message is too new to change."""
     if _VOLATILE.sub("", text) == _VOLATILE.sub("", before):
         return True
     match = _SEEN_AT.search(before)

@@ -18,22 +18,20 @@ from hooks.common.times import format_time, parse_time
 from hooks.common.webhook_api.replies import RetryLater
 
 MESSAGE_HOLD_TIME = timedelta(seconds=60)
-"""For this long a waiting object keeps a message that is still true: each write wakes all objects that refer to it."""
+"""How long a waiting object keeps a message that is still true. Each write starts a pass of all its users."""
 HEARTBEAT_INTERVAL = timedelta(minutes=5)
 """How often the status records the progress of a slow resource."""
 
 
 class PassReport(NamedTuple):
-    """The report of one pass."""
-
     phase: Phase
     reason: Reason
     message: str
-    """For people; becomes `status.message`."""
+    """The text of `status.message`."""
     ready_reason: str
     ready: str = "False"
     stalled: bool = False
-    """A person must act."""
+    """Whether a person must act."""
     failure: Failure | None = None
     error: str = ""
     """Makes the condition of the phase report an error."""
@@ -44,7 +42,7 @@ class PassReport(NamedTuple):
     backoff: float | None = None
     """Seconds in which the request is not repeated."""
     show_retry_time: bool = False
-    """The message ends with the time at which the request is repeated."""
+    """Whether to append the time of the retry to the message."""
     unchanged_status: Raw | None = None
     """The status to return as it is, because nothing new is known."""
 
@@ -82,7 +80,7 @@ def next_poll(assessment: Assessment) -> float:
 
 
 def report_unchanged(assessment: Assessment, after: float | None = None) -> PassReport:
-    """Returns the previous status: the pass found nothing new."""
+    """Returns a report that keeps the previous status, because the pass found nothing new."""
     due = next_poll(assessment) if after is None else after
     return PassReport(
         Phase.PENDING, Reason.SYNCHRONIZED, "", "", requeue_after=due, unchanged_status=assessment.previous.raw
@@ -96,12 +94,12 @@ def previous_message(assessment: Assessment) -> str:
 
 
 def retry_cloud(failure: Failure, default: int) -> RetryLater:
-    """Returns a 429 that asks for another call after the pause that the cloud requested, or `default` seconds."""
+    """Returns a 429 that requeues the object after the cloud's throttle, or after `default` seconds."""
     return RetryLater(max(1, ceil(failure.retry_after or default)), failure.text)
 
 
 def status_retry_delay(assessment: Assessment) -> float:
-    """Returns the seconds to the next pass if Metacontroller cannot store the status, which would start one at once."""
+    """Returns a fallback requeue time, in case Metacontroller cannot store the status, which starts the next pass."""
     wait = requeue.backoff(
         seconds_in_phase(assessment.parent, assessment.now), assessment.parent.metadata.uid, cap=requeue.MAX_WAIT
     )

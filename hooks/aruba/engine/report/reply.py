@@ -1,4 +1,4 @@
-"""Turns step and outcome into the reply to the hook call."""
+"""Builds the webhook's reply from the step and its outcome."""
 
 from __future__ import annotations
 
@@ -54,10 +54,10 @@ from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, S
 
 MAX_MESSAGE_LENGTH = 4096
 SECRET_POLL_INTERVAL = 20.0
-"""Seconds between two reads of a password or a connection Secret. No event tells of their changes."""
+"""Seconds between two reads of a password or a connection Secret. Secrets are not watched."""
 METADATA_PATCHED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
 _BLOCKING_STATES = (DependentState.PROTECTED, DependentState.IN_USE)
-"""Why a deletion can wait for ever: a policy forbids it, or another object uses the resource."""
+"""States in which a deletion has no timeout: a policy forbids it, or another object uses the resource."""
 _INACTIVE_REPORTERS = MappingProxyType(
     {Step.HAND_OVER: report_moved, Step.SUSPEND: report_suspended, Step.DRY_RUN: report_dry_run}
 )
@@ -201,7 +201,7 @@ def _with_invalid_policies(assessment: Assessment, report: PassReport) -> PassRe
 
 
 def _sanitize_messages(report: PassReport) -> PassReport:
-    """Cleans messages: texts of the cloud and of users may have many lines or escape sequences."""
+    """Reduces messages to one line, because texts of the cloud and of users may have line breaks or escapes."""
     if not (report.message or report.error):
         return report
     message, error = (one_line(text, MAX_MESSAGE_LENGTH) for text in (report.message, report.error))
@@ -211,7 +211,7 @@ def _sanitize_messages(report: PassReport) -> PassReport:
 def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> PassReport:
     """Reports Failed for a phase that made no progress within the timeout; the operator continues (protocol §12.2).
 
-    A deletion that waits for a person has no timeout, nor has a create that waits for its Secret.
+    There is no timeout for a deletion that waits for a person, or for a create that waits for its Secret.
     """
     start = assessment.previous.phase_start
     phase = report.phase if report.unchanged_status is None else assessment.previous.phase

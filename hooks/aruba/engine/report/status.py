@@ -43,7 +43,7 @@ _CHANGING_PHASES = (Phase.UPDATING, Phase.WAITING, Phase.FAILED)
 
 
 def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report: PassReport, ended: datetime) -> Raw:
-    """Returns the whole status. Fields of the previous one that nothing here sets stay."""
+    """Returns the whole status. Fields that this module does not set keep their previous values."""
     if isinstance(outcome, KubeFailure) or (step is Step.RECORD_INTENT and isinstance(outcome, Failure)):
         step = Step.WAIT  # the step was not carried out
     live = None if assessment.situation.resource in FOREIGN_STATES else assessment.observation.live
@@ -90,7 +90,7 @@ def status_outline(status: Raw) -> tuple[Any, ...]:
 
 
 def _replaced_paths(step: Step, assessment: Assessment, outcome: Outcome) -> list[str]:
-    """What only the annotation says stays out, since the status counts as a proof."""
+    """Returns `status.replaces`. Paths that only the annotation has are omitted, because the status counts as proof."""
     paths = [item.path for item in assessment.pending_replaced if item.proven]
     begun = step is Step.RECORD_INTENT and assessment.diff.replaced and isinstance(outcome, Done)
     return [*paths, f"{assessment.path}/{old.id.lower()}"] if begun and (old := assessment.observation.live) else paths
@@ -115,7 +115,7 @@ def _digest_fields(step: Step, assessment: Assessment, report: PassReport, chang
 
 
 def _waiting_changes(assessment: Assessment) -> list[str]:
-    """Returns the changes that were tried and now give way to the one that this pass sent."""
+    """Returns the changes that were tried and are now postponed in favour of the change that this pass sent."""
     previous = assessment.previous
     tried = {**previous.waiting_changes, previous.last_change: (previous.change_accepted, previous.next_attempt)}
     waiting = [
@@ -318,7 +318,7 @@ def _id_value(many: bool, desired: Any, actual: Any, recorded: frozenset[str]) -
 def _time_fields(assessment: Assessment, report: PassReport, ended: datetime, changed: bool) -> Raw:
     """Returns the start of the phase, its last progress, the end of the backoff, and since when a project is missing.
 
-    A request counts as progress when it was answered: no earlier reading of the cloud counts for it.
+    A request counts as progress from the time of its response, so that earlier readings of the cloud are not used.
     """
     before = assessment.previous.raw
     began = before.get("phaseStartTime") if report.phase in (*TIMED, Phase.FAILED) else None

@@ -1,4 +1,4 @@
-"""Reports on suspended and observed objects: what the operator would do if it were allowed to."""
+"""Reports on objects that the operator may not change: suspended, only observed, or managed elsewhere."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def report_suspended(assessment: Assessment) -> PassReport:
 
 
 def report_managed_elsewhere(assessment: Assessment) -> PassReport:
-    """Another installation manages the object, for example the cluster that a backup was taken from."""
+    """Reports that another installation manages the object, such as the cluster that a backup was taken from."""
     names, meta = assessment.kind.names, assessment.parent.metadata
     other, own = assessment.managed_by.removeprefix("- "), str(assessment.installation).removeprefix("- ")
     arguments = f"{names.plural}.{GROUP} -n {meta.namespace} {meta.name}"

@@ -54,9 +54,9 @@ def _groups_data(catalog: Catalog) -> Raw:
 
 
 def _group_data(catalog: Catalog, group: str) -> Raw:
-    """Returns what a group adds to the lists of the other generated files: if it is enabled, or only its CRDs are left.
+    """Returns what a group adds to the other generated files: when it is enabled, and when only its CRDs are left.
 
-    Commands list every kind that has a CRD, and Metacontroller goes on watching it. So the rights to read stay.
+    Commands list every kind that has a CRD, and Metacontroller continues to watch it, so the read permissions are kept.
     """
     kinds = catalog.in_group(group)
     names, common = operator_names(kinds, ""), _rbac_rules(operator_names(()))

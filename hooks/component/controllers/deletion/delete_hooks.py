@@ -23,7 +23,7 @@ from hooks.component.model.status import Operation, OperationStage, OperationTyp
 
 
 def has_hooks_to_run(component: Component) -> bool:
-    """A hook can remove an application with its data, so none runs if the objects are meant to stay."""
+    """Says whether delete hooks must still run. They can destroy data, so none runs if the objects are orphaned."""
     operation, spec = component.status.operation, component.raw.get("spec") or {}
     if operation is None or (operation.type, operation.stage) == (OperationType.DELETE, OperationStage.DONE):
         return False
@@ -33,7 +33,7 @@ def has_hooks_to_run(component: Component) -> bool:
 async def run_delete_hooks(
     component: Component, operation: Operation, rollout: Rollout, ports: Ports
 ) -> Plan | Fault | KubeFailure:
-    """Runs the hooks of the operation's stage. Without any, it still ends the runs of earlier operations."""
+    """Runs the Helm hooks of the operation's stage. Even without any, it cleans up the runs of earlier operations."""
     name = operation.hook_event("pre" if operation.stage is OperationStage.PRE_HOOKS else "post")
     hooks = await _load_hooks(component, operation, name, rollout, ports) if has_hooks_to_run(component) else ()
     if isinstance(hooks, Fault | KubeFailure):
@@ -81,14 +81,14 @@ async def _validate_hooks(
 
 
 def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) -> tuple[()]:
-    """Otherwise the Namespace and the Component could wait for each other."""
+    """Records an Event and returns no Helm hooks. Otherwise the Namespace and the Component could wait for each other."""
     text = f"No {event} hook runs, because the Namespace {namespace} is gone or being deleted"
     ports.kube.record_event(component.raw, COMPONENT.kind, True, "HooksSkipped", text)
     return ()
 
 
 async def _find_terminating(namespaces: Iterable[str], rollout: Rollout) -> str | KubeFailure | None:
-    """Returns a Namespace in which nothing can be created any more. One that may not be read counts as open."""
+    """Returns a Namespace that is terminating or deleted. A Namespace that may not be read counts as active."""
     for name in filter(None, namespaces):
         found = await rollout.objects.get(NAMESPACES, "", name, rollout.deadline)
         if isinstance(found, KubeFailure):

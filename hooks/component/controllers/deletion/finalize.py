@@ -1,4 +1,4 @@
-"""The pass over a Component that is being deleted."""
+"""Finalizes a Component: waits for depending Components, runs the Helm delete hooks, and deletes the objects."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
         found = await ports.cascade.read_propagation(component, deadline)
         if isinstance(found, KubeFailure):
             return await _handle_failure(found, component, ports, deadline)
-        if (propagation := found) is Propagation.ORPHAN:  # stored first, since the proof can go with its Namespace
+        if (propagation := found) is Propagation.ORPHAN:  # stored first: the Lease can vanish with its Namespace
             return deletion_pending("all objects stay, as --cascade=orphan asks", REQUEUE_NOW)._replace(
                 inventory=_with_orphan_policy(inventory),
                 hooks=_with_orphan_policy(component.hooks),
@@ -120,7 +120,10 @@ async def _delete_in_cluster(
 
 
 async def _handle_failure(failure: KubeFailure, component: Component, ports: Ports, deadline: Deadline) -> Result:
-    """A refusal ends the deletion if Kubernetes deletes all dependents anyway. It has then also deleted the rights."""
+    """Ends the deletion despite a refusal if all dependents are in the Component's own terminating Namespace.
+
+    Kubernetes deletes them anyway, and has already deleted the permissions that this pass lacks.
+    """
     if not failure.permanent:
         return failure
     namespace, remote = component.namespace, (component.raw.get("spec") or {}).get("kubeConfig")
@@ -215,12 +218,15 @@ def _delete_operation(last: Operation | None) -> Operation:
 
 
 def _has_started(outcome: Outcome, component: Component) -> bool:
-    """A deletion that is blocked before its first step can still wait for a new Component that depends on this one."""
+    """Says whether the deletion has started. If it is blocked before its first step, a new depending Component counts."""
     return outcome.reason is not Reason.DELETION_BLOCKED or has_hooks_to_run(component)
 
 
 def _protect_hook_crds(component: Component) -> Component:
-    """The objects of hooks stay. Among the other records, they keep the definitions of their kinds too."""
+    """Moves the records of Helm hooks whose CRD is a dependent into the inventory.
+
+    The objects of Helm hooks are kept. Only as inventory records do they also keep their CRDs from being deleted.
+    """
     inventory = component.status.inventory
     types, keys = [managed for item in inventory for managed in item.managedTypes], {item.key for item in inventory}
     instances = [hook for hook in component.hooks if covers_kind(types, hook.group, hook.version, hook.kind)]
@@ -236,7 +242,7 @@ def _hooks_result(plan: Plan | Fault | KubeFailure) -> Result:
 
 
 def _with_progress(result: Result, operation: Operation | None, component: Component | None = None) -> Result:
-    """Adds what the earlier stages of this pass have changed."""
+    """Adds the operation, and the records that earlier stages of this pass have changed, to the result."""
     if isinstance(result, KubeFailure) or operation is None:
         return result
     if component is not None:

@@ -1,4 +1,4 @@
-"""What a deletion does when Kubernetes deletes the Component's own Namespace, with the rights and Secrets in it."""
+"""Finalizes a Component whose own Namespace is terminating, together with the permissions and Secrets in it."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ async def namespace_is_terminating(component: Component, ports: Ports, deadline:
 
 
 async def remove_result_finalizers(component: Component, ports: Ports, deadline: Deadline) -> KubeFailure | None:
-    """Removes the finalizer from Jobs and Pods in the operator's own name. It would hold the Namespace for good."""
+    """Removes the finalizer from Jobs and Pods with the operator's own permissions. It would block the Namespace."""
     runs = [item for item in (*component.status.inventory, *component.hooks) if item.key[:2] in RUN_KINDS]
     if not runs:
         return None

@@ -20,9 +20,10 @@ from hooks.component.render.process import RenderResult
 
 
 def find_created_once(component: Component, rendered: RenderResult) -> set[Key]:
-    """Returns the recorded objects that the render lacks, possibly because a lookup has found an own object.
+    """Returns the inventory objects that the render may lack only because a lookup found one of the Component's
+    objects.
 
-    An object without data counts only if the lookup can have found that very object. Others follow the lookups.
+    An object without data counts only if a lookup can have found that very object. Otherwise it is pruned as usual.
     """
     lookups = [query for query in rendered.queries if query[0] in ("object", "list")]
     if not lookups:
@@ -36,7 +37,7 @@ def find_created_once(component: Component, rendered: RenderResult) -> set[Key]:
 def with_created_once(
     component: Component, rendered: RenderResult, fresh_render: RenderResult | Fault, found: Container[Key]
 ) -> RenderResult:
-    """Adds the manifests of those found objects that the `fresh_render` render has. They are never updated, as with Helm."""
+    """Adds the `found` objects from `fresh_render`, whose lookups missed them. As with Helm, they are never updated."""
     if isinstance(fresh_render, Fault):
         return rendered
     added = [

@@ -22,15 +22,15 @@ class Inputs(NamedTuple):
     source: FetchedSource
     secrets: ReferencedData
     digest: str
-    """Of the Component and of all that."""
+    """The digest of the Component and of everything that it refers to."""
     only_resumed: bool = False
-    """The last operation goes on, although it has no digest that could prove it."""
+    """Only `spec.suspend` has changed, so the last operation continues although it has no digest to prove that."""
 
 
 async def fetch_inputs(
     component: Component, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Inputs | Fault | KubeFailure:
-    """Reads the source and the Secrets, with the operator's own rights."""
+    """Reads the source and the Secrets with the operator's own permissions."""
     assert component.spec is not None, "the caller has checked the spec"
     sticky = component.sticky_source(ports.clock.now())
     source = await ports.sources.resolve(
@@ -52,7 +52,7 @@ async def fetch_inputs(
 
 
 async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) -> ReferencedData | Fault | KubeFailure:
-    """Reads the Secrets that the spec names, and shows them to the filter of messages."""
+    """Reads the Secrets that the spec names, and registers their values with the redactor."""
     if component.spec is None:
         return invalid(component.fault)
     secrets = await read_secrets(component.namespace, component.spec, ports.objects, deadline)

@@ -1,4 +1,4 @@
-"""Answers the questions of templates: about the source, the Component, and clusters."""
+"""Answers the queries of templates about the source, the Component and clusters."""
 
 from __future__ import annotations
 
@@ -24,7 +24,6 @@ from hooks.kube.config import KubeconfigError
 from hooks.kube.dynamic import DynamicClient
 
 MAX_LIST_ITEMS = 2000
-"""Largest number of objects in a list for a template."""
 ReadSeed = Callable[[], Awaitable[bytes | KubeFailure]]
 
 
@@ -40,7 +39,7 @@ class QueryResolver(NamedTuple):
     """If set, the templates do not find the objects of this Component."""
 
     async def answer(self, query: Query) -> Answer | KubeFailure:
-        """Returns the answer. A refusal is one too, so that the error names the template that asked."""
+        """Answers a query. A permanent failure is an answer too, so that the error names the calling template."""
         try:
             value = await self._resolve(query)
         except (BadInput, KubeconfigError) as fault:
@@ -99,13 +98,13 @@ class QueryResolver(NamedTuple):
                 if isinstance(check, KubeFailure)
                 else await catch_malformed(self._look_up(remote.objects(), *lookup))
             )
-        # The status must show that the other cluster is away: its user can do something about that.
+        # The status must show that the remote cluster is unreachable, because the user can repair that.
         return found._replace(permanent=not found.throttled) if isinstance(found, KubeFailure) else found
 
     async def _look_up(
         self, objects: DynamicClient, subject: str, api_version: str, kind: str, namespace: str, selector: str
     ) -> Raw | list[Raw] | KubeFailure | None:
-        """Reads an `object` by name, or a `list` by label selector."""
+        """Reads an `object` or a `list`. `selector` is the object's name, or the label selector of the list."""
         resource = await self._find_resource(objects, api_version, kind)
         if isinstance(resource, KubeFailure):
             return resource

@@ -1,7 +1,7 @@
-"""The secret from which the random functions of a Component take their values, and the proof that it is the same.
+"""Derives the secret seed for a Component's random template functions, and verifies that it has not changed.
 
-The seed follows from the operator's key and from a UID: the Component's own, or the one it had before a restore. Its
-fingerprint is that UID and a signature of the Component's name. So no other Component can use it to get the passwords.
+The seed is derived from the operator's key and from a UID: the Component's own, or the one it had before a restore. The
+fingerprint is that UID plus a signature of the Component's name, so no other Component can use it to get the passwords.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ from hooks.component.sources.secrets import SECRET
 KEY_BYTES = 32
 NEW_KEY = "new-key"
 RESTORED_PREFIX = "restored:"
-"""In the annotation, before the fingerprint from a backup."""
+"""Precedes the fingerprint from a backup in the annotation `confirm`."""
 
 
 class RandomSeed:
@@ -81,7 +81,7 @@ class RandomSeed:
     async def _create_key(self) -> Raw | KubeFailure:
         """Creates the key. The first replica that needs it wins."""
         objects, namespace = self._ports.objects, self._ports.namespace
-        # Hooks outside the cluster have no Namespace yet. If this fails, the next request says why.
+        # Webhooks outside the cluster have no Namespace yet. If this fails, the next request says why.
         await objects.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self._deadline)
         content = {"immutable": True, "data": {"key": b64encode(token_bytes(KEY_BYTES)).decode()}}
         secret = _manifest(SECRET, name=KEY_SECRET, namespace=namespace) | content

@@ -1,4 +1,4 @@
-"""Refuses a valid render that would delete or overwrite objects only because something is unknown."""
+"""Blocks pruning and overwriting when a valid render may be incomplete, or may have used another random seed."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from hooks.kube.dynamic import DynamicClient
 def check_complete(
     component: Component, rendered: RenderResult, desired: Mapping[Key, Dependent], hooks: Container[tuple[str, str]]
 ) -> Fault | None:
-    """Refuses a source without manifests, and changes that may come from an API group that is down."""
+    """Refuses a source without manifests, and changes that may be caused by an unavailable API group."""
     needed = [item for item in component.status.inventory if item.since is None]
     lost = [item for item in needed if item.key not in desired and (item.kind, item.name) not in hooks]
     # A chart without templates still has its folder crds.
@@ -51,9 +51,9 @@ def check_complete(
 
 
 def with_unknown_seed(component: Component, desired: Mapping[Key, Dependent]) -> list[Dependent]:
-    """Returns the dependents that may exist with values of another seed, if the status has no fingerprint.
+    """Returns the dependents that may hold values from another seed, given that the status has no fingerprint.
 
-    That is so after a restore, and if the key was lost before the status had this field.
+    The fingerprint is missing after a restore, and if the key was lost before the status had this field.
     """
     status, meta = component.status, component.raw["metadata"]
     created = parse_time(meta.get("creationTimestamp"))
@@ -62,7 +62,7 @@ def with_unknown_seed(component: Component, desired: Mapping[Key, Dependent]) ->
     edited = applied != (meta.get("generation"), status.lastAttemptedDigest)
 
     def is_explained(dependent: Dependent, item: Item | None) -> bool:
-        """Whether the object stays, or changes because of an edit. SAP's operator makes new values in each pass."""
+        """True if the object is unchanged or was edited, or if SAP's operator regenerated its values in each pass."""
         if item is None:
             return False
         restored = created and item.lastAppliedAt and item.lastAppliedAt < created
@@ -78,7 +78,7 @@ async def check_overwrites(
     objects: DynamicClient,
     deadline: Deadline,
 ) -> Fault | KubeFailure | None:
-    """Refuses to replace a value of an existing object by a generated one. `reseeded` were made with another seed."""
+    """Refuses to replace a live value with a generated one. `reseeded` are the objects rendered with another seed."""
     resources = await objects.resources(deadline)
     if isinstance(resources, KubeFailure):
         return resources
@@ -112,7 +112,7 @@ def _with_string_data_encoded(body: Raw) -> Raw:
 
 
 def _would_overwrite(wanted: Any, other: Any, live: Any) -> bool:
-    """Says whether a value that depends on the seed is another one in the live object."""
+    """Says whether a value that depends on the seed differs from the value in the live object."""
     if wanted == other or live is None:
         return False
     if not isinstance(wanted, dict | list):

@@ -48,23 +48,23 @@ from hooks.component.render.process import RenderResult
 from hooks.component.sources.secrets import ReferencedData
 
 MAX_INLINE_OBJECTS = 500
-"""More objects are validated in a thread, so that other passes go on."""
+"""More objects than this are validated in a thread, so that other passes are not blocked."""
 
 
 class Desired(NamedTuple):
-    """What a Component asks for."""
+    """The desired state of a Component: its validated objects and Helm hooks, and the operation that applies them."""
 
     rendered: RenderResult
     operation: Operation
     objects: dict[Key, Dependent]
     hooks: HooksByEvent
-    """Those that can still run in this operation, and in a deletion."""
+    """The Helm hooks that can still run in this operation or in a deletion."""
     hook_names: frozenset[tuple[str, str]]
     """The kind and the name of each hook in the chart."""
     from_store: bool
-    """The hooks are those of an earlier render."""
+    """The Helm hooks come from the hook store, not from this render."""
     fingerprint: str | None = None
-    """Of the seed, if the templates use it."""
+    """The fingerprint of the random seed, if the templates use it."""
 
 
 async def render_and_validate(
@@ -134,7 +134,7 @@ def _kinds_and_names(hooks: Sequence[Raw]) -> frozenset[tuple[str, str]]:
 async def _read_stored_hooks(
     component: Component, operation: Operation, ports: Ports, deadline: Deadline
 ) -> list[Raw] | KubeFailure | None:
-    """Returns the hooks as they were rendered when the operation began, or when a failed one was last tried again."""
+    """Returns the Helm hooks as they were rendered when the operation began, or when a failed hook was last retried."""
     retrying = any(
         item.hook and item.hook.operation == operation.revision and item.failedIn not in (None, operation.version)
         for item in component.hooks
@@ -148,7 +148,7 @@ async def _read_stored_hooks(
 
 
 async def probe_seed() -> bytes:
-    """For a render that only shows which values are generated."""
+    """Returns the seed for a render whose only purpose is to show which values are generated."""
     return b"another seed"
 
 
@@ -161,7 +161,7 @@ async def render_source(
     seed: ReadSeed,
     hidden_owner: OwnerId | None = None,
 ) -> RenderResult | Fault | KubeFailure:
-    """Returns the objects of the source, as its templates make them if their lookups miss those of `hidden_owner`."""
+    """Renders the source in a worker. The lookups of its templates do not find the objects of `hidden_owner`."""
     source, secrets = inputs.source, inputs.secrets
     raw, now = component.raw, ports.clock.now()
     resolver = QueryResolver(raw, source.files, target, ports, deadline, seed, component.redactor, hidden_owner)
@@ -221,7 +221,7 @@ async def _validate(
 
 
 def _status_without_inventory(status: Raw) -> ComponentStatus:
-    """Reads the fields that decide about operations. The inventory would take much longer."""
+    """Parses the status without the inventory, which is slow to parse and does not affect the operation."""
     return ComponentStatus.model_validate({name: value for name, value in status.items() if name != "inventory"})
 
 

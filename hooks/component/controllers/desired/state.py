@@ -1,4 +1,4 @@
-"""Finds the render that a pass may apply: for the right operation, complete, and with the passwords that exist."""
+"""Produces the render that a pass may apply: for the right operation, complete, and with the existing passwords."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ async def render_desired(
     status = before | attempt_fields(before, Attempt(inputs.digest, inputs.source.status), ports.clock.now())
 
     async def render(continued: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
-        """`continued` is an operation that goes on, whatever the values and files are."""
+        """Renders once. `continued` is an operation that continues even if the values or files have changed."""
         override = (
             {"operation": continued.model_dump(mode="json") | {"processingDigest": inputs.digest}} if continued else {}
         )
@@ -76,7 +76,7 @@ async def _render_first_operation(
     ports: Ports,
     deadline: Deadline,
 ) -> Desired | Fault | KubeFailure:
-    """Renders for an installation, unless the chart is installed already."""
+    """Renders for an install, or for an upgrade if the chart is already installed."""
     spec = component.spec
     assert spec is not None, "the caller has checked the spec"
     files = files_below(inputs.source.files, resolve_path("", (spec.path or "").strip("/")) or "")
@@ -137,7 +137,7 @@ async def _preserve_passwords(
 
 
 def _password_holders(desired: Desired) -> dict[Key, Dependent]:
-    """Returns what must keep its passwords. What the hooks of an installation find is left from an earlier one."""
+    """Returns the objects that must keep their passwords. Install hooks do not count: they find only leftovers."""
     upgrading = desired.operation.type is OperationType.UPGRADE
     events = [desired.operation.hook_event(moment) for moment in ("pre", "post") if upgrading]
     return {hook.key: hook for event in events for hook in desired.hooks.get(event, ())} | desired.objects

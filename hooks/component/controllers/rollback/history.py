@@ -1,4 +1,4 @@
-"""Notes the revisions that have become ready, and drops those that are too old."""
+"""Records the revisions that have become ready, and deletes those that are too old."""
 
 from __future__ import annotations
 
@@ -15,15 +15,14 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.status import OperationStage, Revision, State
 
 _MAX_TEXT_LENGTH = 200
-"""Characters of a text in an entry."""
 
 
 async def record_revision(
     component: Component, desired: Desired, source: str | None, outcome: Outcome, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Adds the revision to the history as soon as its objects are ready, since the pruning begins then.
+    """Adds the revision to the history as soon as its objects are ready, because pruning starts then.
 
-    One that cannot be stored gets an entry too, so that no rollback goes past it.
+    A revision whose manifests cannot be stored still gets an entry, so that no rollback skips it.
     """
     spec, operation, last = component.spec, outcome.operation, component.status.operation
     if not (spec and spec.rollback and operation and operation.stage is OperationStage.DONE):
@@ -60,13 +59,13 @@ async def record_revision(
         outcome = outcome._replace(message=text, requeue_after=after)
     else:
         entry = entry.model_copy(update={"secret": stored[0], "digest": stored[1]})
-    # An entry with a Secret stays until `trim_history` has deleted that.
+    # An entry with a Secret is kept until `trim_history` has deleted that Secret.
     others = (old for old in history if old.secret or old.revision != entry.revision)
     return outcome._replace(history=(*others, entry))
 
 
 async def trim_history(component: Component, result: Result, ports: Ports, deadline: Deadline) -> Result:
-    """Deletes the revisions that the stored history no longer needs. Each pass tries it."""
+    """Deletes the surplus revisions of the stored history. If that fails, the next pass tries again."""
     if isinstance(result, KubeFailure) or component.spec is None:
         return result
     rollback = result.operation.rollback if result.operation else None

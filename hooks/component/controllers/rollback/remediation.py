@@ -1,4 +1,4 @@
-"""Finds out that an upgrade has failed, and tries it again or starts a rollback."""
+"""Detects a failed upgrade, and retries it or starts a rollback."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from hooks.component.model.status import Item, Operation, Phase, Reason, State
 
 
 async def remediate(component: Component, outcome: Outcome, ports: Ports, deadline: Deadline) -> Outcome:
-    """Returns the outcome of any other pass as it is."""
+    """Turns the outcome of a failed upgrade into a retry or a rollback. Any other outcome is returned unchanged."""
     policy, now = component.spec.rollback if component.spec else None, ports.clock.now()
     operation, since = outcome.operation or component.status.operation, component.status.processingSince
     if not (policy and policy.automatic and operation and is_upgrading(operation)):

@@ -73,7 +73,11 @@ async def _start_rollback(
     ports: Ports,
     deadline: Deadline,
 ) -> Result:
-    """Gives up the present values and files; if they cannot be rendered, those of the last operation."""
+    """Starts a requested rollback. It records the digest of the abandoned values and files, to notice their next
+    change.
+
+    If the current source cannot be rendered, the digest of the last operation is kept.
+    """
     history = component.status.history
     entry = requested_revision(request, history)
     if isinstance(entry, str):
@@ -118,7 +122,9 @@ async def _apply_revision(
 
 
 def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:
-    """The objects are not what the spec asks for, so the Component is not ready."""
+    """Rewrites state and message for a rollback. The Component is never Ready, because its objects differ from the
+    spec.
+    """
     cause = "as requested" if rollback.failure is None else "because the upgrade has failed"
     failure = f"The failure: {rollback.failure}" if rollback.failure else ""
     if outcome.state is not State.READY:

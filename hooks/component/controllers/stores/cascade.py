@@ -39,7 +39,7 @@ class CascadeDetector:
         self._objects = objects
 
     async def ensure_markers(self, component: Component, deadline: Deadline) -> str | None:
-        """Creates what is missing of the two proofs. Returns a warning if the API server refuses the Lease."""
+        """Creates the Lease and the `managedFields` entry if missing. Returns a warning if the Lease is refused."""
         if component.deleting:
             return None
         if can_lose_data(component) and not _has_entry(component):
@@ -58,7 +58,7 @@ class CascadeDetector:
         return None
 
     async def _add_entry(self, component: Component, deadline: Deadline) -> None:
-        """If this fails, the next pass tries again."""
+        """Adds the `managedFields` entry. A failure is ignored, because the next pass tries again."""
         meta = component.raw["metadata"]
         entry = {
             "manager": _MANAGER,
@@ -82,14 +82,14 @@ class CascadeDetector:
         return Propagation.DELETE if lease["metadata"].get("ownerReferences") else Propagation.ORPHAN
 
     async def delete_lease(self, component: Component, deadline: Deadline) -> None:
-        """Deletes the Lease, which no garbage collector does once it has no owner."""
+        """Deletes the Lease if it has no owner, because the garbage collector would then leave it behind."""
         lease = await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline)
         if isinstance(lease, dict) and not lease["metadata"].get("ownerReferences"):
             await self._objects.delete(LEASES, lease, deadline)
 
 
 def can_lose_data(component: Component) -> bool:
-    """Says whether the deletion may delete data, itself or by a hook."""
+    """Says whether the deletion may delete data, either directly or through a Helm hook."""
     status = component.status
     has_hooks = bool(status.operation and status.operation.deleteHooksIn)
     return has_hooks or any(may_hold_data(item.key) for item in status.inventory)

@@ -1,9 +1,9 @@
-"""Keeps the manifests of a chart's hooks in a Secret beside the Component.
+"""Stores the manifests of a chart's Helm hooks in a Secret in the Component's Namespace; they can contain passwords.
 
-Delete hooks must run when the source is gone. And Helm renders once for an operation, so a hook that a `lookup` makes
-conditional must not vanish when an earlier hook has made what it looks for. Manifests can contain passwords.
+Delete hooks must run even if the source is gone. Also, Helm renders only once per operation, so a Helm hook that
+depends on a `lookup` must not vanish after an earlier hook has created the object that it looks for.
 
-The Secret gets its owner reference only during the deletion, because one in the foreground would remove it first.
+The Secret gets its owner reference only during the deletion, because a foreground deletion would remove it first.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ from hooks.kube.dynamic import DynamicClient, WriteResult
 
 SECRET_TYPE = f"{NAME}/hooks"
 MAX_PACKED_BYTES = 500 * 2**10
-"""Bytes of the compressed manifests. A Secret has room for two versions."""
+"""The limit for one version of the manifests. A Secret has room for two versions."""
 
 
 def hooks_secret_name(component: Component) -> str:
@@ -43,13 +43,13 @@ def pack_hooks(hooks: Sequence[Raw]) -> bytes | Fault:
 
 
 class HookStore:
-    """Each key of the Secret is the digest of its content. The status names one, so nobody else can change a hook."""
+    """Stores each version under the digest of its content. The status names the digest, so nobody can alter a hook."""
 
     def __init__(self, objects: DynamicClient) -> None:
         self._objects = objects
 
     async def read(self, component: Component, digest: str, deadline: Deadline) -> list[Raw] | KubeFailure | None:
-        """Returns None if these manifests are not there any more."""
+        """Returns the manifests with this digest, or None if they are missing or were changed."""
         found = await self._get(component, deadline)
         if not isinstance(found, dict):
             return found
@@ -57,7 +57,7 @@ class HookStore:
         return list(json.loads(zlib.decompress(packed))) if sha256(packed).hexdigest() == digest else None
 
     async def write(self, component: Component, hooks: Sequence[Raw], deadline: Deadline) -> str | Fault | KubeFailure:
-        """Returns the digest. The version that the stored status names stays, in case the new status is lost."""
+        """Stores the manifests and returns their digest. The previous version is kept, in case the new status is lost."""
         packed = pack_hooks(hooks)
         if isinstance(packed, Fault):
             return packed
@@ -77,7 +77,7 @@ class HookStore:
         return KubeFailure(text) if isinstance(result, Stale) else result._replace(text=text)
 
     async def set_owner(self, component: Component, deadline: Deadline) -> None:
-        """Lets the Secret go with the Component, also if a person removes the finalizer. Each pass tries it."""
+        """Sets the owner reference, so that the Secret is deleted even if a person removes the finalizer. Best effort."""
         found = await self._get(component, deadline)
         if isinstance(found, dict) and not found["metadata"].get("ownerReferences"):
             meta = found["metadata"] | {"ownerReferences": [component.owner_reference]}

@@ -1,7 +1,7 @@
-"""Keeps the manifests of the last revisions that were ready, each in a Secret beside the Component.
+"""Stores the manifests of the last ready revisions, each in a Secret in the Component's Namespace.
 
-The status has the digest of each, so nobody else can change what a rollback applies. A Secret is written before the
-status names it, and takes the first free number. So if that status is lost, the next revision overwrites the Secret.
+The status has the digest of each Secret, so nobody else can change what a rollback applies. A Secret is written before
+the status names it, and takes the first free number. If that status is lost, the next revision overwrites the Secret.
 """
 
 from __future__ import annotations
@@ -28,12 +28,11 @@ from hooks.kube.dynamic import DynamicClient
 
 SECRET_TYPE = f"{NAME}/revision"
 MAX_PACKED_BYTES = 1000 * 2**10
-"""Bytes of the compressed manifests of one revision."""
 _DATA_KEY = "manifests"
 
 
 class StoredManifests(NamedTuple):
-    """What a source has rendered. `namespace` is for objects that name none."""
+    """The rendered manifests of one revision. `namespace` is the default for objects that name none."""
 
     objects: list[Raw]
     crds: tuple[str, ...] | None
@@ -59,7 +58,7 @@ class HistoryStore:
     async def read_packed(
         self, component: Component, entry: Revision, deadline: Deadline
     ) -> bytes | Fault | KubeFailure:
-        """Returns the content of the Secret, if it is still what the status says."""
+        """Returns the compressed manifests, if the Secret still matches the digest in the status."""
         if not entry.secret:
             return refused(f"revision {entry.revision} was not stored: {entry.message}")
         found = await self._objects.get(SECRET, component.namespace, entry.secret, deadline)
@@ -73,7 +72,7 @@ class HistoryStore:
     async def write(
         self, component: Component, manifests: StoredManifests, deadline: Deadline
     ) -> tuple[str, str] | Fault | KubeFailure:
-        """Returns the name of the Secret and the digest of its content."""
+        """Stores the manifests. Returns the name of the Secret and the digest of its content."""
         packed = await asyncio.to_thread(_pack, manifests, component.redactor)
         if len(packed) > MAX_PACKED_BYTES:
             return refused(
@@ -102,7 +101,7 @@ class HistoryStore:
         return KubeFailure(result.text) if isinstance(result, Stale) else result
 
     async def remove(self, component: Component, name: str, deadline: Deadline) -> KubeFailure | None:
-        """Deletes a Secret. One with another type stays, whatever the status says."""
+        """Deletes a revision's Secret. A Secret of another type is kept, even if the status names it."""
         found = await self._objects.get(SECRET, component.namespace, name, deadline)
         if not isinstance(found, dict):
             return found
@@ -123,7 +122,10 @@ class HistoryStore:
 
 
 def _pack(manifests: StoredManifests, redactor: Redactor) -> bytes:
-    """A refusal can quote a password whose Secret has changed since. Definitions are large, and have none."""
+    """Compresses the manifests together with the secret values in them. CRDs are large, and are not searched.
+
+    During a rollback, an API error can quote a password whose Secret has changed since, and it must still be redacted.
+    """
     packed = zlib.compress(json.dumps(manifests._asdict()).encode())
     others = [obj for obj in manifests.objects if not is_secret(obj) and obj["kind"] != CRD[1]]
     if len(packed) <= MAX_PACKED_BYTES and (

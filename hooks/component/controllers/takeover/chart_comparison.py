@@ -1,7 +1,7 @@
 """Compares the files of a chart with the chart in the record of a Helm release.
 
 The record has templates and other files as they are, but `Chart.yaml` and `values.yaml` only as parsed values, and no
-subcharts. A difference that it cannot show is found later, in the rendered objects (`takeover.check`).
+subcharts. A difference that it cannot show is found later, in the rendered objects (`check`).
 """
 
 from __future__ import annotations
@@ -20,7 +20,6 @@ from hooks.component.render.helm.ignore import apply_helmignore
 
 _TEMPLATE = re.compile(r"templates/(?!\.)")
 _MAX_PARSED_BYTES = 2**20
-"""Bytes of a file that is parsed for the comparison."""
 
 
 def is_same_chart(recorded: Any, source: Mapping[str, str | bytes]) -> bool | None:
@@ -41,7 +40,7 @@ def _without_bom(content: str | bytes) -> bytes:
 
 
 def _has_same_files(recorded: Raw, files: Mapping[str, bytes]) -> bool:
-    """Sources omit files such as pictures, so only a template counts as added or removed."""
+    """Compares the files. Sources omit files such as pictures, so only a template counts as added or removed."""
     entries = (*(recorded["templates"] or ()), *(recorded.get("files") or ()))
     in_release = {entry["name"]: b64decode(entry.get("data") or "") for entry in entries}
     if any(
@@ -56,7 +55,7 @@ def _has_same_files(recorded: Raw, files: Mapping[str, bytes]) -> bool:
 
 
 def _has_same_metadata(recorded: Raw, files: Mapping[str, bytes]) -> bool:
-    """Flux appends build metadata to the version, and Helm replaces line breaks in texts."""
+    """Compares `Chart.yaml`, ignoring the build metadata that Flux appends and the line breaks that Helm replaces."""
     in_source, in_release = _parse_yaml(files, "Chart.yaml"), recorded["metadata"]
 
     def normalize(name: str, value: object) -> list[str]:
@@ -67,7 +66,7 @@ def _has_same_metadata(recorded: Raw, files: Mapping[str, bytes]) -> bool:
 
 
 def _has_same_defaults(recorded: Raw, files: Mapping[str, bytes]) -> bool:
-    """Helm merges the defaults of subcharts into the recorded ones, so those may have more."""
+    """Compares `values.yaml`. The release may have more values, because Helm merges in those of subcharts."""
     in_source, in_release = json.loads(json.dumps(_parse_yaml(files, "values.yaml"))), recorded.get("values") or {}
     has_subcharts = any(name.startswith("charts/") for name in files)
     return _is_subset(in_source, in_release) and (has_subcharts or _is_subset(in_release, in_source))

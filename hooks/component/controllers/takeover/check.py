@@ -1,4 +1,4 @@
-"""Enforces that a take-over from Helm or Flux changes nothing, unless the user has confirmed the differences.
+"""Enforces that a takeover from Helm or Flux changes nothing, unless the user has confirmed the differences.
 
 The check runs before the objects enter the inventory, and so before the first write and the first hook. The API server
 computes each update in a dry run, because only it knows the defaults and the admission rules.
@@ -41,9 +41,8 @@ _TOOL_METADATA = frozenset(
         "helm.toolkit.fluxcd.io/namespace",
     }
 )
-"""The labels and annotations with which Helm and Flux mark their objects. A take-over removes them."""
+"""The labels and annotations with which Helm and Flux mark their objects. A takeover removes them."""
 _MAX_ERROR_LENGTH = 300
-"""Characters of a refusal of the API server in the message."""
 
 
 async def check_takeover(
@@ -84,7 +83,7 @@ async def check_takeover(
 async def _describe_update(
     dependent: Dependent, live: Raw, existing: NewDependents, rollout: Rollout
 ) -> str | KubeFailure:
-    """Says how the update would change the object. The text is empty for no change, and has no values of fields."""
+    """Describes how the update would change the object, without field values. Returns an empty text for no change."""
     key, owner = dependent.key, existing.owner
     resource = existing.resources.find(key.group, key.kind, dependent.version)
     untouched = (
@@ -123,7 +122,7 @@ def _without_tool_metadata(obj: Raw) -> Raw:
 
 
 def _confirmation_facts(objects: Mapping[Key, Raw]) -> list[object]:
-    """Returns what a confirmation is valid for. It outlasts changes that controllers make all the time."""
+    """Returns the content that a confirmation is bound to, without the fields that controllers change all the time."""
     versions: list[object] = []
     for _, live in sorted(objects.items()):
         spec = live.get("spec")

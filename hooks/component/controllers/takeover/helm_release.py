@@ -34,7 +34,7 @@ from hooks.component.sources.secrets import SECRET
 from hooks.kube.dynamic import DynamicClient
 
 MAX_RECORD_BYTES = 64 * 2**20
-"""Of a release's record when it is unpacked."""
+"""Limits the unpacked record of a Helm release."""
 SAMPLE_SIZE = 3
 """Objects that are read to see whether a chart without a readable release is installed."""
 _SUCCEEDED = ("deployed", "superseded")
@@ -47,7 +47,7 @@ class HelmRelease(NamedTuple):
     installed: bool
     """Whether any revision has succeeded, and the release was not uninstalled."""
     values: str | None = None
-    """Their digest, if this revision has succeeded, and with the chart of the Component."""
+    """The digest of the values, if this revision has succeeded and has the same chart as the Component."""
     deployed: datetime | None = None
     other_chart: bool = False
     """The record proves that the chart of the Component differs from that of this revision."""
@@ -56,7 +56,7 @@ class HelmRelease(NamedTuple):
 async def find_release(
     name: str, namespaces: tuple[str, str], files: Mapping[str, str | bytes], objects: DynamicClient, deadline: Deadline
 ) -> HelmRelease | KubeFailure | None:
-    """`namespaces` are that of the release, and that of the Component, in which Flux may keep the records."""
+    """Reads the release's last record. `namespaces` are the release's and the Component's, where Flux may store it."""
     for namespace in dict.fromkeys(namespaces):
         found = await objects.list(
             SECRET, deadline, selector=f"owner=helm,name={name}", namespace=namespace, metadata_only=True
@@ -90,7 +90,7 @@ def _by_revision(secrets: Iterable[Raw]) -> dict[int, Raw]:
 
 
 def _unpack_record(secret: Raw) -> Raw:
-    """Helm stores JSON, compressed and in base64 once more. What cannot be read only leads to an upgrade."""
+    """Decodes Helm's record: JSON, gzipped, in base64 twice. An unreadable record is empty, which causes an upgrade."""
     try:
         packed = b64decode(b64decode(secret["data"]["release"]))
         record = json.loads(zlib.decompressobj(wbits=31).decompress(packed, MAX_RECORD_BYTES))
@@ -100,7 +100,7 @@ def _unpack_record(secret: Raw) -> Raw:
 
 
 def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bool) -> Operation:
-    """Returns the first operation. If nothing is to change, it is the release's own last one, and no hook runs."""
+    """Returns the first operation. If nothing changes, it stands for the release's last one, and no Helm hook runs."""
     last = release.revision if release else 1
     return Operation(
         type=OperationType.UPGRADE,
@@ -143,7 +143,7 @@ async def find_helm_passwords(
     objects: DynamicClient,
     deadline: Deadline,
 ) -> tuple[KeptValue, ...] | KubeFailure:
-    """Finds the keys of Helm's Secrets that would get new random values. `reseeded` were made with another seed."""
+    """Finds the keys of Helm's Secrets that would get new random values. `reseeded` was rendered with another seed."""
     secrets = [
         secret for secret in dependents if secret.key[:2] == (SECRET.group, SECRET.kind) and secret.key in reseeded
     ]
@@ -164,7 +164,7 @@ async def find_helm_passwords(
 
 
 def _belongs_to_helm(live: Raw) -> bool:
-    """The label of an earlier Component stays when Helm gets the object back. An adoption removes Helm's annotation."""
+    """Says whether Helm manages the object. An old owner label can remain, but adoption removes Helm's annotation."""
     return not has_owner(live) or RELEASE_NAME in annotations_of(live)
 
 

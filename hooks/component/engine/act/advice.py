@@ -1,4 +1,4 @@
-"""Says what to do about a write that the API server has refused. The advice comes before the server's long text."""
+"""Adds advice to the error of a write that the API server has refused. The advice precedes the server's long text."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from hooks.component.model.status import Key
 from hooks.kube.dynamic import DynamicClient
 
 IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
-"""In the API server's refusal to change a field of an existing object."""
+"""Phrases with which the API server refuses to change a field of an existing object."""
 RECREATE_ADVICE = (
     f"To delete and create the object instead, set its annotation {UPDATE_POLICY} to recreate. "
     "All data in it is lost then. An object whose delete policy keeps it is never re-created"
@@ -53,7 +53,7 @@ async def add_advice(
 
 
 def _immutable_field_advice(step: Step) -> str:
-    """Names the way that keeps the data first, if there is one."""
+    """Returns advice for an immutable field. An option that keeps the data comes first, if there is one."""
     key, options = step.item.key, []
     if key[:2] == STATEFUL_SET:
         command = f"kubectl delete statefulset {key.name} --namespace {key.namespace} --cascade=orphan"

@@ -1,4 +1,4 @@
-"""Carries out the steps of a plan, each with the version of the object that the plan has seen."""
+"""Executes the steps of a plan. Each write is fenced with the resourceVersion that the plan has seen."""
 
 from __future__ import annotations
 
@@ -31,20 +31,18 @@ from hooks.kube.dynamic import ABSENT_VERSION, HELD_BY_PREDECESSOR, DynamicClien
 
 @dataclass
 class ApplyResult:
-    """What came of the steps."""
-
     items: dict[Key, Item] = field(default_factory=dict)
     """The records of the objects that were written."""
     live: dict[Key, Raw | None] = field(default_factory=dict)
-    """The objects as the API server answered; None for those that do not exist any more."""
+    """The objects as the API server returned them; None for those that no longer exist."""
     waits: list[str] = field(default_factory=list)
-    """What must happen before a step can be made."""
+    """What must happen before a step can be executed."""
     faults: list[str] = field(default_factory=list)
     """What the API server refused."""
 
 
 class StaleObject(NamedTuple):
-    """The step was not made, because the object is not the one that the plan has seen. The next plan judges it."""
+    """The step was skipped, because the object has changed since the plan saw it. The next plan gets `live`."""
 
     live: Raw | None
 
@@ -53,11 +51,11 @@ StepResult = Raw | None | Blocked | Kept | StaleObject | KubeFailure
 OUT_OF_TIME = Blocked("the pass had no time left for all objects; the next one continues at once")
 THROTTLED = Blocked("the Kubernetes API has too many requests (429): waiting as long as it asks")
 RESERVED_SECONDS = 3.0
-"""Seconds of a pass in which nothing is written any more, so that the status is stored in time."""
+"""Nothing is written in the last seconds of a pass, so that the status is stored in time."""
 
 
 class ApplyListener(Protocol):
-    """Learns what a pass does to dependents."""
+    """Is notified of what a pass does to dependents."""
 
     def on_read(self, count: int) -> None: ...
 
@@ -88,7 +86,9 @@ class DependentWriter:
         """The 429 after which the pass makes no further step."""
 
     async def apply(self, steps: Sequence[Step], listener: ApplyListener | None = None) -> ApplyResult:
-        """Makes the steps, those with the same priority at the same time. Stops if one cannot be made."""
+        """Executes the steps, concurrently within each priority. Stops after a priority in which a step was not
+        possible.
+        """
         applied = ApplyResult()
         for _, group in groupby(steps, key=lambda step: step.priority):
             batch = list(group)
@@ -147,7 +147,7 @@ class DependentWriter:
                 and isinstance(result, KubeFailure)
                 and DUPLICATE_KEY_ERROR in result.text
             ):
-                # Drift is corrected with an apply, which such a manifest does not pass.
+                # Drift is corrected with server-side apply, which rejects such a manifest.
                 return await self._update(step.dependent._replace(update=UpdatePolicy.REPLACE), step.live, resource)
             return result
         return await self._delete_or_patch(step, step.live, resource)
@@ -203,7 +203,7 @@ class DependentWriter:
         return await apply_with_null_retry(self._objects.apply, resource, body, self._deadline)
 
     async def _delete_or_patch(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
-        """Deletes the object, removes the operator's finalizer, or changes its marks."""
+        """Deletes the object, removes the operator's finalizer, or patches its ownership metadata."""
         meta = live["metadata"]
         deletes = step.action is WriteAction.DELETE or (
             step.action is WriteAction.RELEASE and meta.get("deletionTimestamp")
@@ -221,7 +221,9 @@ class DependentWriter:
     async def _check_deletion(
         self, step: Step, live: Raw, resource: ApiResource
     ) -> Blocked | Kept | KubeFailure | None:
-        """Checks that the object's successor can be created, and that nothing in the object must stay."""
+        """Checks that the object's replacement can be created, and that the deletion takes along nothing that is
+        needed.
+        """
         item = step.item
         if step.dependent is not None:
             tried = await self._objects.try_create(resource, self._with_ownership(step.dependent), self._deadline)
@@ -237,7 +239,7 @@ class DependentWriter:
         return found
 
     def _with_ownership(self, dependent: Dependent) -> Raw:
-        """Returns the manifest with the marks of its owner. A definition or a held Job gets a finalizer too."""
+        """Returns the manifest with owner ID and digest. A CRD, an APIService or a tracked Job or Pod gets a finalizer."""
         meta = dependent.body["metadata"]
         annotations = {OWNER_ID: self._owner.text, DIGEST: dependent.digest}
         metadata = {

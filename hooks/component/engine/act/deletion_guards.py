@@ -1,4 +1,4 @@
-"""Finds out whether the deletion of a Namespace or of a definition would take along something that must stay."""
+"""Checks whether deleting a Namespace, CRD or APIService would also delete objects that must be kept."""
 
 from __future__ import annotations
 
@@ -21,18 +21,18 @@ from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import DynamicClient
 
 _DERIVED_KINDS = frozenset({"Event", "Endpoints"})
-"""Kubernetes makes their objects from others, and Endpoints get the labels of their Service."""
+"""Kinds to ignore: Kubernetes derives their objects from others, and Endpoints copy the labels of their Service."""
 _ORPHAN_ADVICE = f"To leave it behind instead, give it the annotation {DELETE_POLICY}=orphan"
 
 
 class Blocked(NamedTuple):
-    """The step was not made; `text` says what must happen first."""
+    """The step was not executed; `text` says what must happen first."""
 
     text: str
 
 
 class Kept(NamedTuple):
-    """The object stays for good; `text` says why."""
+    """The object is kept permanently; `text` says why."""
 
     text: str
 
@@ -40,7 +40,7 @@ class Kept(NamedTuple):
 async def check_namespace(
     key: Key, owner: OwnerId, objects: DynamicClient, deadline: Deadline
 ) -> Kept | Blocked | KubeFailure | None:
-    """Reads the metadata of all objects in the Namespace. None means that it can go."""
+    """Reads the metadata of all objects in the Namespace. Returns None if the Namespace may be deleted."""
 
     def cannot_check(reason: str) -> Blocked:
         return Blocked(
@@ -68,9 +68,12 @@ async def check_namespace(
 
 
 def _reason_to_keep(live: Raw, owner: OwnerId) -> str:
-    """The Component's unneeded objects are gone by now, so one with its label was kept at some time."""
+    """Says why an object in the Namespace must be kept; empty if it need not.
+
+    The Component's unneeded objects are already deleted, so an object that still has its owner ID was kept on purpose.
+    """
     meta = live["metadata"]
-    # Controllers copy labels and annotations to their objects, which then go with their owner.
+    # Controllers copy labels and annotations to their objects, which are deleted with their owner.
     if meta.get("deletionTimestamp") or any(ref.get("controller") for ref in meta.get("ownerReferences") or ()):
         return ""
     if Key.of(live)[:2] == (COMPONENT.group, COMPONENT.kind):
@@ -87,7 +90,7 @@ def _reason_to_keep(live: Raw, owner: OwnerId) -> str:
 async def check_crd(
     item: Item, live: Raw, resources: ApiResources, objects: DynamicClient, deadline: Deadline
 ) -> Blocked | KubeFailure | None:
-    """None means that no object has a kind that this definition or APIService defines."""
+    """Returns None if this CRD or APIService may be deleted, because no object of its kinds exists."""
     if item.key[:2] == CRD and _may_have_objects(live):
         (managed,) = item.managedTypes
         if resources.find(managed.group, managed.kind) is None:
@@ -101,6 +104,6 @@ async def check_crd(
 
 
 def _may_have_objects(crd: Raw) -> bool:
-    """One that was never established has none. Of one that is being deleted, Kubernetes removes them anyway."""
+    """False for a CRD that was never established, or whose objects Kubernetes is deleting anyway."""
     established = conditions_by_type((crd.get("status") or {}).get("conditions")).get("Established", {})
     return established.get("status") == "True" and not crd["metadata"].get("deletionTimestamp")

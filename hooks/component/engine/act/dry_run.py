@@ -1,4 +1,4 @@
-"""Asks the API server what an update would make of an object, without changing it."""
+"""Computes the result of an update with dry runs on the API server."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from hooks.component.model.policies import UpdatePolicy
 from hooks.kube.dynamic import DynamicClient, WriteResult
 
 _NULL_ERROR = 'Invalid value: "null"'
-"""In the API server's refusal of a null that the schema of a custom object does not allow."""
+"""Part of the API server's error for a null that the schema of a custom object does not allow."""
 
 
 async def try_update(
     dependent: Dependent, live: Raw, resource: ApiResource, objects: DynamicClient, deadline: Deadline
 ) -> WriteResult:
-    """Returns the object as the operator's update would leave it, apart from the operator's own marks."""
+    """Returns the object as the operator's update would leave it, apart from its owner ID and digest."""
     if dependent.update is UpdatePolicy.REPLACE:
         return await objects.try_replace(resource, build_replacement(dependent.body, live), deadline)
     applied = await apply_with_null_retry(objects.try_apply, resource, dependent.body, deadline)

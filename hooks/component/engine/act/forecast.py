@@ -1,4 +1,4 @@
-"""Says what passes would do to the dependents of a Component, in all waves. Its only writes are dry runs."""
+"""Predicts what passes would do to a Component's dependents, for the mode `observe`. Its only writes are dry runs."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ def _predict_verb(
 async def _predict_reapply(
     dependent: Dependent, resources: ApiResources, objects: DynamicClient, deadline: Deadline
 ) -> str:
-    """Finds drift, and manifests that SAP's operator rendered differently. Only the API server knows the defaults."""
+    """Uses a dry run to find drift and differences from SAP's render, because only the API server knows the defaults."""
     group, kind, namespace, name = dependent.key
     resource = resources.find(group, kind, dependent.version)
     before = resource and await objects.get(resource, namespace, name, deadline)

@@ -1,4 +1,4 @@
-"""Brings the dependents and hooks of a Component as far as possible in one pass."""
+"""Runs the loop of observing, planning and writing for the dependents and Helm hooks of a Component."""
 
 from __future__ import annotations
 
@@ -39,15 +39,15 @@ from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
 
 MAX_REPEATED_WRITES = 5
-"""How often one pass makes the same write to an object."""
+"""How often one pass may make the same write to an object."""
 REVERTED_MESSAGE = "is changed after each write: exclude it from the webhook or controller that does this"
 
 ReadinessEvaluator = Callable[[Mapping[Key, Raw]], Awaitable[ReadinessCheck | Fault | KubeFailure]]
-"""Returns what assesses these live objects."""
+"""Returns the readiness check for these live objects."""
 
 
 class NewDependents(NamedTuple):
-    """The dependents that are new to the inventory, and those of them that exist already."""
+    """The dependents that are new to the inventory (`new`), and those of them that already exist (`live`)."""
 
     new: Mapping[Key, Dependent]
     live: Mapping[Key, Raw]
@@ -56,9 +56,9 @@ class NewDependents(NamedTuple):
 
 
 class Rollout(NamedTuple):
-    """Plans and writes in turn, until all is done or something must be waited for. Each method returns the last plan.
+    """Alternates planning and writing until all is done or something must be waited for, and returns the last plan.
 
-    So waves and hooks that are ready at once need no further call. `version` is the digest of the Component.
+    So waves and Helm hooks that are ready at once need no further pass. `version` is the digest of the Component.
     """
 
     objects: DynamicClient
@@ -67,10 +67,11 @@ class Rollout(NamedTuple):
     version: str
     listener: ApplyListener | None = None
     readiness: ReadinessCheck = assess_readiness
-    """For hooks, and for the other objects unless there is `evaluator`."""
+    """The default readiness check."""
     evaluator: ReadinessEvaluator | None = None
+    """Overrides `readiness`, except for Helm hooks."""
     absent: set[Key] | None = None
-    """The objects that the pass before has recorded, and did not find. It saves lists, and is used up at once."""
+    """The objects that the previous pass recorded but did not find. It saves listings, and is cleared when used."""
 
     async def apply_waves(
         self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None
@@ -87,7 +88,7 @@ class Rollout(NamedTuple):
     async def run_hooks(self, component: Component, event: HookEvent) -> Plan | KubeFailure:
         """Runs the hooks of an event. The plan's inventory has the records of hooks."""
         hooks = {hook.key: hook for hook in event.hooks}
-        # The others are not read: the rights for them may have gone with an earlier Namespace.
+        # Other records are not read: the permissions for them may have been deleted with an earlier Namespace.
         needed = [item for item in component.hooks if item.key in hooks or not is_settled(item)]
         if not hooks and not needed:
             return Plan(component.hooks)
@@ -163,7 +164,7 @@ class Rollout(NamedTuple):
         evaluator: ReadinessEvaluator | None,
         pvc_finder: PvcFinder,
     ) -> Plan | Fault | KubeFailure:
-        """Returns the next plan. It deletes no object whose PVCs are still unknown."""
+        """Returns the next plan. Before the plan may delete an object, the PVCs of that object are looked up."""
         readiness = await evaluator(snapshot.live) if evaluator else self.readiness
         if isinstance(readiness, Fault | KubeFailure):
             return readiness
@@ -229,7 +230,7 @@ def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
 async def _describe_deleted_owner(
     foreign: Iterator[Raw], owner: OwnerId, kube: KubeClient, deadline: Deadline
 ) -> tuple[str, ...]:
-    """Says so if the first object in conflict has an owner that can no longer give it up."""
+    """Returns a message if the owner of the first conflicting object no longer exists, and so cannot give it up."""
     live = next(foreign, None)
     parts = owner_of(live).split("/") if live else []
     if len(parts) != 3 or parts[0] != owner.text.split("/")[0] or not all(map(OBJECT_NAME.fullmatch, parts[1:])):
@@ -242,7 +243,7 @@ async def _describe_deleted_owner(
 async def find_foreign_instance(
     component: Component, objects: DynamicClient, kube: KubeClient, deadline: Deadline
 ) -> str | KubeFailure | None:
-    """Finds an object of somebody else whose kind would go with the Component."""
+    """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
     cluster = await _read_owner_and_kinds(component, objects, kube, deadline)
     if isinstance(cluster, KubeFailure):
         return cluster
@@ -284,7 +285,7 @@ async def find_foreign_instance(
 async def _read_owner_and_kinds(
     component: Component, objects: DynamicClient, kube: KubeClient, deadline: Deadline
 ) -> tuple[OwnerId, ApiResources] | KubeFailure:
-    """Returns the Component's owner ID, which contains that of the cluster, and the served kinds."""
+    """Returns the Component's owner ID, which includes the cluster's ID, and the served kinds."""
     cluster = await kube.cluster_id(deadline)
     if isinstance(cluster, KubeFailure):
         return cluster
@@ -297,9 +298,9 @@ async def _read_owner_and_kinds(
 async def _discover_kinds(
     component: Component, objects: DynamicClient, deadline: Deadline
 ) -> ApiResources | KubeFailure:
-    """Returns the served kinds. Only a fresh list proves that there are no objects of a kind.
+    """Returns the served kinds. Only fresh discovery proves that a kind has no objects.
 
-    Kinds come and go with the definitions of a Component, so then the list must always be fresh.
+    If the Component defines kinds, they can appear and disappear at any time, so discovery is never cached.
     """
     inventory = (*component.status.inventory, *component.hooks)
     defines = bool(component.additional_types) or any(item.managedTypes for item in inventory)

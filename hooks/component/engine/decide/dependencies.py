@@ -66,7 +66,7 @@ def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | No
 
 
 def qualified_source(component: Raw) -> Raw:
-    """Returns the reference with its Namespace: equal names in two Namespaces are two sources."""
+    """Returns `spec.sourceRef` with explicit Namespaces: equal names in two Namespaces are two sources."""
     own, refs = ComponentName.of(component).namespace, (component.get("spec") or {}).get("sourceRef") or {}
     return {
         kind: (ref.get("namespace") or own, ref["name"]) if "name" in ref else ref for kind, ref in refs.items() if ref
@@ -85,7 +85,7 @@ def find_cycle(start: ComponentName, edges: Edges) -> list[ComponentName]:
 
 
 def _reachable(start: ComponentName, edges: Edges) -> dict[ComponentName, ComponentName]:
-    """Returns everything that the edges lead to, each with the step before it."""
+    """Returns all Components that are reachable from `start`, each with its predecessor on the path."""
     previous: dict[ComponentName, ComponentName] = {}
     queue = deque([start])
     while queue:
@@ -120,7 +120,7 @@ class DependencyGraph:
         """The UIDs of the Components that are being deleted."""
 
     def blockers(self, name: ComponentName) -> list[ComponentName]:
-        """Returns the Components that must go before this one. A cycle goes if nothing is left that needs it."""
+        """Returns the Components that must be deleted first. A cycle is deleted once nothing else depends on it."""
         waiting = _reachable(name, self.dependers).keys()
         if waiting <= _reachable(name, self.dependencies).keys() & self.deleting.keys():
             return []

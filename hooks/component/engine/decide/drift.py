@@ -36,7 +36,7 @@ _FOREIGN_FIELD = object()
 
 
 def due_correction(dependent: Dependent, item: Item, snapshot: Snapshot) -> Dependent | None:
-    """Returns what to apply now. An object that another Component has taken over is never corrected."""
+    """Returns the correction if one is due now. An object that another Component has adopted is never corrected."""
     live, paused = (
         snapshot.live[dependent.key],
         item.lastAppliedAt and snapshot.now < item.lastAppliedAt + CORRECTION_INTERVAL,
@@ -62,7 +62,7 @@ def drift_correction(dependent: Dependent, live: Raw) -> Dependent | None:
 
 
 def without_fields_of_controllers(dependent: Dependent, live: Raw) -> Dependent:
-    """Returns the manifest for a reapply or a take-over, which must not reset what a controller has filled in.
+    """Returns the manifest for a reapply or a takeover, which must not reset what a controller has filled in.
 
     Examples are the rules of an aggregated ClusterRole, an injected CA bundle, and the replicas of an autoscaler.
     """
@@ -77,7 +77,7 @@ def without_fields_of_controllers(dependent: Dependent, live: Raw) -> Dependent:
 
 
 def _fills_in_fields(entry: Raw) -> bool:
-    """This is narrower than `_is_controller`, because a reapply is meant to undo what people and scripts apply."""
+    """Narrower than `_is_controller`, because a reapply is meant to undo what people and scripts have applied."""
     manager, subresource = str(entry.get("manager", "")), entry.get("subresource")
     if manager.startswith(KUBECTL_PREFIX) or manager in (NAME, FLUX_MANAGER, *HELM_MANAGERS):
         return False
@@ -85,7 +85,7 @@ def _fills_in_fields(entry: Raw) -> bool:
 
 
 def _is_controller(entry: Raw) -> bool:
-    """Kubernetes does not record that. Controllers apply server-side, use a subresource, or say so in their name."""
+    """Guesses whether a manager is a controller: it applies server-side, uses a subresource, or has a telling name."""
     manager = str(entry.get("manager", ""))
     if manager == NAME or manager.startswith(KUBECTL_PREFIX):
         return False
@@ -93,7 +93,7 @@ def _is_controller(entry: Raw) -> bool:
 
 
 def _is_added_by_hand(entry: Raw) -> bool:
-    """To undo `kubectl rollout restart` would restart the pods a second time."""
+    """Says whether kubectl wrote the entry. `rollout restart` is exempt: undoing it would restart the Pods again."""
     manager = str(entry.get("manager", ""))
     return manager.startswith(KUBECTL_PREFIX) and manager != "kubectl-rollout" and not entry.get("subresource")
 
@@ -104,13 +104,15 @@ def _merged_fields(entries: list[Raw]) -> Raw | None:
 
 
 class _DriftDetector:
-    """`ours` and `theirs` are the parts of `fieldsV1` for a value: empty if all is owned, None if nothing is."""
+    """Walks a manifest. `own` and `foreign` are a value's parts of `fieldsV1`: empty if all is owned, else None or a
+    subset.
+    """
 
     def __init__(self) -> None:
         self.drifted = False
 
     def compare(self, wanted: Any, live: Any, own: Raw | None, foreign: Raw | None) -> Any:
-        """Returns the wanted value without the parts of controllers, and notes whether the rest has drifted."""
+        """Returns the wanted value without the fields that controllers own, and sets `drifted` if the rest differs."""
         if own == {}:
             return wanted
         if own is None and foreign == {}:

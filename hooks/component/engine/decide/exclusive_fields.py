@@ -1,4 +1,4 @@
-"""Finds the fields of a live object that cannot stay next to those of its new manifest.
+"""Finds the fields of a live object that are mutually exclusive with fields of its new manifest.
 
 Many fields of Kubernetes exclude each other. Server-side apply leaves the old one in place if it is a default of the
 API server, or if another manager has it too, and then refuses the result.
@@ -41,19 +41,19 @@ _REQUIRES_SIBLING = {
     **dict.fromkeys(("seccompProfile", "appArmorProfile"), ("localhostProfile", "type", "Localhost")),
     "conversion": ("webhook", "strategy", "Webhook"),
 }
-"""A field, and the value that its neighbour must have."""
+"""By parent: a field, its sibling, and the value that the sibling must have for the field to be allowed."""
 _MERGED_LISTS = ("containers", "initContainers", "env", "volumes", "webhooks")
-"""The lists on the way whose entries are merged. Others are replaced as a whole, or have no such fields."""
+"""The lists whose entries are merged by name. Others are replaced as a whole, or have no exclusive fields."""
 _SKIPPED_FIELDS = ("metadata", "status", "data", "selector", "nodeSelector")
 
 
 def find_displaced(manifest: Raw, live: Raw) -> list[FieldPath]:
-    """Returns the live fields that must go when the manifest is applied."""
+    """Returns the live fields that must be removed when the manifest is applied."""
     return list(_walk("", manifest, live)) if manifest["apiVersion"].rpartition("/")[0] in _BUILTIN_GROUPS else []
 
 
 def without_displaced(manifest: Raw, live: Raw) -> Raw:
-    """Returns the manifest without a null for such a field. An apply would keep the live value for it."""
+    """Removes the manifest's explicit nulls for displaced fields, because an apply would keep their live values."""
     return dict(reduce(_without_path, find_displaced(manifest, live), manifest))
 
 

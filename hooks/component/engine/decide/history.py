@@ -11,11 +11,10 @@ from hooks.component.model.names import CONFIRM, DIGEST, ROLLBACK
 from hooks.component.model.status import Operation, OperationStage, OperationType, Revision, Rollback
 
 FAILURE_GRACE = timedelta(seconds=30)
-"""How long an upgrade must have failed. A webhook that restarts with it refuses objects only for a moment."""
+"""How long an upgrade must have been failing. An admission webhook that it restarts refuses objects only briefly."""
 _MAX_FAILURE_LENGTH = 1000
-"""Characters of the failure that a rollback remembers."""
 _IGNORED_ANNOTATIONS = frozenset({CONFIRM, DIGEST, "kubectl.kubernetes.io/last-applied-configuration"})
-"""A consent, and the annotations that kubectl or another Component changes together with `spec.suspend`."""
+"""These do not end a rollback: a confirmation, and what kubectl or another Component changes with `spec.suspend`."""
 
 
 def surplus_revisions(component: Component) -> list[Revision]:
@@ -35,7 +34,7 @@ def find_revision(history: Sequence[Revision], revision: int) -> Revision | None
 
 
 def pending_rollback(component: Component) -> str:
-    """Returns the annotation that asks for a rollback, unless that has begun. On a new Component it is a leftover."""
+    """Returns the rollback annotation if it is not handled yet. On a new Component it is a leftover, and is ignored."""
     text, operation = component.annotations.get(ROLLBACK, ""), component.status.operation
     return text if operation and operation.revision and text != component.status.rollbackRequest else ""
 
@@ -72,7 +71,7 @@ def has_failed_persistently(component: Component, now: datetime) -> bool:
 
 
 def rollback_operation(target: Revision, last: Operation, component: Component, automatic: bool) -> Operation:
-    """Returns the operation. It keeps the stored hooks of the last one, until it has stored its own."""
+    """Returns a rollback operation. It keeps the stored Helm hooks of the last operation until it stores its own."""
     status = component.status
     failure = (
         next((condition.message or "" for condition in status.conditions), "")[:_MAX_FAILURE_LENGTH]
@@ -90,7 +89,7 @@ def rollback_operation(target: Revision, last: Operation, component: Component, 
 
 
 def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
-    """Lets an unfinished rollback go on after `spec.skipHooks` was set. It is the way past a hook that always fails."""
+    """Lets an unfinished rollback continue after `spec.skipHooks` was set, to get past a Helm hook that always fails."""
     rollback = operation.rollback
     if rollback is None or operation.stage is OperationStage.DONE:
         return operation
@@ -109,7 +108,10 @@ def is_superseded(operation: Operation, component: Component, inputs: str) -> bo
 
 
 def _intent_digest(component: Component, automatic: bool, **overrides: object) -> str:
-    """A consent or a pause is no new attempt. What a person has rolled back, no other annotation brings back."""
+    """Returns a digest of the spec and annotations whose change ends a rollback. `spec.suspend` does not count.
+
+    After a rollback that a person requested, only the rollback annotation counts among the annotations.
+    """
     spec = {"skipHooks": False} | component.raw["spec"] | {"suspend": None} | overrides
     names = component.annotations.keys() - _IGNORED_ANNOTATIONS if automatic else {ROLLBACK}
     return digest([spec, {name: component.annotations.get(name) for name in names}])[:16]

@@ -1,6 +1,6 @@
 """Decides what happens next to the Helm hooks of one event (inventory §8).
 
-A hook is a step, and no object to keep in line. Three rules make it run once, whenever a pass is killed:
+A Helm hook runs once, and its drift is not corrected. Three rules guarantee that, even if a pass is killed:
 
 - The ID of a run is stored before its object is written, and the object has this ID.
 - A Job or Pod has a finalizer until its result is stored.
@@ -40,19 +40,18 @@ from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, Reconci
 from hooks.component.model.status import HookResult, HookRun, Item, Phase, Readiness
 
 _MAX_REASON_LENGTH = 200
-"""Characters of the reason for a failure."""
 
 
 class HookEvent(NamedTuple):
-    """`hooks` are in the order in which they run."""
+    """A Helm event such as pre-install, with its Helm hooks in the order in which they run."""
 
     name: str
     operation: int
     hooks: Sequence[Dependent]
     uid: str
-    """Of the Component. One with the same name may have left its objects."""
+    """The Component's UID. An earlier Component with the same name may have left its objects behind."""
     timeout: timedelta
-    """How long a hook of an earlier operation may still work."""
+    """How long a Helm hook of an earlier operation may continue to run."""
 
 
 def is_settled(item: Item) -> bool:
@@ -61,7 +60,7 @@ def is_settled(item: Item) -> bool:
 
 
 def plan_hooks(records: Sequence[Item], event: HookEvent, snapshot: Snapshot) -> Plan:
-    """Returns the next steps. Of the view, `dependents` and the fields about waves are not used."""
+    """Returns the next steps. The snapshot's `dependents` and its fields about waves are not used."""
     return _HookPlanner(records, event, snapshot).plan()
 
 
@@ -86,13 +85,13 @@ class _HookPlanner:
         )
 
     def _is_of_later_event(self, item: Item) -> bool:
-        """A status without stages begins with the first event, although a hook of the second may be running."""
+        """Recognizes a running post hook in a migrated status, which has no stage and so restarts at the pre event."""
         run = _run_of(item)
         before_objects = self._event.name.startswith("pre-") and not self._snapshot.deleting
         return before_objects and not run.event and run.operation == self._event.operation and item.applyOrder > 0
 
     def _end_old_run(self, item: Item) -> Plan | None:
-        """Ends a run of an earlier operation. One that is at work may finish first: it could be a migration."""
+        """Ends a run of an earlier operation. An active run may finish first, because it could be a migration."""
         live = self._object_of_run(item)
         if live is None:
             return None
@@ -118,7 +117,10 @@ class _HookPlanner:
         return None
 
     def _is_active(self, item: Item, live: Raw) -> bool:
-        """A Job whose Pods do not start must not delay its own correction. If that is unknown, the manifest decides."""
+        """Says whether the run's Pods have started; if that is unknown, whether its manifest is unchanged.
+
+        A Job whose Pods cannot start must not delay the corrected Job that replaces it.
+        """
         status, successor = live.get("status") or {}, self._hooks.get(item.key)
         if item.key[:2] == POD:
             return status.get("phase") == "Running"
@@ -174,7 +176,9 @@ class _HookPlanner:
         return build_record(as_wave).model_copy(update={"hook": run})
 
     def _advance_hooks(self) -> Plan | None:
-        """Works on the first hook that has not succeeded. Returns None if all have, and their policies are obeyed."""
+        """Plans the first Helm hook that has not succeeded. Returns None if all have, and their delete policies are
+        applied.
+        """
         succeeded: list[Item] = []
         for position, hook in enumerate(self._event.hooks):
             item, live = self._records[hook.key], self._snapshot.live.get(hook.key)
@@ -233,7 +237,7 @@ class _HookPlanner:
         return self._plan_step(WriteAction.UPDATE, started, live, hook)
 
     def _find_conflict(self, hook: Dependent, live: Raw) -> str | None:
-        """A Job or Pod is deleted, not taken over. So one without an owner must at least be a hook, left by Helm."""
+        """Describes an ownership conflict. A Job or Pod is deleted, not adopted, so an unowned one must be a Helm hook."""
         unknown = not is_owned_by(live, self._snapshot.owner) and names.HOOK not in annotations_of(live)
         if hook.tracks_result and unknown and hook.adoption is not AdoptionPolicy.ALWAYS:
             return f"{hook.key} already exists, is no hook, and is in the way of the hook of that name: delete it"
@@ -244,7 +248,7 @@ class _HookPlanner:
         return conflict
 
     def _is_shared_crd(self, hook: Dependent, live: Raw) -> bool:
-        """Two Components can have a chart whose definitions are hooks. The first one updates them."""
+        """Says whether the Helm hook is a CRD that another Component owns. Only that Component updates it."""
         return (
             hook.key[:2] == CRD
             and is_foreign(live, self._snapshot.owner)
@@ -252,7 +256,7 @@ class _HookPlanner:
         )
 
     def _apply_delete_policies(self, hooks: Sequence[Dependent]) -> Plan | None:
-        """Obeys the delete policies, from the last hook to the first, as Helm does at the end of an event."""
+        """Applies the delete policies from the last Helm hook to the first, as Helm does at the end of an event."""
         for hook in reversed(hooks):
             item = self._records[hook.key]
             if is_settled(item):
@@ -282,7 +286,7 @@ class _HookPlanner:
         return f"the {self._event.name} hook {item.key} has failed ({_run_of(item).message}): {RETRY_ADVICE}"
 
     def _object_of_run(self, item: Item) -> Raw | None:
-        """Returns the object that the recorded run has made. A run from a time without IDs has only its digest."""
+        """Returns the object that the recorded run has created. A run from before run IDs is matched by its digest."""
         live, run = self._snapshot.live.get(item.key), _run_of(item)
         if live is None or not is_owned_by(live, self._snapshot.owner):
             return None
@@ -294,7 +298,7 @@ class _HookPlanner:
         )
 
     def _assess(self, item: Item, live: Raw) -> ReadinessResult:
-        """Helm waits only for Jobs and Pods. A definition must be served before the next hook can use it."""
+        """Returns the readiness. Helm waits only for Jobs and Pods, but a CRD must also be served before the next hook."""
         annotations = annotations_of(live)
         if item.key[:2] not in (*RUN_KINDS, CRD) and names.STATUS_HINT not in annotations:
             return CURRENT
@@ -326,6 +330,6 @@ def _short_digest(value: object) -> str:
 
 
 def _delete_policies(obj: Raw) -> frozenset[str]:
-    """A purge order, which a patch can add, means the same as `hook-succeeded`."""
+    """Returns Helm's delete policies. A purge order, which a patch can add, means the same as `hook-succeeded`."""
     purged = {helm.SUCCEEDED} if names.PURGE_ORDER in annotations_of(obj) else set()
     return (annotation_values(obj, names.HOOK_DELETE_POLICY) or frozenset({helm.BEFORE_CREATION})) | purged

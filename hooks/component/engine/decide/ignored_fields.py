@@ -1,9 +1,8 @@
-"""Leaves fields of an existing object as they are.
+"""Keeps the live values of ignored fields when an object is updated.
 
-The update has their live values. To leave them out would remove those that only the operator has written. No newer
-value is overwritten, because each write names the version that it has seen.
-
-What somebody else has applied is left out: the operator would share the field, and their next apply would be refused.
+The update repeats the live values, because omitting a field would remove it if only the operator has written it. No
+newer value is overwritten, because each write is fenced. A field that another manager has applied is omitted, though:
+the operator would otherwise share it, and that manager's next apply would be refused.
 """
 
 from __future__ import annotations
@@ -48,13 +47,13 @@ def with_live_values(dependent: Dependent, live: Raw | None) -> Dependent:
 
 
 def ignore_irreversible(dependent: Dependent) -> Dependent:
-    """For a rollback: storage and versions cannot go down, and objects would lose fields with an older definition."""
+    """Ignores the fields that a rollback must not revert: sizes, versions, and CRD schemas (objects would lose fields)."""
     pointer = _IRREVERSIBLE_FIELDS.get(dependent.key[:2])
     return dependent._replace(ignored=(*dependent.ignored, pointer)) if pointer else dependent
 
 
 def _copy_live(wanted: Any, live: Any, pointer: Pointer) -> Any:
-    """Returns the wanted value with the live one at the pointer. Where there is none yet, the manifest counts."""
+    """Returns the wanted value with the live value at the pointer. Without a live value, the manifest's is kept."""
     if live is None or not pointer:
         return wanted if live is None else live
     step, rest = pointer[0], pointer[1:]
@@ -74,7 +73,7 @@ def _copy_live(wanted: Any, live: Any, pointer: Pointer) -> Any:
 
 
 def _matching_item(wanted: list[Any], index: int, live: list[Any]) -> Any:
-    """Others can insert items, such as a container before the first. So the position counts among those of one name."""
+    """Finds the live item by name, and by position among items of that name. Others can insert items such as sidecars."""
     name = _item_name(wanted[index])
     same_name = [item for item in live if _item_name(item) == name]
     position = sum(_item_name(item) == name for item in wanted[:index])
@@ -86,7 +85,7 @@ def _item_name(item: Any) -> Any:
 
 
 def _omit_foreign(value: Any, pointer: Pointer, own: Raw, foreign: Raw | None) -> Any:
-    """Returns the value without what others have applied at the pointer. `foreign` is the part of `fieldsV1` for it."""
+    """Returns the value without what other managers have applied at the pointer. `foreign` is their `fieldsV1` for it."""
     if not foreign:
         return _OMITTED if foreign == {} and not pointer and not own else value
     step, rest = pointer[0] if pointer else "*", pointer[1:]
@@ -108,7 +107,7 @@ def _omit_foreign(value: Any, pointer: Pointer, own: Raw, foreign: Raw | None) -
 
 
 def _omit_foreign_item(item: Any, pointer: Pointer, own: Raw, foreign: Raw) -> Any:
-    """An item that stays needs the fields that are its key."""
+    """Does the same for an item of a keyed list. An item that remains keeps its key fields."""
     for path in foreign if isinstance(item, dict) else ():
         key = json.loads(path[2:]) if path.startswith("k:") else {}
         if key and all(item.get(name, value) == value for name, value in key.items()):

@@ -19,28 +19,28 @@ from hooks.component.model.names import DELETE_POLICY, NAME
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 
 KUBECTL_PREFIX = "kubectl"
-"""Beginning of the managers whose fields `ssa-override` takes over."""
+"""The prefix of the managers whose fields `ssa-override` takes over."""
 HELM_MANAGERS = ("helm", "helm-controller")
 FLUX_MANAGER = "kustomize-controller"
-"""These give up their fields when a Component adopts the object, whatever its update policy is."""
+"""Helm and Flux lose their fields when a Component adopts the object, whatever its update policy is."""
 RELEASE_NAME = "meta.helm.sh/release-name"
 """Marks an object of a Helm release. On any other, Helm's fields stay, as with SAP's operator."""
 PROTECTION_MANAGER = "kept-by-hand"
-"""The manager that gets the keeping annotations of an entry that is taken over."""
+"""The manager that receives the protecting labels and annotations of an entry that is taken over."""
 PRE_TAKEOVER_MANAGER = "before-takeover"
-"""The manager that gets the fields of `kubectl scale` and `kubectl rollout restart` in a take-over, so they stay."""
+"""The manager that preserves the fields of `kubectl scale` and `kubectl rollout restart` in a takeover."""
 FLUX_NAME_LABEL = "kustomize.toolkit.fluxcd.io/name"
 """The label on the objects of a Kustomization."""
 REMOVED_VERSION_ERROR = "invalid group/version"
-"""In the refusal of each apply, while an entry has a version that the CustomResourceDefinition has lost."""
+"""Part of the error that every apply gets while an entry names a version that the CRD no longer has."""
 
 
 def prepare_managed_fields(
     live: Raw, manifest: Raw, policy: UpdatePolicy, served: ApiResources | None = None
 ) -> list[Raw] | None:
-    """Returns the `managedFields` that an apply of the manifest needs, or None if it needs no others.
+    """Returns the `managedFields` to set before the manifest is applied, or None if they need no change.
 
-    With `served`, entries of other versions get that of the manifest.
+    With `served`, entries in versions that are no longer served get the version of the manifest.
     """
     before = live["metadata"].get("managedFields") or []
     entries = reclaim_fields(live, policy) or before
@@ -52,7 +52,7 @@ def prepare_managed_fields(
 
 
 def _convert_unserved(entries: list[Raw], manifest: Raw, served: ApiResources) -> list[Raw]:
-    """A manager has one entry for each version with which it has updated. Those that become equal are merged."""
+    """Moves entries of unserved versions to the manifest's version, and merges entries that become duplicates."""
     merged: dict[tuple[object, ...], Raw] = {}
     for entry in entries:
         group, _, version = entry["apiVersion"].rpartition("/")
@@ -77,7 +77,7 @@ def _claim_field(entries: list[Raw], path: FieldPath, api_version: str) -> list[
 
 
 def _without_path(fields: Raw, path: FieldPath) -> Raw:
-    """A key with nothing below it would mean that the manager owns that field itself, so it goes too."""
+    """Removes a path. An emptied parent is removed too, because it would mean that the manager owns the parent itself."""
     step = path[0]
     if step not in fields or (path[1:] and not fields[step]):
         return fields
@@ -86,7 +86,7 @@ def _without_path(fields: Raw, path: FieldPath) -> Raw:
 
 
 def is_managed_by_other_tool(live: Raw) -> bool:
-    """Says whether Helm or Flux manages the object. A take-over removes their marks together with their fields."""
+    """Says whether Helm or Flux manages the object. A takeover removes their labels together with their fields."""
     return any(_is_of_other_tool(entry, live) for entry in live["metadata"].get("managedFields") or ())
 
 
@@ -100,7 +100,7 @@ def _is_of_other_tool(entry: Raw, live: Raw) -> bool:
 
 
 def is_scaled_by_others(live: Raw) -> bool:
-    """Says whether somebody else than a manifest has set the present number of replicas."""
+    """Says whether something other than a manifest, such as an autoscaler, has set the current number of replicas."""
     managers = _managers_of_replicas(live)
     return bool(managers) and managers.isdisjoint({NAME, FLUX_MANAGER, *HELM_MANAGERS})
 
@@ -183,7 +183,7 @@ def _preserve_scale_and_restart(entries: list[Raw], live: Raw) -> list[Raw]:
 
 
 def without_empty_metadata(fields: Raw) -> Raw:
-    """Flux applies an empty `metadata` in templates. Its removal would take the labels that Kubernetes gives a Job."""
+    """Drops the empty `metadata` that Flux applies in templates. Owning it would remove a Job's generated labels."""
     return {
         step: without_empty_metadata(children)
         for step, children in fields.items()

@@ -1,11 +1,11 @@
-"""Decides whether the last operation goes on, or an installation or upgrade begins."""
+"""Decides whether the last operation continues, or a new install or upgrade begins."""
 
 from __future__ import annotations
 
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)
-"""Stands for no operation, where the status must forget the last one."""
+"""A placeholder that replaces the last operation when the status must forget it."""
 
 
 def last_operation(status: ComponentStatus) -> Operation | None:
@@ -25,10 +25,10 @@ def next_operation(status: ComponentStatus) -> Operation:
 
 
 def expected_inputs(last: Operation, status: ComponentStatus) -> str:
-    """Returns the digest of values and files with which the last operation goes on; empty for any.
+    """Returns the digest of values and files with which the last operation continues; empty if any digest will do.
 
-    Within one version of the Component it always does, also if another version of the operator makes other digests.
-    A rollback never does.
+    Within one version of the Component it always continues, even if another operator version computes other digests. A
+    rollback never continues this way.
     """
     if last.rollback:
         return "unknown"

@@ -1,4 +1,4 @@
-"""In which order the objects of a wave are applied and deleted."""
+"""Defines the order in which the objects of a wave are applied and deleted."""
 
 from __future__ import annotations
 
@@ -65,12 +65,12 @@ class DeleteKey(NamedTuple):
 
     order: int
     regular: bool
-    """False for instances of managed types, which go first in their wave."""
+    """False for instances of managed types, which are deleted first in their wave."""
     priority: int
 
 
 def apply_key(dependent: Dependent, managed_types: Sequence[ManagedType]) -> ApplyKey:
-    """Returns the place of the object; objects with equal keys keep the order of the manifests."""
+    """Returns the sort key for applying. Objects with equal keys keep the order of the manifests."""
     group, kind, _, _ = dependent.key
     if covers_kind(managed_types, group, dependent.version, kind):
         stage = WaveStage.INSTANCE
@@ -80,11 +80,11 @@ def apply_key(dependent: Dependent, managed_types: Sequence[ManagedType]) -> App
 
 
 def is_due(dependent: Dependent, until: int | None) -> bool:
-    """Says whether the object is in a wave up to this one. Helm creates those in `crds` before any hook."""
+    """Says whether the object is in a wave up to `until`. As with Helm, CRDs from `crds` come before any Helm hook."""
     return until is None or dependent.apply_order <= until or (dependent.shared and dependent.apply_order <= 0)
 
 
 def delete_key(item: Item, managed_types: Sequence[ManagedType]) -> DeleteKey:
-    """Returns the place of the object; objects with equal keys keep their order."""
+    """Returns the sort key for deleting. Objects with equal keys keep their order."""
     instance = covers_kind(managed_types, item.group, item.version, item.kind)
     return DeleteKey(item.deleteOrder, not instance, _DELETE_PRIORITY.get((item.group, item.kind), 0))

@@ -1,4 +1,4 @@
-"""What the planning of the waves and that of the removal share."""
+"""The base class of the planners in `waves` and `pruning`."""
 
 from __future__ import annotations
 
@@ -35,7 +35,6 @@ class PlanBuilder:
         return bool(self._steps or self._waits or self._faults)
 
     def _remove_finalizer(self, item: Item, live: Raw) -> None:
-        """Removes the operator's finalizer."""
         self._steps.append(Step(WriteAction.RELEASE, item, delete_key(item, ()).priority, live=live))
 
     def _patch_metadata(self, item: Item, live: Raw, patch: Raw) -> None:

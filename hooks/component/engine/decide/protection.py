@@ -53,7 +53,7 @@ class DeleteVerdict(Enum):
 
 
 class DeletePolicies(NamedTuple):
-    """What the live Component says about deletions. It counts at once, also if nothing can be rendered."""
+    """The Component's own rules for deletions. They take effect at once, even if nothing can be rendered."""
 
     orphan: bool = False
     created: datetime | None = None
@@ -66,7 +66,7 @@ class DeletePolicies(NamedTuple):
 
 
 def delete_policies(component: Component) -> DeletePolicies:
-    """Reads the stored fields, so that a fault elsewhere in the spec does not hide them."""
+    """Reads the policies from the raw Component, so that a fault elsewhere in the spec does not hide them."""
     annotations, operation = component.annotations, component.status.operation
     return DeletePolicies(
         orphan=(component.raw.get("spec") or {}).get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
@@ -88,7 +88,7 @@ def may_delete(
     manifest: Raw | None = None,
     pvcs: OwnedPvcs = NO_PVCS,
 ) -> DeleteVerdict:
-    """Judges an object that has the Component's label. `manifest` is None if the manifests no longer have it."""
+    """Decides whether an owned object may be deleted. `manifest` is None if the manifests no longer have the object."""
     if _is_kept(reason, item, live, policies, manifest, pvcs):
         return DeleteVerdict.NO
     explicit = _is_explicit(reason, manifest)
@@ -133,14 +133,14 @@ def loses_data(live: Raw, pvcs: OwnedPvcs = NO_PVCS) -> bool:
 
 
 def _deletes_pvcs(live: Raw, pvcs: OwnedPvcs) -> bool:
-    """The policy of a StatefulSet also counts before its controller has set the owner references."""
+    """Says whether PVCs are deleted too. A StatefulSet's policy counts even before the owner references are set."""
     return bool(pvcs) or deletes_pvcs(live, "whenDeleted")
 
 
 def _passes_data_rule(
     reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, explicit: bool, pvcs: OwnedPvcs
 ) -> bool:
-    """The data rule: says whether the deletion loses no data, or only data whose deletion the user has asked for."""
+    """Says whether the deletion loses no data, or only data whose deletion the user has asked for."""
     if pvcs.needed or (not explicit and requires_confirmation(live, reason is DeleteReason.DELETE)):
         return False
     data = loses_data(live, pvcs)
@@ -184,9 +184,9 @@ def may_delete_hook(
     manifest: Raw | None = None,
     pvcs: OwnedPvcs = NO_PVCS,
 ) -> bool:
-    """Judges the object of a hook that has `finished`, or that is in the way of the next run, as its policy asks.
+    """Decides whether a Helm hook's object may be deleted after it has `finished`, or before its next run.
 
-    A Job or Pod can run again in no other way. An object with data is updated instead, although Helm re-creates it.
+    A Job or Pod always may, because it cannot run again otherwise. An object with data is updated, unlike with Helm.
     """
     kind = item.key[:2]
     if kind in RUN_KINDS:
@@ -206,7 +206,7 @@ def _is_hook_object(item: Item, live: Raw) -> bool:
 
 
 def consent_token(live: Raw) -> str:
-    """Returns the word that confirms the deletion of this object. With the UID, it fits no later one of that name."""
+    """Returns the token that confirms this object's deletion. It includes the UID, so it matches no later object."""
     key = Key.of(live)
     return f"{'/'.join(filter(None, key[1:]))}@{live['metadata']['uid'][-8:]}"
 
@@ -227,6 +227,6 @@ def _is_explicit(reason: DeleteReason, manifest: Raw | None) -> bool:
 
 
 def _existed_before(item: Item, live: Raw, policies: DeletePolicies) -> bool:
-    """The times also tell it for a record without the flag."""
+    """Says whether the object is older than the Component. The timestamps cover records that lack the flag `adopted`."""
     created = parse_time(live["metadata"].get("creationTimestamp"))
     return item.adopted or bool(created and policies.created and created < policies.created)

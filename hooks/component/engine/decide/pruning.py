@@ -31,7 +31,7 @@ from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
 SETTLE_TIME = timedelta(seconds=3)
-"""How long the record of an unneeded object stays at least. By then, no abandoned pass can create the object."""
+"""How long the record of an unneeded object is kept at least. After that, no abandoned pass can create the object."""
 
 
 class PrunePlanner(PlanBuilder):
@@ -101,7 +101,7 @@ class PrunePlanner(PlanBuilder):
             self._delete(item, Phase.DELETING, live)
 
     def _unshare_patch(self, item: Item, live: Raw) -> Raw | None:
-        """Returns the marks with which a definition that other Components use is left to them."""
+        """Returns the metadata patch that leaves a shared CRD to the other Components that use it."""
         if not is_owned_by(live, self._snapshot.owner):
             return leave_patch(self._snapshot.owner) if is_user(live, self._snapshot.owner) else None
         return (
@@ -131,7 +131,7 @@ class PrunePlanner(PlanBuilder):
         return may_delete(purpose, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
 
     def _keep_containers(self, item: Item) -> None:
-        """Keeps the Namespace of an object that stays, and the definition of its kind, with which it would go."""
+        """Orphans the Namespace and the CRD of a kept object, because deleting either would delete the object."""
         for container in self._containers:
             defines = covers_kind(container.managedTypes, item.group, item.version, item.kind)
             if defines or container.key == (*NAMESPACE, "", item.namespace):

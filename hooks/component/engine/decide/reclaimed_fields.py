@@ -1,6 +1,6 @@
-"""Predicts which fields go when the operator takes over those of other managers (`managed_fields`).
+"""Predicts which fields are removed when the operator takes over those of other managers (see `managed_fields`).
 
-The operator needs two writes for this, and the second dry run would not see the first.
+The real update needs two writes, and a second dry run would not see the result of the first.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from hooks.component.engine.decide.managed_fields import (
 
 
 def without_reclaimed(applied: Raw, remaining: Sequence[Raw]) -> Raw:
-    """Removes from the result of an apply what only managers own that are not among the `remaining` entries."""
+    """Removes from the result of an apply all fields that are owned only by managers that are not in `remaining`."""
     names = {_manager_id(entry) for entry in remaining}
     entries = applied["metadata"].get("managedFields") or ()
     taken = [

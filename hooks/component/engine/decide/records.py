@@ -1,4 +1,4 @@
-"""Brings the records of the inventory in line with the manifests."""
+"""Updates the records of the inventory to match the manifests."""
 
 from __future__ import annotations
 
@@ -22,10 +22,10 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
             records[key] = mark_unneeded(item, snapshot.now)
             if item.since is None and snapshot.policies.finished and not snapshot.deleting:
                 records[key] = records[key].model_copy(update={"vanished": True})
-            if key in snapshot.moved:  # recorded, so that it still holds when the manifest with that word is gone
+            if key in snapshot.moved:  # recorded, so that it outlasts the manifest with the annotation `moved`
                 records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     for key, dependent in snapshot.dependents.items():
-        # One that was left behind has lost its record, but still has the label.
+        # An orphaned object has lost its record, but still has the owner label.
         live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.keeps_history else None
         found = live is not None and (key not in previous or not is_owned_by(live, snapshot.owner))
         records[key] = build_record(dependent, previous.get(key), found)
@@ -33,7 +33,7 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
 
 
 def mark_unneeded(item: Item, now: datetime) -> Item:
-    """Returns the record with the time from which no new pass creates its object (inventory §4.1)."""
+    """Schedules the record for deletion. From its time `since` on, no new pass creates the object (inventory §4.1)."""
     changes = {"digest": "", "phase": Phase.SCHEDULED_FOR_DELETION, "since": now}
     return item if item.since else item.model_copy(update=changes)
 

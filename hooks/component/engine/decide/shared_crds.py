@@ -1,7 +1,7 @@
-"""Lets several Components use the definitions in the folder `crds` of a chart.
+"""Lets several Components share the CRDs in the folder `crds` of a chart.
 
-One Component owns a definition, and updates it. Each other one leaves an annotation on it. The owner then does not
-delete the definition, but hands it to one of them.
+One Component owns a CRD and updates it. Every other Component that uses the CRD adds an annotation to it. The owner
+then does not delete the CRD, but hands it over to one of these users.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ def is_user(live: Raw, owner: OwnerId) -> bool:
 
 
 def uses_without_owning(dependent: Dependent, live: Raw, owner: OwnerId) -> bool:
-    """Says whether the definition stays with its owner. `always` takes it once, so that two Components do not fight."""
+    """Says whether another Component remains the CRD's owner. `always` adopts it only once, so that two do not fight."""
     if not dependent.shared or not is_foreign(live, owner):
         return False
     return dependent.adoption is AdoptionPolicy.IF_UNOWNED or is_user(live, owner)
@@ -39,7 +39,7 @@ def leave_patch(owner: OwnerId) -> Raw:
 
 
 def handover_patch(live: Raw) -> Raw:
-    """Without the digest, the next owner applies its own manifest. It adds the finalizer again, if it still exists."""
+    """Returns the patch that makes a user the owner. It removes digest and finalizer, so that the new owner applies."""
     name, text = min(user_annotations(live).items())
     return {
         "labels": {OWNER_ID: name.removeprefix(SHARED_WITH_PREFIX)},

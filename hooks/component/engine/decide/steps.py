@@ -1,4 +1,4 @@
-"""What a plan is made from, and what it consists of."""
+"""The input of the planners (`Snapshot`) and their output (`Plan` and its steps)."""
 
 from __future__ import annotations
 
@@ -34,17 +34,17 @@ class Step(NamedTuple):
     action: WriteAction
     item: Item
     priority: int = 0
-    """Steps with the same priority can be made at the same time."""
+    """Steps with the same priority can be executed concurrently."""
     dependent: Dependent | None = None
     live: Raw | None = None
     metadata_patch: Raw | None = None
-    """For `MARK`: a merge patch of the metadata."""
+    """The merge patch for `MARK`."""
     consent: str = ""
-    """For an update in place of a re-creation that would lose data: how the user can confirm the re-creation."""
+    """Tells the user how to confirm a re-creation that would lose data, if this update is tried in its place."""
 
 
 class Snapshot(NamedTuple):
-    """What exists and what is wanted."""
+    """The desired and the live state from which one plan is made."""
 
     dependents: Mapping[Key, Dependent]
     """The objects that the manifests ask for; none while the Component is being deleted."""
@@ -59,9 +59,9 @@ class Snapshot(NamedTuple):
     moved: frozenset[Key] = frozenset()
     """The objects that another Component has now, as the manifests say."""
     until: int | None = None
-    """The last wave before hooks must run. Below 0, these are the hooks before the objects."""
+    """The last wave to apply before Helm hooks must run. A negative value means that the pre hooks come next."""
     version: str = ""
-    """Digest of the Component. What has failed is tried again when it has changed."""
+    """The digest of the Component. Failed Jobs and Helm hooks are retried when it changes."""
     owned_pvcs: Mapping[Key, OwnedPvcs] = MappingProxyType({})
     """The PVCs of the objects that a plan has wanted to delete. The plan is made again as soon as they are known."""
 
@@ -70,7 +70,7 @@ class Snapshot(NamedTuple):
 
 
 class Plan(NamedTuple):
-    """The next inventory, and either steps, or what prevents them. Without any of them, all is done."""
+    """The next inventory, and either the next steps or what prevents them. With neither, all is done."""
 
     inventory: tuple[Item, ...]
     steps: tuple[Step, ...] = ()
@@ -84,7 +84,7 @@ class Plan(NamedTuple):
     settled_at: datetime | None = None
     """When the record of an object that is gone can be removed."""
     unconfirmed: tuple[str, ...] = ()
-    """The words with which a person can confirm the pruning of objects. Nothing else waits for that."""
+    """The tokens with which a person can confirm the pruning of objects. Nothing else waits for that."""
     remarks: tuple[str, ...] = ()
     """Sentences about data that is kept, although the manifests no longer ask for it."""
     throttled: KubeFailure | None = None

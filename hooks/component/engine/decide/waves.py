@@ -1,6 +1,6 @@
 """Decides what happens next to the dependents of a Component.
 
-`plan_waves` is called again after its steps were carried out, until nothing is left to do or something must be waited for.
+`plan_waves` is called again after its steps were executed, until nothing is left to do or something must be waited for.
 The rules protect two promises: no object exists that the stored inventory does not name, and no foreign object is
 deleted (docs/background/component-inventory.md).
 """
@@ -120,7 +120,7 @@ class _WavePlanner(PlanBuilder):
         return self.build(store=True) if self._schedule_purges(reached, last, final=not self.interrupted) else None
 
     def _describe_held_back(self, later: Sequence[Dependent], order: int) -> str:
-        """Names the first of these objects that must still be written. What the wave waits for may need them."""
+        """Names the next objects that are still unwritten, because the unready objects may be waiting for them."""
         unwritten = [obj for obj in later if self._records[obj.key].phase is Phase.SCHEDULED_FOR_APPLICATION]
         if not unwritten:
             return ""
@@ -141,7 +141,9 @@ class _WavePlanner(PlanBuilder):
         )
 
     def _record_job_results(self) -> bool:
-        """Notes the Jobs with a time to live that have ended. They are released only after that is stored."""
+        """Records the results of finished Jobs with a TTL. Their finalizer is removed only after the results are
+        stored.
+        """
         recorded = False
         for job in self._due:
             item, live = self._records[job.key], self._snapshot.live.get(job.key)
@@ -242,7 +244,7 @@ class _WavePlanner(PlanBuilder):
             self._steps[-1] = self._steps[-1]._replace(consent=text)
 
     def _plan_finished_job(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
-        """Lets a Job with a time to live go. It runs again only after a failure, and then only if something changes."""
+        """Releases a finished Job with a TTL. It runs again only after a failure, and only if something has changed."""
         if live and has_own_finalizer(live) and is_owned_by(live, self._snapshot.owner):
             self._remove_finalizer(item, live)
         elif item.phase is Phase.READY:
@@ -289,11 +291,11 @@ class _WavePlanner(PlanBuilder):
         return once or (not item.due and self._snapshot.now < item.lastAppliedAt + dependent.reapply_interval)
 
     def _needs_adoption(self, item: Item, live: Raw) -> bool:
-        """Says whether the adoption policy counts: for other owners always, without owner until our first write."""
+        """Says whether the adoption policy applies: always for another owner, and for no owner until our first write."""
         return not is_owned_by(live, self._snapshot.owner) and (item.lastAppliedAt is None or has_owner(live))
 
     def _correct_or_assess(self, dependent: Dependent, live: Raw) -> None:
-        """Corrects the drift of an object that is in sync, or notes whether it is ready."""
+        """Corrects the drift of an object that is in sync, or records whether it is ready."""
         if not ignores_drift(live) and (
             corrected := due_correction(dependent, self._records[dependent.key], self._snapshot)
         ):
@@ -302,7 +304,7 @@ class _WavePlanner(PlanBuilder):
             self._assess(live)
 
     def _assess(self, live: Raw) -> None:
-        """Notes whether the object is ready."""
+        """Records whether the object is ready."""
         key = Key.of(live)
         found = self._snapshot.readiness(live, self._snapshot.now)
         if isinstance(found, HintFault):
@@ -336,9 +338,9 @@ class _WavePlanner(PlanBuilder):
 def may_recreate(
     dependent: Dependent, item: Item, live: Raw, owner: OwnerId, policies: DeletePolicies, pvcs: OwnedPvcs = NO_PVCS
 ) -> DeleteVerdict:
-    """Says whether to delete the object first. One that is taken over, kept, or only applied again, is updated.
+    """Decides whether to delete the object before it is written. An adopted, kept or reapplied object is updated.
 
-    A Job that has ended, and has a time to live, would be deleted soon anyway.
+    A finished Job with a TTL is re-created, because Kubernetes would soon delete it anyway.
     """
     recreates = dependent.update is UpdatePolicy.RECREATE or (has_ttl(live) and _has_ended(live))
     if (

@@ -1,1 +1,4 @@
-"""Step 2 of a pass, observing: reads the live objects, and says whose they are and whether they are ready."""
+"""Step 2 of a pass: reads the live objects, and determines who owns them and whether they are ready.
+
+Called by `act.rollout`. Start with `live`.
+"""

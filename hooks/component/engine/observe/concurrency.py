@@ -13,7 +13,7 @@ MAX_CONCURRENT = 20
 
 
 async def run_concurrently(calls: Iterable[Awaitable[T]]) -> list[T]:
-    """Returns all results in the order of the calls, of which at most `MAX_CONCURRENT` run at the same time."""
+    """Runs at most `MAX_CONCURRENT` calls at a time, and returns their results in the order of the calls."""
     slots = asyncio.Semaphore(MAX_CONCURRENT)
 
     async def run_limited(call: Awaitable[T]) -> T:
@@ -25,12 +25,12 @@ async def run_concurrently(calls: Iterable[Awaitable[T]]) -> list[T]:
         return list(await asyncio.gather(*map(run_limited, waiting)))
     except asyncio.CancelledError:
         for call in filter(asyncio.iscoroutine, waiting):
-            call.close()  # Python warns about each one that never had its turn
+            call.close()  # Python warns about each coroutine that was never started
         raise
 
 
 async def gather_or_fail(calls: Iterable[Awaitable[T | KubeFailure]]) -> list[T] | KubeFailure:
-    """Returns all results, or a failure: the first one, unless another asks for a wait."""
+    """Returns all results, or one failure: the one that asks for the longest wait, or else the first."""
     results = await run_concurrently(calls)
     if failures := [result for result in results if isinstance(result, KubeFailure)]:
         return max(failures, key=lambda result: (result.throttled, result.retry_after or 0))

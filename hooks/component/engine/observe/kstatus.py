@@ -78,7 +78,7 @@ def group_kind(obj: Raw) -> tuple[str, str]:
 
 
 def check_generation(obj: Raw) -> ReadinessResult | None:
-    """Returns the result for an object that is being deleted, or whose status is older than its spec."""
+    """Returns a result if the object is being deleted, or if its status is older than its spec."""
     deleted = _typed_field(obj, "metadata.deletionTimestamp", str)
     if isinstance(deleted, ReadinessResult):
         return deleted
@@ -105,7 +105,7 @@ class StatusCondition(NamedTuple):
 
 
 def _read_conditions(obj: Raw) -> tuple[StatusCondition, ...] | ReadinessResult:
-    """Reads null as empty, as the library does."""
+    """Reads `status.conditions`. Null counts as empty, as in the library."""
     items = _field_at(obj, "status.conditions")
     if items is None or items is _Missing.FIELD:
         return ()
@@ -157,7 +157,7 @@ TYPE_NAMES: dict[type, str] = {int: "a whole number", str: "text", list: "a list
 
 
 class _LiveObject(NamedTuple):
-    """What the rules for single kinds read. They replace a missing or malformed field by its default."""
+    """The object as the rules for single kinds read it. A missing or malformed field is replaced by its default."""
 
     obj: Raw
     conditions: tuple[StatusCondition, ...]

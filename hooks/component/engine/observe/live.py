@@ -1,4 +1,4 @@
-"""Reads which dependents exist, with few requests: lists by the owner label, for each kind and Namespace."""
+"""Reads the live dependents with few requests: it lists by the owner label, for each kind and Namespace."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from hooks.component.model.status import Item, Key, ManagedType, Phase
 from hooks.kube.dynamic import DynamicClient
 
 MAX_SINGLE_GETS = 100
-"""So many objects in one Namespace are read with one list."""
+"""If more objects of a kind are missing in one Namespace, the Namespace is listed instead."""
 MAX_LISTS_BY_NAME = 4
-"""So many objects of a kind are asked for by name. For a label, the API server must go through the whole Namespace."""
+"""Up to this many objects of a kind are listed by name. A label selector makes the API server scan the Namespace."""
 MAX_NAMESPACE_LISTS = 3
-"""So many Namespaces are listed one by one."""
+"""Up to this many Namespaces are listed separately. Beyond that, the whole cluster is listed."""
 _RBAC = "rbac.authorization.k8s.io"
 _METADATA_ONLY = frozenset(
     {
@@ -48,7 +48,7 @@ async def read_live_objects(
 ) -> dict[Key, Raw] | KubeFailure:
     """Returns the live objects of the inventory, and those that new dependents would replace.
 
-    `custom_kinds` are the kinds that have an expression for their readiness. `absent` objects did not exist a moment ago.
+    `custom_kinds` have a health check expression. `absent` objects did not exist a moment ago.
     Those that are still to be created need no list: if one exists now, its creation fails, and it is read then.
     """
     versions = {(item.group, item.kind): item.version for item in inventory}
@@ -96,7 +96,7 @@ def _keys_to_get(
 ) -> Iterable[Key]:
     """Yields the objects whose absence from the lists proves nothing: new ones, and those that lost their label.
 
-    An unneeded object without our label always stays, but a definition can still have our finalizer. An
+    An unneeded object without our label always stays, but a CRD can still have our finalizer. An
     object that the operator has not written yet is not read again: its creation fails if it exists.
     """
     yield from (item.key for item in inventory if item.managedTypes and item.key not in dependents)
@@ -108,7 +108,7 @@ def _keys_to_get(
 
 
 class _LiveReader(NamedTuple):
-    """Lists save requests. A ServiceAccount may lack the right to list, and then its objects are read one by one."""
+    """Reads objects with listings to save requests. Without the permission to list, it gets them one by one."""
 
     objects: DynamicClient
     owner: OwnerId

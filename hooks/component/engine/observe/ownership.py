@@ -1,4 +1,4 @@
-"""Which Component owns an object, and whether another one may take it over."""
+"""Determines which Component owns an object, and whether another Component may adopt it."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ class OwnerId(NamedTuple):
     """Identifies a Component among those of all clusters."""
 
     text: str
-    """Readable, for the annotation: `<uid of kube-system>/<namespace>/<name>`."""
+    """The readable form for the annotation: `<uid of kube-system>/<namespace>/<name>`."""
     label: str
-    """Hashed, since a label value has at most 63 characters."""
+    """The hashed form, because a label value has at most 63 characters."""
 
     @property
     def namespace(self) -> str:
@@ -32,7 +32,7 @@ class OwnedPvcs(NamedTuple):
     """The PVCs that an object owns, directly or through other objects."""
 
     items: tuple[Raw, ...] = ()
-    """Their metadata."""
+    """The metadata of the PVCs."""
     needed: bool = False
     """The manifests still have one of them, or another Component does."""
     unknown: bool = False
@@ -82,14 +82,14 @@ def describe_owner(live: Raw, viewer: OwnerId) -> str:
 
 
 def check_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> str | None:
-    """Says why the Component may not take over an existing object that is new to its inventory. None: it may."""
+    """Says why the Component may not adopt an existing object that is new to its inventory; None if it may."""
     if is_owned_by(live, owner) or policy is AdoptionPolicy.ALWAYS:
         return None
     return describe_conflicts([live], owner)[0] if has_owner(live) or policy is AdoptionPolicy.NEVER else None
 
 
 def describe_conflicts(refused: Iterable[Raw], owner: OwnerId) -> tuple[str, ...]:
-    """Returns one text for each owner of objects that `check_adoption` has refused."""
+    """Returns one message for each owner of the objects that `check_adoption` has refused."""
     by_owner: dict[str, list[str]] = {}
     for live in refused:
         by_owner.setdefault(describe_owner(live, owner) if has_owner(live) else "", []).append(str(Key.of(live)))
@@ -115,7 +115,6 @@ def is_deleting(live: Raw) -> bool:
 
 
 def has_own_finalizer(live: Raw) -> bool:
-    """Says whether the object has the operator's own finalizer."""
     return any(name in FINALIZERS for name in live["metadata"].get("finalizers") or ())
 
 

@@ -51,13 +51,13 @@ def assess_readiness(obj: Raw, now: datetime) -> ReadinessResult | HintFault:
 
 
 def without_deletion(live: Raw) -> Raw:
-    """Returns the object as it was before its deletion began, which also counts its generation up."""
+    """Returns the object without its deletion timestamp, and without its generation, which a deletion increments."""
     meta = {name: value for name, value in live["metadata"].items() if name not in ("deletionTimestamp", "generation")}
     return {**live, "metadata": meta}
 
 
 def _assess_hook_pod(status: Raw) -> ReadinessResult:
-    """For kstatus, a Pod is Current while it runs, and after a failure."""
+    """Requires a Helm hook's Pod to succeed. For kstatus, a Pod is already Current while it runs, and after a failure."""
     phase, cause = status.get("phase"), status.get("message") or status.get("reason")
     if phase == "Failed":
         return ReadinessResult(Readiness.FAILED, str(cause or "its phase is Failed"))

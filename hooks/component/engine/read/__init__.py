@@ -1,1 +1,4 @@
-"""Step 1 of a pass, reading: the Component, and its rendered manifests as validated dependents. No I/O."""
+"""Step 1 of a pass: parses the Component, and validates its rendered manifests as dependents. It does no I/O.
+
+Called by the controllers. Start with `component`, then `validation`.
+"""

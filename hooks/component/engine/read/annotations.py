@@ -23,7 +23,7 @@ T = TypeVar("T")
 
 
 class AnnotationReader:
-    """The annotations of one manifest. An empty one counts as absent; `faults` says which ones are wrong."""
+    """Reads the annotations of one manifest. An empty value counts as absent; `faults` collects the invalid ones."""
 
     def __init__(self, values: Mapping[str, str]) -> None:
         self._values = values
@@ -60,9 +60,9 @@ def _parse_flag(text: str) -> bool:
 
 
 def own_delete_policy(obj: Raw) -> DeletePolicy | None:
-    """Returns what a manifest or a live object says about its own deletion, also in the words of other tools.
+    """Returns the delete policy that a manifest or live object sets for itself, also with annotations of other tools.
 
-    The most careful statement wins, and a value that cannot be read keeps the object.
+    The most careful policy wins, and an unreadable value keeps the object.
     """
     try:
         own = read_policy(DeletePolicy, str((obj["metadata"].get("annotations") or {}).get(DELETE_POLICY, "")))
@@ -83,7 +83,7 @@ def _parse_order(text: str) -> int:
 
 
 def read_interval(text: str) -> timedelta | None:
-    """Returns None for 0, which means the default. Raises ValueError for a text that is no duration."""
+    """Parses a duration. Returns None for 0, which means the default. Raises ValueError if it is invalid."""
     try:
         return parse_duration(text) or None
     except ValueError:

@@ -27,17 +27,17 @@ MIN_INTERVAL = timedelta(seconds=1)
 
 
 class Component(NamedTuple):
-    """`spec` is None if it is invalid; a deletion does not need it."""
+    """A parsed live Component. `spec` is None if it is invalid; a deletion does not need it."""
 
     raw: Raw
     spec: ComponentSpec | None
     status: ComponentStatus
     redactor: Redactor
-    """Each step of the pass shows it the secrets that it meets."""
+    """Each step of the pass registers the secrets that it encounters here."""
     fault: str = ""
-    """What is wrong with the spec. Nothing is applied then, but a deletion goes on."""
+    """What is wrong with the spec. Nothing is applied then, but a deletion continues."""
     hooks: tuple[Item, ...] = ()
-    """The records of hooks. `status.inventory` has only the others."""
+    """The records of Helm hooks. `status.inventory` has only the other records."""
 
     def with_inventory(self, inventory: tuple[Item, ...]) -> Component:
         return self._replace(status=self.status.model_copy(update={"inventory": inventory}))
@@ -68,7 +68,7 @@ class Component(NamedTuple):
 
     @property
     def foreign_finalizers(self) -> tuple[str, ...]:
-        """Finalizers of others. Metacontroller's own one calls this operator, and that of SAP's goes with it."""
+        """The finalizers other than Metacontroller's and SAP's, both of which are removed when finalizing ends."""
         found = self.raw["metadata"].get("finalizers") or ()
         return tuple(name for name in found if name not in (NAME, finalizer_name(COMPONENT.plural, COMPONENT.group)))
 
@@ -98,7 +98,7 @@ class Component(NamedTuple):
 
 
 class UnreadableComponent(NamedTuple):
-    """The status cannot be read, and with it the inventory. Nothing may be written or deleted."""
+    """A Component whose status, and so its inventory, cannot be parsed. Nothing may be written or deleted."""
 
     raw: Raw
     text: str

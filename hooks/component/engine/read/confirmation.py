@@ -1,4 +1,4 @@
-"""The annotation with which a user confirms a step that loses something."""
+"""Reads the annotation with which a user confirms a destructive step."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def confirmed_tokens(component: Component) -> list[str]:
 
 
 class Confirmation(NamedTuple):
-    """`facts` are JSON values that the step itself changes, so that a forgotten annotation allows no second one."""
+    """The confirmation of one step. The step itself changes `facts`, so a leftover annotation allows no second step."""
 
     subject: str
     facts: object

@@ -12,7 +12,7 @@ from hooks.component.model.status import Key, ManagedType
 
 
 class Dependent(NamedTuple):
-    """`body` is the manifest to apply, in its final Namespace and without the operator's own marks."""
+    """A validated manifest. `body` is what is applied: in its final Namespace, still without owner ID and digest."""
 
     key: Key
     version: str
@@ -36,15 +36,15 @@ class Dependent(NamedTuple):
     moved: bool = False
     """The manifest is never applied, and its object is given up: another Component has it, or it is to be skipped."""
     shared: bool = False
-    """A definition from a chart's folder `crds`. If another Component has it, this one only uses it."""
+    """The object is a CRD from a chart's folder `crds`. If another Component owns it, this Component only uses it."""
     tracks_result: bool = False
-    """A Job or Pod that gets a finalizer, so that nothing removes it before its result is stored."""
+    """The object is a Job or Pod that gets a finalizer, so that nothing removes it before its result is stored."""
     ignored: tuple[Pointer, ...] = ()
     """The fields that keep their live values."""
     create_only: bool = False
     """The object is created if it is missing, but never updated."""
 
     def with_annotations(self, annotations: dict[str, str]) -> Dependent:
-        """Returns it with further annotations, which are no part of its digest."""
+        """Returns a copy with additional annotations, which do not affect its digest."""
         meta = self.body["metadata"]
         return self._replace(body={**self.body, "metadata": meta | {"annotations": meta["annotations"] | annotations}})

@@ -61,7 +61,7 @@ def update_policy(manifest: Raw) -> UpdatePolicy | None:
 
 
 def _has_flux_value(obj: Raw, name: str, value: str) -> bool:
-    """Flux accepts a label or an annotation, and ignores the case of the value."""
+    """Checks a label or an annotation of Flux, which accepts both and ignores the case of the value."""
     meta = obj["metadata"]
     return any(str((meta.get(part) or {}).get(name, "")).lower() == value for part in ("labels", "annotations"))
 

@@ -1,4 +1,4 @@
-"""Divides what a source has rendered into the objects that are kept in line, and the hooks of each event."""
+"""Splits a render into regular objects and the Helm hooks of each event, and validates both."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class SplitManifests(NamedTuple):
 
 
 def split_hooks(objects: Sequence[Raw], chart: bool) -> SplitManifests:
-    """Only a chart has hooks. In other sources, the annotation means nothing."""
+    """Separates the Helm hooks from the other objects. Outside a chart, the hook annotation has no meaning."""
     parts = SplitManifests([], [])
     for obj in objects:
         hook = chart and annotation_values(obj, names.HOOK) and names.MOVED not in annotations_of(obj)
@@ -48,7 +48,7 @@ def split_hooks(objects: Sequence[Raw], chart: bool) -> SplitManifests:
 
 
 def events_of(hook: Raw) -> frozenset[str]:
-    """An apply order, which only a patch can add, moves a hook before or behind the other objects."""
+    """Returns the events of a Helm hook. An apply order, which only a patch can add, makes it a pre or post hook."""
     events, order = annotation_values(hook, names.HOOK), _patched_order(hook)
     if order is None:
         return events
@@ -57,7 +57,7 @@ def events_of(hook: Raw) -> frozenset[str]:
 
 
 def weight_of(hook: Raw) -> int:
-    """Helm takes a weight that is no whole number for 0."""
+    """Returns the weight of a Helm hook. As in Helm, a weight that is not an integer counts as 0."""
     if (order := _patched_order(hook)) is not None:
         return order + (HOOK_WAVE if order <= 0 else -HOOK_WAVE)
     text = str(annotations_of(hook).get(names.HOOK_WEIGHT, ""))
@@ -88,7 +88,7 @@ def read_hooks(
 def read_objects(
     parts: SplitManifests, crds: Sequence[str], skip_crds: bool, defaults: DependentDefaults, resources: ApiResources
 ) -> tuple[Dependent, ...] | Fault:
-    """Validates the other objects. A skipped definition is given up like one that has moved, so that it stays."""
+    """Validates the regular objects. A skipped CRD is treated as moved, so that it is kept if it exists."""
     valid = read_dependents(parts.objects, defaults, resources, parts.hooks)
     if isinstance(valid, Fault) or not crds:
         return valid
@@ -102,7 +102,10 @@ def _identity(hook: Raw) -> str:
 
 
 def _as_hook(hook: Dependent) -> Dependent:
-    """A definition that is a hook is never deleted, so it needs no finalizer. A create accepts more than an apply."""
+    """Sets the policies of a Helm hook. It is written with a create, which accepts more manifests than an apply.
+
+    A CRD that is a Helm hook is never deleted, so it needs no finalizer.
+    """
     return hook._replace(managed_types=(), tracks_result=hook.key[:2] in RUN_KINDS, update=UpdatePolicy.RECREATE)
 
 

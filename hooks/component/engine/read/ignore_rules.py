@@ -1,4 +1,4 @@
-"""Reads `spec.ignoreFields`."""
+"""Parses and validates the JSON pointers in `spec.ignoreFields`."""
 
 from __future__ import annotations
 
@@ -35,6 +35,6 @@ def pointers_for(key: Key, rules: Iterable[IgnoredFields]) -> tuple[Pointer, ...
 
 
 def _parse_pointer(path: str, key: Key) -> Pointer:
-    """A Secret is written and stored with all its values in `data`."""
+    """Splits a JSON pointer. A Secret's `stringData` becomes `data`, where all its values are written and stored."""
     first, *rest = (step.replace("~1", "/").replace("~0", "~") for step in path.split("/")[1:])
     return ("data" if (*key[:2], first) == ("", "Secret", "stringData") else first, *rest)

@@ -1,4 +1,4 @@
-"""Which kinds exist: those of the API server, and those that the manifests themselves define."""
+"""Determines which kinds exist: those that the API server serves, and those that the manifests define."""
 
 from __future__ import annotations
 

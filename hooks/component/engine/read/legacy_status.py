@@ -1,6 +1,7 @@
-"""Continues from a status without `operation`, in which hooks are waves: that of SAP's operator, or an older own one.
+"""Migrates a status without `operation`, in which Helm hooks are waves. SAP's operator and older versions write it.
 
-The records of hooks keep the fields that such an operator expects, so that it runs no install hook on the way back.
+The records of Helm hooks keep the fields that such an operator expects, so that it runs no install hook after a
+downgrade.
 """
 
 from __future__ import annotations
@@ -26,13 +27,13 @@ from hooks.component.model.status import (
 )
 
 HOOKS_PENDING = "pending"
-"""In `storedHooks`: the Secret may exist, but does not have the hooks of this operation yet."""
+"""A value of `storedHooks`: the Secret may exist, but does not have the Helm hooks of this operation yet."""
 _SUCCEEDED = (Phase.READY, Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
 _HOOK_POLICIES = (ReconcilePolicy.ONCE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE)
 
 
 def infer_operation(component: Raw) -> Raw:
-    """Returns the Component with the operation that its present revision is, if it has applied anything."""
+    """Adds `status.operation` for the current revision, if it is missing or outdated and anything was applied."""
     status = component.get("status") or {}
     stale = status["operation"] if _is_operation_outdated(status) else None
     status = {name: value for name, value in status.items() if name != "operation" or not stale}
@@ -55,7 +56,7 @@ def infer_operation(component: Raw) -> Raw:
 
 
 def _is_operation_outdated(status: Raw) -> bool:
-    """Says whether an operator without operations has worked since this one was stored, and has left it behind."""
+    """Says whether an operator that does not know `status.operation` has reconciled since that field was stored."""
     operation, version = status.get("operation"), status.get("processingDigest")
     if (
         not isinstance(operation, dict)
@@ -81,7 +82,7 @@ def _is_operation_outdated(status: Raw) -> bool:
 
 
 def is_only_resumed(component: Raw, references: Mapping[str, str]) -> bool:
-    """Says whether nothing but `spec.suspend` has changed since such an operation, whose values have no digest."""
+    """Says whether only `spec.suspend` has changed since a migrated operation, which has no digest of its values."""
     status, spec = component["status"], component["spec"]
     last = status.get("operation")
     if not last or last.get("digest") or not status.get("appliedGeneration"):
@@ -96,7 +97,7 @@ def is_only_resumed(component: Raw, references: Mapping[str, str]) -> bool:
 
 
 def is_legacy_hook(item: Item) -> bool:
-    """Says whether a record has the policy and the wave that such an operator gives to hooks."""
+    """Says whether a record has the policy and the wave that a legacy operator gives to Helm hooks."""
     return item.reconcilePolicy in _HOOK_POLICIES and item.applyOrder != 0
 
 

@@ -1,4 +1,4 @@
-"""What a Component may be and contain, beyond what its CRD checks."""
+"""Checks the limits of a Component's spec and size that its CRD cannot express."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from hooks.component.model.spec import ComponentSpec, DataRef, ObjectRef
 from hooks.component.model.status import Item, Phase, Readiness
 
 ETCD_MAX_BYTES = 3 * MIB // 2
-"""Bytes of one object in etcd, by its default."""
+"""The default size limit of one object in etcd."""
 RESERVED_BYTES = 32 * 2**10
 """Bytes for the rest of the status, with its longest message, and for etcd's own needs."""
 _IN_PROGRESS_FIELDS = {
@@ -24,7 +24,7 @@ _IN_PROGRESS_FIELDS = {
     "status": Readiness.IN_PROGRESS,
     "lastAppliedAt": "2000-01-01T00:00:00.000000Z",
 }
-"""What a record has while its object is on its way."""
+"""The additional fields of a record while its object is being applied."""
 
 
 def check_spec_limits(spec: ComponentSpec) -> str:
@@ -64,9 +64,9 @@ def _referenced_names(spec: ComponentSpec) -> Iterator[tuple[str, str]]:
 
 
 def check_status_size(component: Raw, inventory: Sequence[Item], dependents: Sequence[Dependent]) -> Fault | None:
-    """Says if etcd would refuse the Component with the records of these dependents, and of those still to be deleted.
+    """Returns a fault if etcd would refuse the Component with the records of these dependents and of unpruned objects.
 
-    The API server leaves out `managedFields` if an object is too large with them.
+    `managedFields` does not count, because the API server drops it if an object is too large with it.
     """
     dependents = [dependent for dependent in dependents if not dependent.moved]
     wanted, meta = {dependent.key for dependent in dependents}, component["metadata"]

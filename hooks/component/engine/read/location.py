@@ -1,4 +1,4 @@
-"""The cluster that the inventory is about. A changed kubeconfig must not make the operator forget objects unnoticed."""
+"""Detects that a Component's target cluster has changed, so that a new kubeconfig does not silently orphan objects."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ class ClusterLocation(NamedTuple):
     cluster_id: str
     """The UID of the Namespace kube-system; empty if it may not be read."""
     secret: str = ""
-    """NAME/UID of the Secret with the kubeconfig, if the spec says that the cluster goes with it."""
+    """NAME/UID of the Secret with the kubeconfig, if `clusterGoesWithSecret` is set."""
 
 
 def has_moved(component: Component, location: ClusterLocation) -> bool:
@@ -27,7 +27,7 @@ def has_moved(component: Component, location: ClusterLocation) -> bool:
 
 
 def is_cluster_secret(component: Component, name: str) -> bool:
-    """Says whether this Secret led to the objects. The absence of another one, after a typo, proves nothing."""
+    """Says whether the objects were applied with this Secret. Another missing Secret, as after a typo, proves nothing."""
     status = component.status
     return status.cluster != LOCAL and (status.clusterSecret or name).partition("/")[0] == name
 

@@ -17,7 +17,7 @@ from hooks.component.model.status import Key
 
 _SECRET = ("", "Secret")
 _STRING_MAPS = {("", "ConfigMap"): ("data",), _SECRET: ("data", "stringData")}
-"""Fields with texts in the kinds where people forget the quotes most often."""
+"""The fields with string values in the kinds where people most often forget the quotes."""
 _API_VERSION = re.compile(r"(?:([a-z0-9][-.a-z0-9]{0,252})/)?([a-z0-9][-a-z0-9]{0,62})")
 _KIND = re.compile(r"[A-Za-z][-A-Za-z0-9]{0,62}")
 _NAMESPACE = re.compile(r"[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?")
@@ -44,7 +44,7 @@ class Manifest(NamedTuple):
         return str(Key(self.group, self.kind, self.namespace, self.name))
 
     def body(self, namespace: str) -> Raw:
-        """Returns the object to apply: in this Namespace, and without marks of the operator or the API server.
+        """Returns the object to apply: in this Namespace, and without metadata of the operator or the API server.
 
         Its labels and annotations are always objects. A Secret has all its values in `data`: keys that the manifest
         drops from `stringData` would stay in the live object.
@@ -106,7 +106,7 @@ def _metadata_faults(meta: object) -> Iterator[str]:
 
 
 def _string_map_faults(field: str, value: object, secret: bool = False) -> Iterator[str]:
-    """Finds values that are no texts. The messages do not contain secret ones."""
+    """Yields a fault for each value that is not a string. With `secret`, the messages do not quote the values."""
     if value is None:
         return
     if not isinstance(value, dict):
@@ -118,7 +118,7 @@ def _string_map_faults(field: str, value: object, secret: bool = False) -> Itera
 
 
 def _string_map(value: dict[str, str | None] | None) -> dict[str, str]:
-    """Returns the value of a field whose values are texts. Kubernetes reads null as an empty text."""
+    """Returns a map of strings with null replaced by the empty string, as Kubernetes reads it."""
     return {key: text or "" for key, text in (value or {}).items()}
 
 

@@ -36,7 +36,7 @@ _REFERENCE_PATHS = {"source": "spec.sourceRef", "spec.kubeConfig": "spec.clientS
 
 
 def sap_digest(component: Raw, references: Mapping[str, str]) -> str:
-    """Takes the arguments of `component_digest`."""
+    """Returns SAP's digest of a Component. It takes the same arguments as `component_digest`."""
     meta = component["metadata"]
     return go_digest(
         {

@@ -34,7 +34,7 @@ def is_from_sap(component: Raw) -> bool:
 
 
 def convert_sap_status(component: Raw) -> Raw:
-    """Returns the Component with its status in our words, if SAP's operator wrote that status last."""
+    """Returns the Component with its status converted to our format, if SAP's operator wrote that status last."""
     status = component.get("status") or {}
     if not is_from_sap(component):
         return component

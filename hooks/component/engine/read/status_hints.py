@@ -9,7 +9,6 @@ from hooks.component.model.names import STATUS_HINT
 from hooks.component.model.policies import to_kebab
 
 _MAX_QUOTE_LENGTH = 200
-"""Characters of a wrong hint that a message repeats."""
 SYNTAX_ADVICE = "expected a comma-separated list of has-observed-generation, has-ready-condition and conditions=A;B"
 
 

@@ -1,4 +1,4 @@
-"""From rendered objects to dependents, or to all faults of the set, before anything is written."""
+"""Validates rendered objects and turns them into dependents. All faults are reported before anything is written."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ from hooks.component.model.spec import ComponentSpec, IgnoredFields
 from hooks.component.model.status import Item, Key, ManagedType
 
 MAX_OBJECTS = 3500
-"""Objects in an inventory. etcd refuses a Component with about 3,700."""
+"""Limits the inventory. etcd refuses a Component with about 3,700 objects."""
 
 DEFAULT_REAPPLY = timedelta(hours=1)
 
 
 class DependentDefaults(NamedTuple):
-    """What the Component says about all its dependents."""
+    """The settings of a Component that apply to all its dependents."""
 
     namespace: str
     """For namespaced objects whose manifest names none."""
@@ -119,10 +119,7 @@ def read_dependents(
 
 
 def check_pruning(inventory: Sequence[Item], dependents: Sequence[Dependent], own_namespace: str = "") -> Fault | None:
-    """Compares the set with the stored inventory, whose other objects will be deleted.
-
-    `own_namespace` is the Namespace of the Component.
-    """
+    """Checks that the inventory objects which the manifests lack can be pruned. `own_namespace` is the Component's."""
     wanted = {dependent.key for dependent in dependents}
     dropped = [item for item in inventory if item.key not in wanted]
     index = _MemberIndex(dependents)
@@ -238,7 +235,7 @@ def _duplicate_faults(dependents: Sequence[Dependent]) -> Iterator[str]:
 
 
 def _order_faults(dependents: Sequence[Dependent]) -> Iterator[str]:
-    """Finds objects that would be applied before, or deleted after, their Namespace or the definition of their kind."""
+    """Finds objects that would be applied before, or deleted after, their Namespace or their CRD."""
     index = _MemberIndex(dependents)
     for container in dependents:
         for member in index.members_of(container.key, container.managed_types):

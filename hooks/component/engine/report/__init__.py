@@ -1,1 +1,4 @@
-"""Step 5 of a pass, reporting: the outcome as state, conditions and the time of the next call. No I/O."""
+"""Step 5 of a pass: turns its outcome into the state, the conditions and the requeue time. It does no I/O.
+
+Called by the controllers. Start with `outcome`, then `status`.
+"""

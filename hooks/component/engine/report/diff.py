@@ -17,7 +17,6 @@ _BOOKKEEPING_KEYS = frozenset((DIGEST, HOOK_RUN, OWNER_ID, LAST_APPLIED))
 _MAX_LINE_LENGTH = 110
 """Characters up to which the old and the new value share a line."""
 _MAX_VALUE_LENGTH = 1000
-"""Characters of a value."""
 
 
 def comparable_content(obj: Raw) -> Raw:

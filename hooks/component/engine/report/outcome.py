@@ -1,4 +1,4 @@
-"""What came of a pass, in the words of a Component's status."""
+"""The outcome of a pass, and constructors for the usual outcomes."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Item, Key, Operation, Reason, Revision, SourceStatus, State
 
 REQUEUE_NOW = 0.01
-"""Seconds until a pass that only needs the stored status. Metacontroller ignores 0."""
+"""The delay in seconds before a pass that only needs the stored status. Metacontroller ignores 0."""
 _MAX_CONSENT_TOKENS = 10
-"""Objects that one message names for a confirmation. So many fit, also with the longest names."""
+"""This many tokens fit into one message, even with the longest names."""
 RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
 SKIP_HOOKS_ADVICE = "To delete the Component without its hooks, set spec.skipHooks to true"
@@ -49,26 +49,25 @@ class Outcome(NamedTuple):
     unready: tuple[Item, ...] = ()
     """The objects that it waits for, unless it waits for something else too."""
     attempt: Attempt | None = None
-    """None if the pass ended before it knew them."""
+    """The version that the pass worked with; None if the pass ended before it had read its inputs."""
     location: ClusterLocation | None = None
     """The cluster of the new inventory."""
     blockers: tuple[str, ...] = ()
-    """The Components that must all go before this one, as `namespace/name`."""
+    """The Components that must be deleted before this one, as `namespace/name`."""
     drift_corrected: frozenset[Key] = frozenset()
     """The dependents with `drift: correct`."""
     fingerprint: str | None = None
-    """Of the seed that the render used; None if the stored one stays."""
+    """The fingerprint of the seed that the render used; None to keep the stored fingerprint."""
     unconfirmed: str = ""
     """Says which objects wait for consent before they are pruned."""
     consent: str = ""
-    """The value of the annotation `confirm` that would end a blocked take-over."""
+    """The value of the annotation `confirm` that would end a blocked takeover."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes. The status still records those before it."""
     history: tuple[Revision, ...] | None = None
     rollback_request: str | None = None
     """The new history, and the request for a rollback that is handled now; None if they stay."""
     resets_timeout: bool = False
-    """The time that `spec.timeout` limits begins again."""
 
 
 Result = Outcome | KubeFailure
@@ -119,7 +118,7 @@ def with_stale_source(outcome: Outcome, cause: str, revision: str, outdated: boo
 
 
 def check_cluster_change(component: Component, location: ClusterLocation) -> Outcome | None:
-    """Returns the outcome of a pass whose cluster is not the one of the inventory."""
+    """Returns an outcome if the target cluster is not the cluster that the inventory describes."""
     if not has_moved(component, location):
         return None
     if refusal := check_move(component, location):

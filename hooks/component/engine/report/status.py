@@ -1,6 +1,6 @@
 """Turns the outcome of a pass into the status of the Component and the time of the next pass.
 
-The status is the same as before if there is nothing new, so that no write wakes anybody.
+If there is nothing new, the status is unchanged, so that no write triggers other controllers.
 """
 
 from __future__ import annotations
@@ -21,9 +21,7 @@ from hooks.component.model.spec import ApiModel
 from hooks.component.model.status import Phase, Reason, State
 
 MAX_MESSAGE_LENGTH = 4096
-"""Characters of a message."""
 MAX_RECONCILE_AT_LENGTH = 256
-"""Characters of the annotation reconcile-at that count."""
 MAX_POLL_DELAY = 10.0
 _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
 
@@ -31,7 +29,7 @@ _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
 def build_reply(
     component: Component | UnreadableComponent, outcome: Outcome, now: datetime, watched: bool = False
 ) -> SyncReply:
-    """Returns the status and the seconds until the next pass. `watched`: the end of the wait will start one."""
+    """Returns the status and the requeue time. `watched` says that a watch event will end the wait."""
     before: Raw = component.raw.get("status") or {}
     requested = _reconcile_at(component.raw)
     if requested not in (None, before.get("lastHandledReconcileAt")) and isinstance(component, Component):
@@ -87,7 +85,7 @@ def _reconcile_at(raw: Raw) -> str | None:
 
 
 def _with_due_objects(component: Component, outcome: Outcome) -> Outcome:
-    """Notes a request in the records. So it outlasts a wait for a wave, and depends on no clock."""
+    """Marks all written objects for a reapply. In the records, the request outlasts a wait and needs no clock."""
     inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
     written = (Phase.CREATING, Phase.UPDATING, Phase.READY)
     marked = (item.model_copy(update={"due": True}) if item.phase in written else item for item in inventory)
@@ -181,14 +179,13 @@ def _requeue_delay(
 
 
 def _seconds_since(time: Any, now: datetime) -> float:
-    """Returns the seconds since a time in the status."""
     return (now - (parse_time(time) or now)).total_seconds()
 
 
 def poll_delay(unchanged_for: float, in_state_for: float) -> float:
-    """Returns the seconds until the next check of the objects, if nothing has changed for `unchanged_for` seconds.
+    """Returns the seconds until the next readiness poll. The delay grows while the status is unchanged.
 
-    After a longer time in the same state, news must not lead to many passes: each reads all objects.
+    After a long time in the same state, a change must not cause many fast passes, because each reads all objects.
     """
     if unchanged_for < 16:
         return min(max(unchanged_for, in_state_for / 20, 0.05), 1.0)
@@ -196,5 +193,5 @@ def poll_delay(unchanged_for: float, in_state_for: float) -> float:
 
 
 def error_backoff(failing_for: float) -> float:
-    """Returns the seconds until the next attempt after an error that has lasted for `failing_for` seconds."""
+    """Returns the seconds until the next attempt after an error."""
     return min(max(failing_for, 1.0), 300.0)

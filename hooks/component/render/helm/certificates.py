@@ -29,7 +29,7 @@ BACKDATE_SECONDS = 300
 
 
 class CertificateIssuer:
-    """Makes the result of one call."""
+    """Computes the result of one template call."""
 
     def __init__(self, stream: RandomStream, job: RenderJob, context: RenderContext) -> None:
         self._stream = stream
@@ -100,7 +100,7 @@ class CertificateIssuer:
         return {"Cert": signed.public_bytes(serialization.Encoding.PEM).decode(), "Key": _to_pem(key)}
 
     def _validity(self, days: int) -> tuple[datetime, datetime]:
-        """The first certificate begins with the Component, and each later one at two thirds of the one before."""
+        """Returns the validity. It starts when the Component is created, and is renewed after two thirds of its length."""
         if not isinstance(days, int) or days < 1:  # type: ignore[redundant-expr]  # a template can pass anything
             raise ValueError("the number of days must be a whole number of at least 1")
         period = days * DAY * 2 // 3

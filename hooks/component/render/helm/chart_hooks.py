@@ -12,7 +12,7 @@ _KNOWN_EVENTS = EVENTS | ROLLBACK_EVENTS | {"test", "test-success"}
 
 
 def translate_annotations(objects: list[dict[str, Any]], rollback_hooks: bool) -> list[dict[str, Any]]:
-    """Returns the objects without the hooks that cannot run. Helm also skips a hook with an event that it lacks."""
+    """Drops the Helm hooks that cannot run, and sets the delete policy. Helm also skips a hook with an unknown event."""
     kept, possible = [], EVENTS | ROLLBACK_EVENTS if rollback_hooks else EVENTS
     for item in objects:
         meta = item.get("metadata")

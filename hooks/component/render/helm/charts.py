@@ -23,10 +23,10 @@ from hooks.component.render.job import RenderContext, RenderJob
 
 CHART_FILE = "Chart.yaml"
 MAX_SUBCHART_DEPTH = 20
-"""Levels of subcharts. An archive can contain itself."""
+"""Limits the nesting of subcharts, because an archive can contain itself."""
 
 _VERSION_CHECK_PATH = "templates/~operator"
-"""Helm's commands check the version, but its engine does not. It renders the files in reverse order of their names."""
+"""Helm's commands check `kubeVersion`, but its engine does not. The engine renders files in reverse name order."""
 _VERSION_CHECK_TEMPLATE = b"""
 {{- $wanted := .Chart.KubeVersion }}{{ $found := .Capabilities.KubeVersion.Version }}
 {{- if and $wanted (not (semverCompare $wanted $found)) }}
@@ -36,7 +36,7 @@ _FIRST_TEMPLATE_PATH = "templates/" + "~/" * 3 * MAX_SUBCHART_DEPTH + "operator"
 """The engine renders the deepest file first, and all subcharts share one `.Release`."""
 _NOTES_WRAPPER = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "IsUpgrade" false }}%b
 {{ $_ := set .Release "IsUpgrade" $__was }}"""
-"""The notes may refuse values, but not an upgrade as such. Some ask for the passwords, lest Helm generate new ones."""
+"""Renders NOTES.txt as for an install. Some notes fail an upgrade without passwords, lest Helm generate new ones."""
 _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
 """The templates that can render an object."""
 _CRDS = re.compile(r"(charts/[^/]+/)*crds/")

@@ -1,4 +1,4 @@
-"""Says which calls in a template are rewritten, and makes these calls for the gateway."""
+"""Defines which calls in a template are rewritten, and executes these calls when the gateway receives them."""
 
 from __future__ import annotations
 
@@ -25,10 +25,10 @@ SERVED_PREFIX = "served:"
 _WHOLE_API_LIST = re.compile(
     r'[."]APIVersions\b(?!\.Has\b)|\.Capabilities\s*\|\s*to|to[A-Z]\w+\s+\S*\.Capabilities(?!\.)'
 )
-"""Uses of a chart's API versions in which the operator does not see the question."""
+"""Matches uses of `.Capabilities.APIVersions` in which the operator cannot see which API is asked for."""
 
 _CASTS = {"readFile": " | b64dec", "randInt": " | int"}
-"""For results that JSON cannot carry."""
+"""Converts results that JSON cannot carry."""
 _ARGUMENT_TYPES = {"str": (str, "a text"), "int": (int, "a whole number")}
 
 _HELPERS = """
@@ -140,7 +140,7 @@ class Dialect:
         return rewrite(text, replacement_for, self._delimiters) if re.search(self._call_pattern, text) else text
 
     def call(self, name: str, *arguments: Any) -> Any:
-        """Makes a call of a template."""
+        """Executes a function call from a template."""
         try:
             if name not in seeded_random.FUNCTIONS:
                 return _call_checked(self._functions[name], arguments)

@@ -129,7 +129,7 @@ def unavailable_groups(context: RenderContext) -> list[str]:
 
 
 def read_all_apis(context: RenderContext) -> list[Any]:
-    """Returns the whole list. Nobody can tell which of its entries a template looks for, so the hooks are warned."""
+    """Returns all served APIs, and records the unavailable groups, because the template may depend on any entry."""
     context.unavailable = unavailable_groups(context)
     return _served_groups(context)
 

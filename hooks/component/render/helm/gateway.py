@@ -23,7 +23,7 @@ _DISCOVERY = {"kind": "APIResourceList", "groupVersion": "v1", "resources": [{"n
 
 
 class Gateway:
-    """`function` gets the calls of the present render. Without the secret in the URL, a caller gets no response."""
+    """The loopback server. `function` gets the calls of the current render. Requests need the secret in the URL."""
 
     def __init__(self) -> None:
         self._listener = socket.create_server(("127.0.0.1", 0))

@@ -23,7 +23,7 @@ class _Rule(NamedTuple):
     whole_path: bool
 
     def ignores(self, path: str, is_folder: bool) -> bool:
-        """A negated rule takes nothing back. It ignores everything that it does not match."""
+        """Says whether the rule ignores the path. A negated rule ignores everything that it does not match."""
         matches = self.pattern.fullmatch(path if self.whole_path else posixpath.basename(path))
         return bool(matches and (is_folder or not self.only_folders)) != self.negated
 

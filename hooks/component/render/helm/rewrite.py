@@ -29,7 +29,7 @@ class Replacement(NamedTuple):
 
 
 FindReplacement = Callable[[str], Replacement | None]
-"""Returns the form for the name of a function, or for a method such as `.Files.Get`; None if the call stays."""
+"""Returns the replacement for a function, or for a method such as `.Files.Get`; None if the call is unchanged."""
 
 
 def rewrite(
@@ -63,7 +63,7 @@ def rewrite(
 
 
 def _should_trace(tokens: list[str], blocks: list[str]) -> bool:
-    """Judges an action, and keeps the list of open blocks up to date."""
+    """Says whether an action can take long and is outside of loops. It also updates the list of open blocks."""
     first, repeated = "".join(tokens[:1]), any(block not in ("if", "with") for block in blocks)
     if first == "end":
         del blocks[-1:]

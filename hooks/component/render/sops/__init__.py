@@ -1,4 +1,7 @@
-"""Decrypts the SOPS documents among the files of a source."""
+"""Decrypts the SOPS documents among the files of a source.
+
+`pipeline` calls `decrypt` below. Read `formats` next.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ _MARKER = b"ENC[AES256_GCM,data:"
 class Keyring(NamedTuple):
     keys: Mapping[str, bytes]
     plaintexts: list[str]
-    """Gets each value that the keys have decrypted."""
+    """Collects each decrypted value, for the redactor."""
 
 
 def decrypt(

@@ -21,7 +21,7 @@ _PASS_THROUGH_KINDS = ("Blueprint", "BlueprintVersion", "Component")
 
 
 def check_objects_decrypted(objects: Sequence[dict[str, Any]], decrypts: bool) -> None:
-    """Raises BadInput. An object such as a SopsSecret, and a whole encrypted file in a value, are for other tools."""
+    """Raises BadInput for ciphertext. A SopsSecret, or a whole encrypted file in a value, is meant for other tools."""
     for item in objects:
         group = str(item.get("apiVersion")).rpartition("/")[0]
         if group == GROUP and item.get("kind") in _PASS_THROUGH_KINDS:

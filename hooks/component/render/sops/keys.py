@@ -1,4 +1,4 @@
-"""Opens the data key of a SOPS document with the age and PGP keys of a Secret, and with no others."""
+"""Decrypts the data key of a SOPS document with the age and PGP keys of a Secret, and with no others."""
 
 from __future__ import annotations
 

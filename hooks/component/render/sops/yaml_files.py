@@ -28,7 +28,7 @@ _NEEDS_NO_QUOTES = re.compile(r"(?i)(?!(y|n|yes|no|on|off|true|false|null)\Z)(?!
 
 
 def decrypt_yaml(text: str, keys: Keyring) -> str | None:
-    """Returns None if the text has no SOPS metadata. Raises ValueError if it is malformed."""
+    """Returns the decrypted text, or None if it has no SOPS metadata. Raises ValueError if it is malformed."""
     try:
         roots = list(yaml.compose_all(text, yaml.BaseLoader))
         fields = [field for root in roots if isinstance(root, MappingNode) for field in root.value]
@@ -81,7 +81,9 @@ class _Editor:
                     yield start, end, _write_scalar(plain, indent if ends_line else None)
 
     def edit_comments(self) -> Iterator[Edit]:
-        """Needs `edit_values` first: a comment belongs to a map around the value before or after it."""
+        """Yields the edits for comments. Call `edit_values` first: a comment's key path is that of a neighbouring
+        value.
+        """
         for found in _COMMENT.finditer(self._text):
             after = bisect(self._positions, (found.start(), ()))
             paths = {path[:size] for _, path in self._positions[after - 1 : after + 1] for size in range(len(path) + 1)}

@@ -36,7 +36,7 @@ class ServerReferences:
 
 
 def read_references(world: World, draft: CreateRequest) -> ServerReferences:
-    """Returns all of them; raises an error if one is missing, not ready, or in use."""
+    """Returns the references of a new server. Raises an error if a resource is missing, not ready, or in use."""
     reader, project = draft.properties, draft.project
     vpc = require_resource(world, project, VPC, reader.uri("vpc", required=True), "vpc")
     boot_volume = require_resource(world, project, VOLUME, reader.uri("bootVolume", required=True), "bootVolume")
@@ -81,7 +81,7 @@ def check_boot_volume(reader: BodyReader, volume: Resource) -> None:
 
 
 def check_zone(reader: BodyReader, volume: Resource, zone: str | None, name: str) -> None:
-    """A volume without a data center is available in the whole region."""
+    """Notes an error if the volume is in another zone. A volume without a data center is available in all zones."""
     if volume.properties["dataCenter"] not in (None, zone):
         reader.add_error(name, OTHER_ZONE)
 

@@ -15,7 +15,7 @@ def key_pair(world: World, resource: Resource) -> Json:
 
 
 def cloud_server(world: World, resource: Resource) -> Json:
-    """Shows no interfaces by default: Aruba's SDK looks for the subnets in them, and found none in two live tests."""
+    """Returns a server's properties. By default there are no interfaces: Aruba's SDK found none in two live tests."""
     hidden, stored = resource.hidden, dict(resource.properties)
     name = stored.pop("flavorName", None)
     properties: Json = {
@@ -40,7 +40,7 @@ def _links(world: World, server: Resource) -> list[Json] | None:
 
 
 def _interfaces(world: World, server: Resource) -> list[Json] | None:
-    """The first interface also has the elastic IPs."""
+    """Returns the network interfaces that the quirk selects. The first interface also has the elastic IPs."""
     quirk = world.quirks.server_interfaces
     if quirk not in ("withSubnet", "noSubnet"):
         return [] if quirk == "empty" else None

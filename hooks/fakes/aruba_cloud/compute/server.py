@@ -92,7 +92,7 @@ class CloudServerRules(KindRules):
 
 
 def _powers_off(world: World, user_data: str) -> bool:
-    """Of all that cloud-init can do, only `poweroff` is simulated, because the API shows it."""
+    """Whether the user data powers the server off. Nothing else of cloud-init is simulated, or visible in the API."""
     if not world.quirks.plain_user_data:
         with suppress(ValueError):
             user_data = b64decode(user_data, validate=True).decode()

@@ -1,4 +1,4 @@
-"""Kubernetes clusters (api §8.15). Each makes a subnet and a security group of its own, which go with it."""
+"""Kubernetes clusters (api §8.15). Each makes a subnet and a security group of its own, deleted with it."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ class KaaSRules(KindRules):
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """The pools of the request replace all pools. A new version shows in `upgradeTo` until the update ends.
 
-        With `upgradeDate`, it stays there: the simulator never starts a scheduled upgrade. Any other PUT cancels it.
+        With `upgradeDate`, it remains there: the simulator never starts a scheduled upgrade. Any other PUT cancels it.
         """
         stored, quirks = resource.properties, world.quirks
         if not properties.items("nodePools"):
@@ -114,7 +114,7 @@ class KaaSRules(KindRules):
             kubeconfig.rotate(world, resource, resource.hidden["kubeconfig"])
 
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """No other resource depends on a cluster."""
+        """A cluster can always be deleted, because no other resource depends on it."""
 
     def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
         """With the query's flag, deletes the elastic IPs of its load balancers too."""

@@ -66,7 +66,7 @@ class RegistryRules(KindRules):
         resource.hidden["info"] = {"version": "2.12.2", "fqdn": name, **urls}
 
     def failure_reason(self, world: World, resource: Resource) -> str | None:
-        """A registry fails without a reason unless its group lets HTTPS in and traffic out."""
+        """Fails the creation, without a reason, unless the security group lets HTTPS in and traffic out."""
         rules = world.store.children(resource.hidden["uses"]["securityGroup"], "SecurityRule")
         tcp = [rule.properties for rule in rules if rule.settled and rule.properties["protocol"] in ("TCP", "ANY")]
         https_in = any(rule["direction"] == "Ingress" and _includes_port(rule["port"], 443) for rule in tcp)
@@ -102,7 +102,7 @@ class RegistryCollection(Collection):
         return [*super().routes(), endpoint(self.world, reset, {"PUT": self.handle_password_reset})]
 
     def handle_password_reset(self, request: ApiRequest) -> Response:
-        """Neither the published request nor its response has the password."""
+        """Marks the password as set. Neither the published request nor its response contains it."""
         self.find(request).hidden["passwordSet"] = True
         return Response(status_code=200)
 

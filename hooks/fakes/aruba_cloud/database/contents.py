@@ -150,7 +150,7 @@ class UserCollection(NamedCollection):
         return Response(status_code=204)
 
     def _is_warming_up(self, service: Resource) -> bool:
-        """Reports whether the service has only just become `Active`."""
+        """Whether the service has only just become `Active`."""
         pace = self.world.timings.duration(DBAAS.name, "warmUp")
         lag = self.world.quirks.users_lag or (pace.seconds if isinstance(pace, AfterSeconds) else 0)
         return "ready" in service.hidden and self.world.now() < service.hidden["ready"] + timedelta(seconds=lag)
@@ -216,7 +216,7 @@ def find_by_name(world: World, parent: Resource, kind: Kind, name: str) -> Resou
 
 
 def delete_now(world: World, resource: Resource) -> None:
-    """Deletes any resource at once. A user's grants go with it, although they are below their databases."""
+    """Deletes any resource at once. A user's grants are deleted too, although they are below their databases."""
     for item in (*resource.linked(GRANT.name), resource):
         lifecycle.delete(world, item, world.now())
 

@@ -85,7 +85,7 @@ class DBaaSRules(KindRules):
             stored["flavor"] = _flavor_body(flavor)
 
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """Its databases, users and grants prevent nothing."""
+        """A service can always be deleted: its databases, users and grants do not prevent that."""
 
     def properties(self, world: World, resource: Resource) -> Json:
         used = resource.hidden["network"]
@@ -123,7 +123,7 @@ def _read_size(reader: BodyReader, *, minimum: int, required: bool) -> int | Non
 
 
 def _read_autoscaling(reader: BodyReader) -> Json:
-    """Requests have `enabled`, and responses `status`."""
+    """Reads the autoscaling settings. Requests have `enabled`, whereas responses have `status`."""
     scaling = reader.nested("autoscaling")
     if not scaling.flag("enabled"):
         return dict(_AUTOSCALING_OFF)

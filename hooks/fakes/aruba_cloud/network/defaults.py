@@ -20,7 +20,7 @@ def siblings(world: World, resource: Resource) -> list[Resource]:
 
 
 def clear_other_defaults(world: World, resource: Resource) -> None:
-    """If this resource is the default, no other one is."""
+    """Clears the default flag of all siblings, if this resource is the default."""
     if resource.properties.get("default"):
         for other in siblings(world, resource):
             other.properties["default"] = False

@@ -1,4 +1,4 @@
-"""Peerings and their routes (api §8.16). Each has a mirror in the other VPC, and the two go together."""
+"""Peerings and their routes (api §8.16). Each has a mirror in the other VPC, and both are deleted together."""
 
 from __future__ import annotations
 

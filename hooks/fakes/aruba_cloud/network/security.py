@@ -132,7 +132,7 @@ def _is_valid_port(port: str) -> bool:
 
 
 def _read_target(world: World, draft: CreateRequest) -> Json:
-    """Responses contain `IP` for the target kind `Ip` (api §3.2)."""
+    """Reads the target of a rule. Responses spell the target kind `Ip` as `IP` (api §3.2)."""
     target = draft.properties.nested("target")
     kind, value = target.choice("kind", ("Ip", "SecurityGroup")), target.text("value", required=True)
     if kind == "Ip" and value and addresses.parse_network(value) is None:

@@ -43,7 +43,7 @@ class TunnelCollection(Collection):
         return [*super().routes(), state]
 
     def handle_connection_state(self, request: ApiRequest) -> Response:
-        """No peer ever answers. Nobody has published the words for the states."""
+        """Reports the tunnel as down, because no peer ever responds. The real names of the states are not published."""
         state = {"linkedResources": [], "ikeStatus": "down", "vpnStatus": "down"}
         return JSONResponse(self.body(self.find(request)) | {"properties": state})
 
@@ -86,7 +86,7 @@ class TunnelRules(KindRules):
             bind(resource, other, world.now())
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
-        """Aruba's Terraform provider changes tags with a request that has no key."""
+        """Updates settings and key, both optional: Aruba's Terraform provider changes tags without sending the key."""
         settings = _read_settings(properties) if "vpnClientSettings" in properties else {}
         key = _read_key(world, properties, required=False)
         properties.check()

@@ -1,0 +1,1 @@
+"""The fake project service. `app` mounts it; start with `routes`."""

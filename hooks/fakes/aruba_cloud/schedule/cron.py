@@ -37,7 +37,7 @@ class Cron(NamedTuple):
 
 
 def parse(text: str) -> Cron:
-    """Raises ValueError for an invalid expression."""
+    """Parses a cron expression. Raises ValueError if it is invalid."""
     fields = text.lower().split()
     minutes, hours, days, months, weekdays = (_parse_field(*spec) for spec in zip(fields, _LIMITS, _NAMES, strict=True))
     return Cron(minutes, hours, days, months, weekdays, not (fields[2].startswith("*") or fields[4].startswith("*")))

@@ -135,7 +135,7 @@ def _next_run(schedule: Json, now: datetime) -> datetime | None:
 
 
 def _run_job(world: World, job: Resource, when: datetime) -> None:
-    """Switches the server, unless it is busy or switched already. A job that ran once, or has no server, goes off."""
+    """Switches the server, unless it is busy or switched already. A job that ran once, or has no server, is disabled."""
     if not job.alive or job.state == "Deleting":
         return
     server, schedule = job.hidden["server"], job.hidden["schedule"]

@@ -1,0 +1,1 @@
+"""The fake key management service. `app` mounts it; start with `kms`."""

@@ -90,7 +90,7 @@ class KmipCollection(FlatBodyCollection):
         return [*super().routes(), download]
 
     def handle_download(self, request: ApiRequest) -> Response:
-        """The texts look like PEM, but no program can use them."""
+        """Returns a certificate and a key that look like PEM, but that no program can use."""
         resource = self.find(request)
         if not resource.settled:
             raise not_found()

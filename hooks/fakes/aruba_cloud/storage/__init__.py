@@ -1,0 +1,1 @@
+"""The fake storage service: volumes, snapshots, backups and restores. `app` mounts it; start with `volume`."""

@@ -1,4 +1,4 @@
-"""Backups (api §8.12). They stay when their volume is deleted; chains and expiry are not simulated."""
+"""Backups (api §8.12). They are kept when their volume is deleted; chains and expiry are not simulated."""
 
 from __future__ import annotations
 

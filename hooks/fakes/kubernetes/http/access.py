@@ -1,4 +1,4 @@
-"""Translates requests and reviews into questions about rights."""
+"""Translates requests and access reviews into actions for RBAC."""
 
 from __future__ import annotations
 

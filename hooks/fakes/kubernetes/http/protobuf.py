@@ -171,5 +171,5 @@ def decode(raw: bytes) -> Object:
 
 
 def _message_of(api_version: str, kind: str) -> Message | None:
-    """Clients send DeleteOptions with the API version of the object to delete."""
+    """Returns the fields of a kind. Clients send DeleteOptions with the API version of the object to delete."""
     return _DELETE if kind == "DeleteOptions" else KINDS.get((api_version, kind))

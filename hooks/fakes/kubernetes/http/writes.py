@@ -90,7 +90,7 @@ def _apply_merge_patch(old: Object, body: Object) -> Object:
 
 
 def _default_version(old: Object, new: Object, body: Object) -> Object:
-    """A patch without a resourceVersion applies to any version."""
+    """Fills in the current resourceVersion, because a patch without one applies to any version."""
     if metadata(body).get("resourceVersion"):
         return new
     return with_metadata(new, resourceVersion=metadata(old).get("resourceVersion"))

@@ -82,7 +82,7 @@ def _event_kind(group: str, fields: Object, subject: str) -> Resource:
 
 
 def _namespace_validator(subject: str) -> Callable[[Object, Object | None], Iterable[FieldError]]:
-    """An Event must be in the Namespace of its subject, or in `default` if the subject is cluster-scoped."""
+    """Returns the check that an Event is in its subject's Namespace, or in `default` for a cluster-scoped subject."""
 
     def check(new: Object, old: Object | None) -> Iterable[FieldError]:
         subject_namespace, namespace = (new.get(subject) or {}).get("namespace", ""), metadata(new).get("namespace")

@@ -50,7 +50,7 @@ class Resource:
     protected: frozenset[str] = frozenset()
     """Names that cannot be deleted."""
     returns_deleted: bool = False
-    """Whether the answer to a delete is the object, although it is gone; otherwise it is a Status."""
+    """Whether the response to a delete is the object, although it is gone; otherwise it is a Status."""
     stored_as: str = ""
     verbs: tuple[str, ...] = VERBS
     list_kind: str = ""

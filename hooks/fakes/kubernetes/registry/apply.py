@@ -143,7 +143,7 @@ def _merge_list(live: list[Any], config: list[Any], schema: Object) -> list[Any]
 def remove_paths(
     value: Any, schema: Object, dropped: frozenset[FieldPath], kept: set[FieldPath], path: FieldPath = ()
 ) -> Any:
-    """Returns a copy without the paths in `dropped`. Objects that become empty go too, or are null if they are in `kept`.
+    """Returns a copy without the `dropped` paths. An emptied object is removed too, or is null if it is in `kept`.
 
     That null is what the API server makes of an applied map that loses its last entry.
     """

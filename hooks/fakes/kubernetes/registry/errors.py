@@ -50,7 +50,7 @@ def conflict(resource: Resource, name: str, reason: str) -> ApiError:
 
 
 def modified(resource: Resource, name: str) -> ApiError:
-    """Another client changed the object first."""
+    """Returns the conflict for an object that another client changed first."""
     reason = "the object has been modified; please apply your changes to the latest version and try again"
     return conflict(resource, name, reason)
 
@@ -79,7 +79,7 @@ def bad_request(message: str) -> ApiError:
 
 
 def undecodable(resource: Resource, reason: str) -> ApiError:
-    """The body is not an object of this kind, or strict validation found unknown fields."""
+    """Returns the error for a body that is not of this kind, or has unknown fields under strict validation."""
     return bad_request(
         f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: {reason}'
     )
@@ -100,7 +100,7 @@ def not_allowed(method: str, path: str) -> ApiError:
 
 
 def not_supported(feature: str) -> ApiError:
-    """The request needs a feature of Kubernetes that this API does not have."""
+    """Returns the error for a feature of Kubernetes that this API does not have."""
     return ApiError(501, "NotImplemented", f"{feature} is not supported by this local Kubernetes API")
 
 

@@ -29,7 +29,7 @@ _UNOWNED = frozenset(
 
 
 def ownable_fields(resource: Resource, obj: Object, subresource: str) -> Object:
-    """Returns the fields that a manager can own by writing this part of the object."""
+    """Returns the fields that a manager can own by writing the object or its subresource."""
     if subresource == "status":
         return {"status": obj["status"]} if "status" in obj else {}
     body = {name: value for name, value in obj.items() if name not in ("apiVersion", "kind", "metadata")}

@@ -181,7 +181,7 @@ class Lifecycle:
     ) -> tuple[Object, bool]:
         """Deletes an object, or marks it if it has finalizers. Returns the object and whether it is gone.
 
-        `finalizer` is a finalizer to add for the garbage collector. Raises ApiError 404 or 409.
+        `finalizer` is added for the garbage collector. Raises ApiError 404 or 409.
         """
         old = self.get(resource, key)
         if key[1] in resource.protected:

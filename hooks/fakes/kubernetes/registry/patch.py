@@ -71,7 +71,7 @@ def _parse_pointer(pointer: str) -> list[str]:
 
 
 def _read_for_test(document: Any, path: list[str]) -> Any:
-    """Like the real API server, takes a missing last member for null."""
+    """Returns the value for a `test` operation. As in the real API server, a missing last member counts as null."""
     parent = _read(document, path[:-1])
     return parent.get(path[-1]) if path and isinstance(parent, dict) else _read(document, path)
 

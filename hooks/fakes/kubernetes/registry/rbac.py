@@ -55,7 +55,7 @@ class Action(NamedTuple):
 
 
 class Authorizer:
-    """The rights of one user. Without a name, it is the administrator."""
+    """Decides what one user may do. A user without a name is the administrator."""
 
     def __init__(self, store: Store, user: str, groups: list[str]) -> None:
         if not user:

@@ -1,6 +1,6 @@
 """Checks the types of an apply configuration, with the errors of structured-merge-diff.
 
-The API server does this before it merges. It answers 500, although the client is at fault.
+The API server does this before it merges. It returns 500, although the client is at fault.
 """
 
 from __future__ import annotations

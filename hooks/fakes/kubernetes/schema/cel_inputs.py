@@ -1,4 +1,4 @@
-"""Finds the values that CEL rules read. Rules that have passed need not run again while these stay the same."""
+"""Finds the values that CEL rules read. Rules that have passed need not run again while these are unchanged."""
 
 from __future__ import annotations
 

@@ -62,7 +62,7 @@ def field_schema(schema: Object, name: str) -> Object | None:
 def apply_defaults(value: Any, schema: Object, applied: bool = False) -> Any:
     """Returns the value with defaults for missing fields. A field that is null, but not nullable, counts as missing.
 
-    Not so after a server-side apply (`applied`): then only a default replaces null, and the validation refuses others.
+    After a server-side apply (`applied`), only a default replaces null, and the validation rejects other nulls.
     """
     if isinstance(value, list) and schema.get("items"):
         return [apply_defaults(item, schema["items"], applied) for item in value]
