@@ -28,7 +28,7 @@ from hooks.common.http import AsyncClient
 from hooks.common.settings import SettingsWatcher
 from hooks.common.telemetry import Telemetry
 from hooks.kube import KubeClient
-from hooks.server import OPEN_ACCESS, AccessPolicy, _stack
+from hooks.server import OPEN_ACCESS, AccessPolicy, assembly, startup
 
 T = TypeVar("T")
 METRICS_PREFIX = "aruba"
@@ -37,7 +37,7 @@ METRICS_PREFIX = "aruba"
 
 async def serve(settings: SettingsWatcher[Settings], args: Namespace) -> int:
     """Serves the webhooks until SIGTERM and returns the exit code."""
-    return await _stack.serve(settings, args, start, user_agent=NAME, metrics=METRICS_PREFIX)
+    return await startup.serve(settings, args, start, user_agent=NAME, metrics=METRICS_PREFIX)
 
 
 async def start(
@@ -47,9 +47,9 @@ async def start(
     clock: Clock,
     front: AccessPolicy = OPEN_ACCESS,
     **ports: Any,
-) -> _stack.OperatorApp:
+) -> assembly.OperatorApp:
     """Assembles the operator for the groups of kinds that are enabled, and for those that still have objects."""
-    enabled, kinds = _stack.settings_reader(settings)().kind_groups, discover()
+    enabled, kinds = assembly.settings_reader(settings)().kind_groups, discover()
     in_use = await find_groups_in_use(
         kinds, enabled, KubeClient(kube, clock, GROUP, VERSION, NAME, summarize=partial(summarize, kinds))
     )
@@ -73,12 +73,12 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     front: AccessPolicy = OPEN_ACCESS,
     vault: VaultPort | None = None,
     catalog: Catalog | None = None,
-) -> _stack.OperatorApp:
+) -> assembly.OperatorApp:
     """Returns the operator. `kube` is the client for Kubernetes, `http` the one for the cloud and its token endpoint.
 
     `front` authenticates callers; `vault` replaces the calls to Vault in tests; `catalog` replaces `kind-groups`.
     """
-    read_settings = _stack.settings_reader(settings)
+    read_settings = assembly.settings_reader(settings)
     current = read_settings()
     catalog = catalog or discover(current.kind_groups)
     monitoring = PeerMonitor(catalog, telemetry, clock, read_settings)
@@ -99,7 +99,7 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     new_delayer = partial(ReplyDelayer, clock.sleep, current.replicas)
     ports = Ports(cloud_port, kube_port, kube_port, Outputs(kube_port.secrets, cloud_port.download))
     by_plural = build_controllers(catalog, ports, _derive_from_settings(read_settings, engine_settings), new_delayer)
-    return _stack.assemble_app(
+    return assembly.assemble_app(
         [by_plural], settings, kube=kube_port, clock=clock, telemetry=telemetry, access=front, peers=monitoring.peers
     )
 

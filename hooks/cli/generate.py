@@ -56,7 +56,7 @@ def run(args: Namespace) -> int:
 
 def generate_files() -> dict[str, str]:
     """Returns the text of each file of all operators by its path in the repository."""
-    return {path: text for manifests in MANIFEST_PACKAGES for path, text in manifests.generated().items()}
+    return {path: text for manifests in MANIFEST_PACKAGES for path, text in manifests.generate_files().items()}
 
 
 def write_files(root: Path, files: Mapping[str, str]) -> None:

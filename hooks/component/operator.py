@@ -40,7 +40,7 @@ from hooks.component.sources.resolve import SourceResolver
 from hooks.kube import KubeClient
 from hooks.kube.config import untrusted_client
 from hooks.kube.dynamic import DynamicClient
-from hooks.server import OPEN_ACCESS, AccessPolicy, PeerHealth, _stack
+from hooks.server import OPEN_ACCESS, AccessPolicy, PeerHealth, assembly, startup
 
 METRICS = "component"
 """Prefix of metric names."""
@@ -51,7 +51,7 @@ ABSENT_CACHE_SIZE = 20_000
 
 async def serve(settings: SettingsWatcher[Settings], args: Namespace) -> int:
     """Serves the webhooks until SIGTERM and returns the exit code."""
-    return await _stack.serve(settings, args, assemble, user_agent=NAME, metrics=METRICS)
+    return await startup.serve(settings, args, assemble, user_agent=NAME, metrics=METRICS)
 
 
 def worker_pool(settings: Settings) -> WorkerPool:
@@ -69,7 +69,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     front: AccessPolicy = OPEN_ACCESS,
     workers: WorkerPool | None = None,
     connect: Connect | None = None,
-) -> _stack.OperatorApp:
+) -> assembly.OperatorApp:
     """Returns the operator. In tests, `workers` replaces the render processes, and `connect` other clusters."""
     peer, counters = PeerHealth(clock), Counters(telemetry.metrics)
 
@@ -80,7 +80,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
 
     port = KubeClient(kube, clock, GROUP, VERSION, NAME, observe, dependency_summary)
     objects = DynamicClient(kube, clock, NAME, observe)
-    current = _stack.settings_reader(settings)
+    current = assembly.settings_reader(settings)
     sources = SourceResolver(
         objects,
         http,
@@ -135,7 +135,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
             LRUCache(ABSENT_CACHE_SIZE),
         )
     )
-    return _stack.assemble_app(
+    return assembly.assemble_app(
         [controllers],
         settings,
         kube=port,

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import sys
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from dataclasses import dataclass
@@ -11,9 +10,6 @@ from starlette.applications import Starlette
 
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
-from hooks.common.http import AsyncClient
-from hooks.common.http.clients import OutboundClient
-from hooks.common.http.proxies import ProxyTransport, proxy_variable
 from hooks.common.settings import CommonSettings, SettingsWatcher
 from hooks.common.settings.base import S
 from hooks.common.telemetry import Telemetry
@@ -97,8 +93,3 @@ def start_telemetry(settings: CommonSettings, clock: Clock, metrics: str) -> Tel
     log = create_logger(sys.stderr, settings.log_level, clock.now)
     redirect_loggers(log)
     return Telemetry(log, Metrics(metrics))
-
-
-def outbound_client(timeout: float = 5.0) -> AsyncClient:
-    """Returns the HTTP client for all calls but those to Kubernetes. It uses proxies, and follows no redirects."""
-    return OutboundClient(ProxyTransport(os.environ), timeout, lambda url: not proxy_variable(url, os.environ))

@@ -12,6 +12,7 @@ from contextlib import suppress
 from ipaddress import ip_address
 
 from hooks.common.clock import SystemClock, system_random
+from hooks.common.http.clients import outbound_client
 from hooks.common.settings import CommonSettings, SettingsWatcher
 from hooks.common.telemetry.log import Log
 from hooks.kube import KubeconfigError, connect
@@ -23,10 +24,10 @@ from hooks.server import (
     TokenAuthenticator,
     build_metrics_app,
     build_not_ready_app,
+    run_servers,
     stop_signal,
 )
-from hooks.server import run_servers as serve_apps
-from hooks.server.assembly import OperatorApp, outbound_client, start_telemetry
+from hooks.server.assembly import OperatorApp, start_telemetry
 
 LOOPBACK = "127.0.0.1"
 SETTINGS_INTERVAL = 1.0
@@ -76,7 +77,7 @@ async def serve(
             # The collector can skip what exists now; reference counting frees the objects of a pass.
             gc.freeze()
             gc.set_threshold(10_000)
-            await serve_apps(servers, operator.limiter, clock, stop, closing=operator.closing)
+            await run_servers(servers, operator.limiter, clock, stop, closing=operator.closing)
     return 0
 
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from hooks.common.clock import SystemClock, system_random
 from hooks.common.deadline import Deadline
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, clients
 from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
@@ -24,7 +24,7 @@ from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from hooks.kube.transport import MERGE_PATCH
 from hooks.manifests import composite_controllers
-from hooks.server import _stack
+from hooks.server import assembly
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import install_operator, metacontroller, serving
 from tests.support.component.app import AppUser
@@ -54,7 +54,7 @@ class Replica:
         for close in self._operator.closing:
             await close(Deadline(SystemClock().monotonic() + 2.0))
 
-    def _assemble(self, **settings: Any) -> _stack.OperatorApp:
+    def _assemble(self, **settings: Any) -> assembly.OperatorApp:
         kube, http = self._clients
         clock = SystemClock()
         return assemble(
@@ -83,7 +83,7 @@ async def real_components(
     async with cluster.client() as admin:
         await install_components(admin)
         account = await cluster.account(NAMESPACE, ACCOUNT)
-        async with cluster.client(account, lean=True) as kube, _stack.outbound_client() as http:
+        async with cluster.client(account, lean=True) as kube, clients.outbound_client() as http:
             replica = Replica(kube, http, processes=processes)
             user = AppUser(admin, SystemClock(), lambda: replica.log.getvalue()[-3000:], replica.restart)
             async with serving(front(replica)) as server:

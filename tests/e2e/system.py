@@ -14,13 +14,12 @@ from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
 from hooks.common.clock import SystemClock, system_random
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, clients
 from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.fakes.aruba_cloud import FAST, Simulator
 from hooks.manifests import composite_controllers, metacontroller_rbac, webhooks_rbac
-from hooks.server import _stack
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import install_operator, metacontroller, serving
 from tests.e2e.passes import Passes
@@ -76,7 +75,7 @@ async def _hooks(opened: AsyncExitStack, system: RealSystem) -> str:
     operator = assemble(
         settings,
         kube=await opened.enter_async_context(system.cluster.client(account)),
-        http=await opened.enter_async_context(_stack.outbound_client()),
+        http=await opened.enter_async_context(clients.outbound_client()),
         clock=system.clock,
         chance=system_random(),
         catalog=discover(),

@@ -34,7 +34,7 @@ from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
-from hooks.server import _stack
+from hooks.server import assembly
 from tests.support import tag_in_name
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
@@ -97,7 +97,7 @@ class System:
         """The kinds that run, with their plurals."""
         return {kind.names.kind: kind.names.plural for kind in self.catalog}
 
-    def start_hooks(self, host: str = HOOKS) -> _stack.OperatorApp:
+    def start_hooks(self, host: str = HOOKS) -> assembly.OperatorApp:
         """Starts a new replica of the webhooks under a host name."""
         settings = Settings.load({}, {}, self.environ).settings
         assert settings is not None

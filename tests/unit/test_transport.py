@@ -29,9 +29,8 @@ from hooks.common.http import (
     ReadTimeout,
     WriteError,
 )
-from hooks.common.http.clients import ApiServerClient
+from hooks.common.http.clients import ApiServerClient, outbound_client
 from hooks.common.http.pool import MAX_HEADERS, ConnectionPool, RawResponse, RequestLimits
-from hooks.server._stack import outbound_client
 
 pytestmark = pytest.mark.real_time
 

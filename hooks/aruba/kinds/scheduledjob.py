@@ -61,7 +61,7 @@ class ScheduledJobSpec(LocatedSpec):
     """The Project that this resource belongs to. The default is the Project of the server."""
     serverReference: Annotated[Ref, To("CloudServer"), At("server"), Seen(server_id), Column("Server")]
     """The server. It must not have spec.powerState, which would undo the job."""
-    action: Annotated[Literal["PowerOn", "PowerOff"], At("action"), Seen(action), Column("Action")]
+    action: Annotated[Literal["PowerOn", "PowerOff"], At("action"), Seen(read_action), Column("Action")]
     """What happens to the server."""
     cron: Annotated[str | None, At("cron"), Column("Cron"), Field(max_length=200)] = None
     """Minute, hour, day, month and weekday of the runs, in UTC, such as "0 20 * * 1-5". It needs until."""

@@ -53,7 +53,7 @@ def run(args: Namespace) -> int:
             if args.tenants:
                 return asyncio.run(tenants.run_demo(Path(folder), args.timings, seed, SystemClock(), system_random()))
             scenario = import_module(f"{__name__}.{'platform' if args.platform else args.operator}")
-            return int(asyncio.run(scenario.play(Path(folder), args.timings, seed, SystemClock())))
+            return int(asyncio.run(scenario.run_demo(Path(folder), args.timings, seed, SystemClock())))
         except DemoFailed as error:
             sys.stdout.flush()
             sys.stderr.write(f"demo: {error}\n")

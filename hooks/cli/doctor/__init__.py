@@ -31,6 +31,7 @@ from hooks.cli.shared.cluster import ARUBA_API, METACONTROLLER_API, ApiClient, a
 from hooks.cli.shared.inputs import read_named_files
 from hooks.cli.shared.operators import OPERATORS
 from hooks.common.http import AsyncClient
+from hooks.common.http.clients import outbound_client
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
@@ -38,7 +39,6 @@ from hooks.component.manifests.kinds import crds as component_crds
 from hooks.component.model.names import API_VERSION, GROUP
 from hooks.kube.transport import path_of
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
-from hooks.server._stack import outbound_client
 
 EXAMPLES = """
 %(prog)s

@@ -29,12 +29,12 @@ from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import add_kubeconfig, dig, path_name
 from hooks.cli.shared.progress import ProgressLine
 from hooks.common.clock import SystemClock
-from hooks.common.http import InvalidURL
+from hooks.common.http import InvalidURL, clients
 from hooks.common.kube_types.objects import Raw
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first, one_line
 from hooks.kube import KubeconfigError
-from hooks.server import _stack
+from hooks.server import assembly, startup
 
 STDOUT = "-"
 SUGGESTED_FILE = "imported.yaml"
@@ -103,7 +103,7 @@ async def _read_cloud_and_import(
     namespace = args.namespace or dig(project, "metadata", "namespace") or namespace
     place = ImportTarget(namespace, args.tenant or dig(project, "spec", "tenant") or "", args.take_over)
     async with (
-        _stack.outbound_client() as http,
+        clients.outbound_client() as http,
         RetryingCloud(settings, http, SystemClock(), place.tenant, _log) as cloud,
     ):
         if args.list:

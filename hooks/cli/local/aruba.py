@@ -25,8 +25,9 @@ from hooks.cli.local.stack import (
     serve_app,
 )
 from hooks.common.clock import SystemClock, seeded_random
+from hooks.common.http import clients
 from hooks.fakes.aruba_cloud import ADMIN_PATH, Simulator, load_timings, token_path
-from hooks.server import _stack
+from hooks.server import assembly
 
 ADMIN_VARIABLE = "SIMULATOR_ADMIN"
 NO_ORPHANS = (
@@ -64,10 +65,10 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
         operator = assemble(
             settings,
             kube=cluster.kube,
-            http=await resources.enter_async_context(_stack.outbound_client()),
+            http=await resources.enter_async_context(clients.outbound_client()),
             clock=clock,
             chance=seeded_random(0),
-            telemetry=_stack.start_telemetry(settings, clock, METRICS_PREFIX),
+            telemetry=assembly.start_telemetry(settings, clock, METRICS_PREFIX),
         )
         others = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN_PATH}
         yield await install_operator(

@@ -8,11 +8,12 @@ from typing import Any
 
 from hooks.cli.local.stack import LocalOptions, install_operator, load_settings, open_cluster
 from hooks.common.clock import SystemClock, seeded_random
+from hooks.common.http import clients
 from hooks.component.manifests import crds, names
 from hooks.component.model.names import GROUP
 from hooks.component.operator import METRICS, assemble, worker_pool
 from hooks.component.settings import Settings
-from hooks.server import _stack
+from hooks.server import assembly
 
 
 @asynccontextmanager
@@ -31,10 +32,10 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
         operator = assemble(
             settings,
             kube=cluster.kube,
-            http=await resources.enter_async_context(_stack.outbound_client()),
+            http=await resources.enter_async_context(clients.outbound_client()),
             clock=clock,
             chance=seeded_random(0),
-            telemetry=_stack.start_telemetry(settings, clock, METRICS),
+            telemetry=assembly.start_telemetry(settings, clock, METRICS),
             workers=workers,
         )
         yield await install_operator(resources, cluster, operator, crds(), names, options)

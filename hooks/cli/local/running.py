@@ -9,15 +9,17 @@ from argparse import Namespace
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager, redirect_stderr
 from dataclasses import replace
+from importlib import import_module
 from pathlib import Path
 from shlex import quote
+from types import ModuleType
 from typing import Any
 
 import uvloop
 
 from hooks.cli.local.stack import LocalOptions, publish_endpoints
 from hooks.cli.shared.local_cluster import Variables, default_state_dir
-from hooks.cli.shared.operators import BOTH, BOTH_INFO, OPERATORS, import_operator_module
+from hooks.cli.shared.operators import BOTH, BOTH_INFO, OPERATORS
 from hooks.common.clock import SystemClock
 from hooks.kube import connect
 from hooks.server import stop_signal
@@ -43,8 +45,13 @@ def run_until_stopped(operator: str, state: Path, args: Namespace, announce: Cal
         return runner.run(_serve(operator, options, args.live, announce))
 
 
+def _import_local_mode(operator: str) -> ModuleType:
+    """Imports the local mode of one operator. The dependencies of the other may not be installed."""
+    return import_module(f"hooks.cli.local.{operator}")
+
+
 async def _serve(operator: str, options: LocalOptions, live: bool, announce: Callable[[Variables], None]) -> int:
-    local = _run_both if operator == BOTH else import_operator_module(operator, "local").local
+    local = _run_both if operator == BOTH else _import_local_mode(operator).run_local
     state = options.state_dir.absolute()
     is_default_dir = state == default_state_dir(os.environ)
     async with stop_signal() as stop, AsyncExitStack() as exit_stack:
@@ -81,8 +88,8 @@ async def _run_dashboard(endpoints: Mapping[str, Any]) -> AsyncIterator[str]:
 async def _run_both(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
     """Runs the Aruba operator, and the Component operator in its cluster."""
     async with (
-        import_operator_module("aruba", "local").local(options, environ) as aruba,
-        import_operator_module("component", "local").local(
+        _import_local_mode("aruba").run_local(options, environ) as aruba,
+        _import_local_mode("component").run_local(
             replace(options, kubernetes=aruba["kubeconfig"]), environ
         ) as component,
     ):
@@ -93,7 +100,7 @@ def _write_env(file: Path, endpoints: Mapping[str, Any]) -> Variables:
     """Writes the shell commands that lead kubectl, `plan` and `import` to this session, and returns the variables."""
     variables = {"KUBECONFIG": str(Path(endpoints["kubeconfig"]).absolute())}
     if "admin" in endpoints:
-        variables |= import_operator_module("aruba", "local").exports(endpoints["admin"], os.environ)
+        variables |= _import_local_mode("aruba").shell_exports(endpoints["admin"], os.environ)
     lines = [f"export {name}={quote(value)}\n" for name, value in variables.items()]
     file.write_text("".join(lines) + f'export PATH={quote(str(Path(sys.executable).parent))}:"$PATH"\n', "utf-8")
     return variables

@@ -40,7 +40,7 @@ from hooks.cli.shared.inputs import read_named_files, run_kustomize
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.progress import ProgressLine
 from hooks.common.clock import SystemClock
-from hooks.common.http import InvalidURL
+from hooks.common.http import InvalidURL, clients
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import Content, read_objects
@@ -50,7 +50,7 @@ from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.kube import KubeconfigError
-from hooks.server import _stack
+from hooks.server import assembly, startup
 
 USAGE_ERROR = 1
 """The exit code for invalid arguments. It is not 2, which a pipeline would mistake for a plan with changes."""
@@ -150,7 +150,7 @@ async def _run_aruba(documents: list[tuple[str, Raw]], notes: list[str], args: N
     client, namespace = open_client(args, lean=True)
     async with (
         client,
-        _stack.outbound_client() as http,
+        clients.outbound_client() as http,
         RetryingCloud(settings.current, http, clock, "", _log) as cloud,
     ):
         cluster = ApiClient(client, clock, args.namespace or namespace)

@@ -20,6 +20,7 @@ from hooks.cli.render import SourceFolder
 from hooks.cli.shared.cluster import ApiClient, dig, open_client
 from hooks.cli.shared.progress import ProgressLine
 from hooks.common.clock import SystemClock
+from hooks.common.http import clients
 from hooks.common.kube_types.objects import Raw
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
@@ -36,7 +37,6 @@ from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.settings import Settings
 from hooks.kube.config import untrusted_client
-from hooks.server import _stack
 
 _DIFF_INDENT = " " * 8
 
@@ -49,7 +49,7 @@ async def plan_components(
     kube, namespace = open_client(args, NAME, lean=True)
     async with (
         kube,
-        _stack.outbound_client() as http,
+        clients.outbound_client() as http,
         aclosing(WorkerPool([WorkerProcess()])) as workers,
     ):
         installed, notes = await read_installed_settings(ApiClient(kube, clock))

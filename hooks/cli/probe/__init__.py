@@ -29,12 +29,12 @@ from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.session import ProbeSession
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.common.clock import Clock, SystemClock
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, clients
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import one_line
 from hooks.common.times import parse_duration
-from hooks.server import _stack
+from hooks.server import assembly, startup
 
 MAX_PROJECTS = 5
 """Projects that are read if none is named."""
@@ -80,7 +80,7 @@ def run(args: Namespace) -> int:
         return 2
 
     async def connect_and_probe(settings: Settings) -> int:
-        async with _stack.outbound_client() as http:
+        async with clients.outbound_client() as http:
             return await run_probe(args, settings, http, SystemClock())
 
     try:

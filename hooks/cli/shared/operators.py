@@ -1,6 +1,6 @@
 """The operators that the commands can run, and how a command imports the chosen one.
 
-An operator is a package of `hooks`. Its modules `settings`, `operator`, `manifests` and `local` offer the same names.
+An operator is a package of `hooks`. Its modules `settings`, `operator` and `manifests` offer the same names.
 """
 
 from __future__ import annotations

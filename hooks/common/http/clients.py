@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import ssl
 from collections.abc import Callable, Mapping
 from functools import cache
@@ -19,6 +20,7 @@ from hooks.common.http import (
     create_ssl_context,
 )
 from hooks.common.http.pool import BROKEN_RESPONSE, ConnectionPool, MemoryAllowance, RequestLimits
+from hooks.common.http.proxies import ProxyTransport, proxy_variable
 
 _FRAMING_HEADERS = ("host", "content-length")
 """The pool adds these headers."""
@@ -113,3 +115,8 @@ class OutboundClient(AsyncClient):
 
     async def __aexit__(self, *_fault: object, **_named: object) -> None:
         await self.aclose()
+
+
+def outbound_client(timeout: float = 5.0) -> AsyncClient:
+    """Returns the HTTP client for all calls but those to Kubernetes. It uses proxies, and follows no redirects."""
+    return OutboundClient(ProxyTransport(os.environ), timeout, lambda url: not proxy_variable(url, os.environ))

@@ -20,7 +20,7 @@ from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.fakes.aruba_cloud import token_path
-from hooks.server import Server, _stack
+from hooks.server import Server, assembly
 from tests.support import kinds
 from tests.support import system as whole
 from tests.support.checks import condition, no_duplicates
@@ -250,7 +250,7 @@ async def test_case_93_a_slow_vault_does_not_block_other_calls() -> None:
         await system.kubernetes.aclose()
 
 
-def served(system: System, vault: FakeVault) -> _stack.OperatorApp:
+def served(system: System, vault: FakeVault) -> assembly.OperatorApp:
     """Builds the webhooks as in production: Vault is read in worker threads, in real time."""
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None

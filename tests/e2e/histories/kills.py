@@ -11,10 +11,9 @@ from typing import Any
 
 from starlette.responses import Response
 
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, clients
 from hooks.common.http import Response as Answer
 from hooks.component.names import ACCOUNT, NAMESPACE
-from hooks.server import _stack
 from tests.e2e.components import Replica
 from tests.e2e.controlplane.cluster import Cluster
 
@@ -73,7 +72,7 @@ class Router:
     @asynccontextmanager
     async def killing(self, namespace: str, seed: int) -> AsyncIterator[Victim]:
         account = await self._cluster.account(NAMESPACE, ACCOUNT)
-        async with self._cluster.client(account, lean=True) as kube, _stack.outbound_client() as http:
+        async with self._cluster.client(account, lean=True) as kube, clients.outbound_client() as http:
             victim = self._victims[namespace] = Victim(kube, http, seed)
             try:
                 yield victim

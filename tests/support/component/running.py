@@ -22,7 +22,7 @@ from hooks.component.settings import Settings
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
-from hooks.server import _stack
+from hooks.server import assembly
 from tests.support.component.app import AppUser
 from tests.support.component.cluster import KUBE, Cluster, Object
 from tests.support.rendering import InProcess
@@ -54,7 +54,7 @@ class RunningCluster(Cluster):
             delivery=self._delivery,
         )
 
-    def start_hooks(self, host: str = HOOKS, **settings: Any) -> _stack.OperatorApp:
+    def start_hooks(self, host: str = HOOKS, **settings: Any) -> assembly.OperatorApp:
         """Starts a new replica of the webhooks under a host name."""
         operator = assemble(
             Settings(**settings),

@@ -5,8 +5,8 @@ import asyncio
 import pytest
 
 from hooks.common.http import URL, AsyncClient, ConnectError
+from hooks.common.http.clients import outbound_client
 from hooks.common.http.proxies import ProxyTransport, proxy_variable
-from hooks.server._stack import outbound_client
 
 
 @pytest.mark.parametrize(

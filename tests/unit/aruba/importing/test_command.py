@@ -13,9 +13,8 @@ from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS as GRANTS
 from hooks.aruba.engine.read.tenancy import REFERENCE_GRANTS
 from hooks.aruba.model.annotations import owner_tag
 from hooks.common.clock import SystemClock
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, clients
 from hooks.fakes.aruba_cloud import Simulator
-from hooks.server import _stack
 from tests.support.foreign_project import make_foreign_project
 from tests.support.loopback import Loopback
 from tests.unit.cli.installed import KINDS, Installed
@@ -55,7 +54,7 @@ def site(monkeypatch, tmp_path):
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.delenv("KUBECONFIG", raising=False)
     made = Site()
-    monkeypatch.setattr(_stack, "pool", made.client)
+    monkeypatch.setattr(clients, "outbound_client", made.client)
     monkeypatch.setenv("ARUBA_API_GATEWAY", "http://cloud.test")
     monkeypatch.setenv("ARUBA_KEYCLOAK_URL", "http://cloud.test/auth")
     monkeypatch.setenv("ARUBA_CLIENT_ID", "aruba-local")

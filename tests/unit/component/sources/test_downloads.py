@@ -9,13 +9,12 @@ import pytest
 from starlette.responses import Response, StreamingResponse
 
 from hooks.common.deadline import Deadline
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, clients
 from hooks.component import archive
 from hooks.component.model.faults import FaultCause
 from hooks.component.sources import download
 from hooks.component.sources.cache import IDLE_TTL, REFUSAL_TTL, ArchiveCache
 from hooks.component.sources.download import ArchiveAddress, Downloader
-from hooks.server import _stack
 from tests.support.artifacts import Artifacts, digest_of, listening, pack
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
@@ -45,7 +44,7 @@ class Server(Artifacts):
 
 @pytest.mark.real_time
 async def test_a_real_socket_and_a_server_that_calls_the_gzip_an_encoding():
-    async with listening() as artifacts, _stack.outbound_client() as client:
+    async with listening() as artifacts, clients.outbound_client() as client:
         url = artifacts.put("/a", DATA, **{"content-encoding": "gzip", "set-cookie": "a=b"})
         assert await Downloader(client).download(ArchiveAddress(url, DIGEST)) == FILES
         assert not client.cookies

@@ -1,1 +1,0 @@
-"""Cheap HTTP for the requests that passes make all the time."""
