@@ -34,7 +34,6 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first, one_line
 from hooks.kube import KubeconfigError
-from hooks.server import assembly, startup
 
 STDOUT = "-"
 SUGGESTED_FILE = "imported.yaml"

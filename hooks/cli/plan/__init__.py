@@ -50,7 +50,6 @@ from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.kube import KubeconfigError
-from hooks.server import assembly, startup
 
 USAGE_ERROR = 1
 """The exit code for invalid arguments. It is not 2, which a pipeline would mistake for a plan with changes."""

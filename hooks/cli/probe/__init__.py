@@ -34,7 +34,6 @@ from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import one_line
 from hooks.common.times import parse_duration
-from hooks.server import assembly, startup
 
 MAX_PROJECTS = 5
 """Projects that are read if none is named."""
