@@ -6,10 +6,14 @@ from collections.abc import Callable
 from functools import cache
 from typing import NamedTuple
 
-from hooks.aruba.credentials.credential import Credential, CredentialSource
-from hooks.aruba.credentials.static import StaticCredentials
-from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ignore_outcome
-from hooks.aruba.credentials.threads import LookupRunner, ThreadedRunner
+from hooks.aruba.credentials.credential import Credential, CredentialSource, StaticCredentials
+from hooks.aruba.credentials.tenant_cache import (
+    CacheAges,
+    LookupRunner,
+    TenantCredentialCache,
+    ThreadedRunner,
+    ignore_outcome,
+)
 from hooks.aruba.credentials.vault_reader import VaultApi, VaultReader
 from hooks.aruba.credentials.vault_types import VaultConfig
 from hooks.aruba.model.failure import Failure

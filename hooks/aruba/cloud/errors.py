@@ -12,6 +12,7 @@ from email.utils import parsedate_to_datetime
 from hooks.aruba.cloud.problem import FieldError, Problem, parse_problem
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.http import ConnectError, ConnectTimeout, PoolTimeout
+from hooks.common.http.pool import RawResponse
 from hooks.common.text import MAX_LINE_LENGTH, one_line, redact
 
 MAX_RETRY_AFTER = 600.0
@@ -30,6 +31,8 @@ _CAUSE_BY_STATUS = {
 }
 _CAUSE_WITHOUT_FIELDS = {400: Cause.NOT_READY, 422: Cause.SEMANTIC}
 NEVER_SENT = (ConnectError, ConnectTimeout, PoolTimeout)
+_RETRYABLE_STATUSES = (0, 502, 503, 504)
+"""Statuses after which a GET is repeated; 0 means no response."""
 
 
 def classify_response(status: int, headers: Mapping[str, str], body: bytes, now: datetime | None = None) -> Failure:
@@ -124,3 +127,34 @@ def _parse_date(text: str) -> datetime | None:
     except ValueError:
         return None
     return at if at.tzinfo else None
+
+
+def to_failure(response: RawResponse | Failure, now: datetime) -> Failure:
+    if isinstance(response, Failure):
+        return response
+    if response.is_success:
+        return Failure(Cause.TECHNICAL, f"the response (HTTP {response.status}) was cut off")
+    failure = classify_response(response.status, response.headers, response.body, now)
+    if (
+        not response.complete and response.status != 429
+    ):  # without its body, a gateway's page looks like the API's refusal
+        failure = failure._replace(sent=True, unexplained=False)
+    if response.status == 401:
+        return failure._replace(text=one_line(f"the access token is not accepted: {failure.text}"))
+    return failure if response.complete or failure.cause is not Cause.GONE else failure._replace(cause=Cause.TECHNICAL)
+
+
+def is_unauthorized(response: RawResponse | Failure) -> bool:
+    """Whether the API rejected the token."""
+    return isinstance(response, RawResponse) and response.status == 401
+
+
+def is_connect_error(failure: Failure) -> bool:
+    """Whether no connection was made, so that the API cannot have received the request."""
+    return failure.cause is Cause.TECHNICAL and failure.status == 0 and not failure.sent
+
+
+def is_temporary(failure: Failure) -> bool:
+    """Whether a network or gateway error is probably short, so that a GET may be repeated at once."""
+    temporary = failure.cause is Cause.TECHNICAL and failure.status in _RETRYABLE_STATUSES
+    return temporary and failure.retry_after is None

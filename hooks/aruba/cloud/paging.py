@@ -9,9 +9,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import cached_property, partial
+from itertools import pairwise
 from typing import Any, NamedTuple
 
-from hooks.aruba.cloud.compact import compact_rows
 from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.paths import project_of
 from hooks.aruba.cloud.problem import read_json
@@ -29,6 +29,8 @@ MAX_PAGE_WAIT = 10.0
 """Maximum seconds that a page waits for a rate slot. It is long because giving up wastes the earlier pages."""
 MAX_ROUNDS = 3
 """How often a collection of several pages is read, at most, until two reads return the same IDs."""
+MAX_DEPTH = 8
+"""Deeper members are not deduplicated, so that no response can exhaust the stack."""
 
 
 @dataclass(frozen=True)
@@ -172,3 +174,28 @@ def _has_next(page: ListingPage, offset: int) -> bool:
     Without a total, the collection ends with an empty page.
     """
     return page.length > 0 and (page.total is None or offset < page.total)
+
+
+def compact_rows(rows: list[Any]) -> None:
+    """Replaces the members of each row with those of the row before, where they are equal."""
+    for previous, row in pairwise(rows):
+        if isinstance(row, dict) and isinstance(previous, dict):
+            _share_members(row, previous, MAX_DEPTH)
+
+
+def _share_members(row: dict[str, Any], previous: dict[str, Any], depth: int) -> bool:
+    """Shares equal members, and returns whether all were equal. It avoids `==` on containers, where 1 equals True."""
+    same = row.keys() == previous.keys()
+    for name, value in row.items():
+        counterpart = previous.get(name)
+        if value is counterpart:
+            continue
+        if isinstance(value, dict):
+            equal = depth > 0 and isinstance(counterpart, dict) and _share_members(value, counterpart, depth - 1)
+        else:
+            equal = (isinstance(value, str) or value == []) and value == counterpart
+        if equal:
+            row[name] = counterpart
+        else:
+            same = False
+    return same

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator, Mapping
+from html import unescape
 from itertools import islice
 from typing import Any, NamedTuple
 
-from hooks.aruba.cloud.text import html_to_text
-from hooks.common.text import one_line
+from hooks.common.text import MAX_LINE_LENGTH, one_line
 
 UNKNOWN_TITLE = "Unknown API error"
 
@@ -18,6 +19,9 @@ _WRAPPER_KEYS = ("error", "problem", "data", "response")
 _PROBLEM_KEYS = ("title", "detail", "errors", "status")
 _MAX_ERRORS = 20
 _MAX_DEPTH = 5
+_SCRIPT_OR_STYLE = re.compile(r"<(script|style)\b[^<>]*>.*?</\1\s*>", re.IGNORECASE | re.DOTALL)
+_TAG = re.compile(r"<[^<>]*>")
+_MAX_HTML_LENGTH = 16 * MAX_LINE_LENGTH
 
 
 class FieldError(NamedTuple):
@@ -122,3 +126,11 @@ def _first_text(body: Mapping[str, Any], *names: str) -> str:
     """Returns the first of these members that holds text or a number."""
     found = (body[name] for name in names if isinstance(body.get(name), str | int | float))
     return next((str(value) for value in found if str(value).strip()), "")
+
+
+def html_to_text(page: str) -> str:
+    text = _TAG.sub(" ", _SCRIPT_OR_STYLE.sub(" ", page[:_MAX_HTML_LENGTH]))
+    try:
+        return unescape(text)
+    except ValueError:  # a character reference with thousands of digits
+        return text

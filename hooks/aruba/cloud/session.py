@@ -11,9 +11,15 @@ from typing import NamedTuple
 
 from cachetools import LRUCache
 
-from hooks.aruba.cloud.errors import busy_failure, redact_failure
+from hooks.aruba.cloud.errors import (
+    busy_failure,
+    is_connect_error,
+    is_temporary,
+    is_unauthorized,
+    redact_failure,
+    to_failure,
+)
 from hooks.aruba.cloud.paths import collection_label, project_of, validate
-from hooks.aruba.cloud.retry import is_connect_error, is_temporary, is_unauthorized, to_failure
 from hooks.aruba.cloud.scheduler import QUEUED, PassScheduler
 from hooks.aruba.cloud.throttles import Throttles
 from hooks.aruba.cloud.token_cache import TokenCache

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from base64 import b64encode
+from collections.abc import Callable
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, lru_cache
 from hashlib import blake2b
 from typing import Protocol
 from urllib.parse import quote_plus
@@ -54,3 +55,18 @@ class CredentialSource(Protocol):
 def credentials_failure(text: str) -> Failure:
     """Returns the failure of a request that was not sent because there are no credentials."""
     return Failure(Cause.CREDENTIALS, text, sent=False)
+
+
+class StaticCredentials:
+    """Reads client ID and secret from the settings at each call, so that a rotated file takes effect at once."""
+
+    def __init__(self, read_api_key: Callable[[], tuple[str, str]]) -> None:
+        self._read_api_key = read_api_key
+        self._build = lru_cache(1)(Credential)  # reusing the instance keeps its cached digests
+
+    async def get_credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
+        client_id, client_secret = self._read_api_key()
+        return self._build(client_id.strip(), client_secret.strip())
+
+    def report_rejected(self, tenant: str, credential: Credential) -> None:
+        """Does nothing, because nothing is cached here."""

@@ -6,14 +6,14 @@ The lookup blocks, so it runs in a worker thread. A missing secret or a slow loo
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, MutableMapping
+from collections.abc import Awaitable, Callable, MutableMapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
+import anyio
 from cachetools import LRUCache
 
 from hooks.aruba.credentials.credential import Credential, credentials_failure
-from hooks.aruba.credentials.threads import LookupRunner
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.tenant import is_valid_tenant
@@ -24,6 +24,12 @@ FAILED_BACKOFF = (5.0, 60.0)
 """Initial and maximum backoff in seconds after a failed lookup."""
 REJECTED_BACKOFF = 10.0
 """Shortest time in seconds between two lookups that are due to a rejected credential."""
+MAX_THREADS = 16
+LOOKUP_TIMEOUT = 30.0
+"""Seconds after which the caller stops waiting for a lookup, even if its thread still runs."""
+
+LookupRunner = Callable[[Callable[[str], VaultLookup], str], Awaitable[VaultLookup]]
+"""Runs the lookup of one tenant without blocking the event loop."""
 
 
 class CacheAges(NamedTuple):
@@ -132,3 +138,17 @@ class TenantCredentialCache:
             entry.credential = None  # not an outage: Vault says that access was withdrawn
         entry.error = found.text
         entry.next_lookup, entry.backoff = now + entry.backoff, min(2 * entry.backoff, FAILED_BACKOFF[1])
+
+
+class ThreadedRunner:
+    """Worker threads for lookups only, so that a slow Vault cannot delay health checks or other calls."""
+
+    def __init__(self) -> None:
+        self._limit: anyio.CapacityLimiter | None = None
+
+    async def __call__(self, look_up: Callable[[str], VaultLookup], tenant: str) -> VaultLookup:
+        if self._limit is None:  # a limiter belongs to the running event loop, which does not exist in __init__
+            self._limit = anyio.CapacityLimiter(MAX_THREADS)
+        with anyio.move_on_after(LOOKUP_TIMEOUT):
+            return await anyio.to_thread.run_sync(look_up, tenant, limiter=self._limit, abandon_on_cancel=True)
+        return VaultLookup(LookupOutcome.DOWN, None, f"Vault did not answer within {LOOKUP_TIMEOUT:g} s")

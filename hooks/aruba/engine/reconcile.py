@@ -13,12 +13,11 @@ from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.engine.decide.step import Step, apply_mode
 from hooks.aruba.engine.observe.attachments import observe_attachments
-from hooks.aruba.engine.observe.change_priority import prioritize_changes
 from hooks.aruba.engine.observe.claimants import CandidateCache
 from hooks.aruba.engine.observe.deletion_facts import DeletionObservation, observe_deletion
 from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, was_just_deleted
 from hooks.aruba.engine.observe.detach_guard import block_protected_detach
-from hooks.aruba.engine.observe.diff import compute_diff
+from hooks.aruba.engine.observe.diff import compute_diff, prioritize_changes
 from hooks.aruba.engine.observe.job_durations import JobDurationEstimator
 from hooks.aruba.engine.observe.ownership import find_owners
 from hooks.aruba.engine.observe.replacement import with_replacement

@@ -8,8 +8,7 @@ from typing import Any, NamedTuple
 from hooks.aruba.importing.names import assign_names
 from hooks.aruba.importing.resource import FoundResource, ResourceKey
 from hooks.aruba.importing.scope import objects_by_resource
-from hooks.aruba.importing.spec_values import allowed_values, read_references, read_spec_values
-from hooks.aruba.importing.suppliers import find_suppliers
+from hooks.aruba.importing.spec_values import allowed_values, find_suppliers, read_references, read_spec_values
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.fields import set_at
 from hooks.aruba.model.live import last_segment

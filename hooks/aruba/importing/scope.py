@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 
 from hooks.aruba.importing.resource import FoundResource, ResourceKey
-from hooks.aruba.importing.spec_values import read_references
-from hooks.aruba.importing.suppliers import find_suppliers
+from hooks.aruba.importing.spec_values import find_suppliers, read_references
 from hooks.aruba.model.annotations import RESOURCE_ID
 from hooks.common.kube_types.objects import Raw
 

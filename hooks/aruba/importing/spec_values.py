@@ -6,7 +6,7 @@ comparison treats as equal.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from hooks.aruba.engine.observe.values import actual_values, as_set, differs
@@ -16,6 +16,7 @@ from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.fields import FieldSpec, plain
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.marks import At
 
 
 def read_spec_values(kind: Kind, live: Live, allowed: tuple[str, ...]) -> dict[str, Any]:
@@ -85,4 +86,29 @@ def read_references(found: FoundResource) -> dict[str, tuple[ResourceKey, ...]]:
         ids = as_set(on_path.get(field.name, actual.get(field.name)))
         if field.to is not None and ids:
             targets[field.name] = tuple((field.to.kind, item) for item in sorted(ids))
+    return targets
+
+
+def find_suppliers(resource: FoundResource, found: Sequence[FoundResource]) -> dict[str, tuple[ResourceKey, ...]]:
+    """Returns the resource for each reference that supplies a value, unless that resource is a part of another."""
+    targets: dict[str, tuple[ResourceKey, ...]] = {}
+    for field in resource.kind.references:
+        if field.within is None or field.supplies is None or field.supplies.read is None or field.to is None:
+            continue
+        value, through = (
+            resource.kind.by_name[field.supplies.field].read(resource.live),
+            read_references(resource)[field.within.reference],
+        )
+        owners = [read_references(other).get(field.within.field) for other in found if other.key in through]
+        parts = {part for other in found for part in other.kind.part_ids(other.live)}
+        for other in found:
+            if str(other.kind) != field.to.kind or other.kind.owner is None or other.key[1] in parts:
+                continue
+            status = {name: other.live.get(mark.path) for name, mark in other.kind.status_marks if isinstance(mark, At)}
+            if (
+                value
+                and field.supplies.read(status) == value
+                and read_references(other)[other.kind.owner.name] in owners
+            ):
+                targets[field.name] = (other.key,)
     return targets

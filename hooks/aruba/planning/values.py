@@ -10,7 +10,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.common.kube_types.objects import Raw
 
-HIDDEN_FIELD = "userData"  # noqa: S105 - the name of a field
+HIDDEN_FIELD = "userData"
 """It often contains passwords, and plans are posted in pull requests."""
 
 

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.credential_selection import VaultPort
-from hooks.aruba.credentials.threads import MAX_THREADS, ThreadedRunner
+from hooks.aruba.credentials.tenant_cache import MAX_THREADS, ThreadedRunner
 from hooks.aruba.credentials.vault_types import VaultConfig
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings

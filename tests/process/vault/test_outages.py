@@ -12,8 +12,7 @@ import pytest
 
 from hooks.aruba.credentials import vault, vault_reader
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache
-from hooks.aruba.credentials.threads import ThreadedRunner
+from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultReader
 from hooks.aruba.model.failure import Failure
 from tests.process.vault.bao import Bao
@@ -111,8 +110,8 @@ def test_redirects_are_not_followed(place: Place, proxy: Proxy) -> None:
 def test_case_93_many_calls_share_one_timeout_of_vault(
     place: Place, proxy: Proxy, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(vault, "CALL_TIME", 2.5)
-    monkeypatch.setattr(vault_reader, "DOWN_PAUSE", 2.0)  # shorter than the timeout itself
+    monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 2.5)
+    monkeypatch.setattr(vault_reader, "DOWN_BACKOFF", 2.0)  # shorter than the timeout itself
     way = place.access(proxy.url)
     proxy.hold = "/login$"
     held = VaultReader(vault, lambda: way, AdjustableClock())
@@ -126,7 +125,7 @@ def test_case_93_many_calls_share_one_timeout_of_vault(
 def test_case_93_a_token_renewal_without_an_answer_blocks_only_one_call(
     place: Place, proxy: Proxy, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(vault, "CALL_TIME", 3.0)
+    monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 3.0)
     way = place.access(proxy.url)
     clock = AdjustableClock()
     held = VaultReader(vault, lambda: way, clock)
@@ -165,7 +164,7 @@ async def test_case_75_cached_credentials_are_used_for_a_limited_time(own: Bao) 
 
 @pytest.mark.real_time
 async def test_case_75_a_slow_secret_blocks_only_its_tenant(place: Place, proxy: Proxy, monkeypatch: Any) -> None:
-    monkeypatch.setattr(vault, "CALL_TIME", 3.0)
+    monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 3.0)
     way = place.access(proxy.url)
     clock = AdjustableClock()
     tenants = TenantCredentialCache(VaultReader(vault, lambda: way, clock).look_up, CacheAges, clock, ThreadedRunner())

@@ -9,8 +9,7 @@ import pytest
 from hooks.aruba.credential_selection import credential_source
 from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache
-from hooks.aruba.credentials.threads import ThreadedRunner
+from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
 from hooks.aruba.credentials.vault_reader import REFUSED_BACKOFF, LookupOutcome, VaultReader
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.settings import Settings

@@ -9,8 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from hooks.aruba.credentials import vault
-from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache
-from hooks.aruba.credentials.threads import ThreadedRunner
+from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
 from hooks.aruba.credentials.vault_reader import NEW_LOGIN_AFTER, LookupOutcome, VaultReader
 from hooks.common.clock import SystemClock
 from tests.process.vault.clock import AdjustableClock

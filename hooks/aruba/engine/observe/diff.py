@@ -6,6 +6,7 @@ A value that the cloud does not return is sent after an edit (protocol §14).
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import timedelta
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
@@ -31,6 +32,7 @@ from hooks.aruba.model.kind import Action, Change, Kind, Put
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.sent import read_attachments
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.requeue import CHANGE_VISIBLE_AFTER
 
 
 class DiffKind(Enum):
@@ -318,3 +320,23 @@ def _unmanaged_links(
             managed = as_set(desired[field.name]) | managed_ids(ctx, field)
             if extra := as_set(actual[field.name]) - managed:
                 yield UnmanagedLink(field.name, extra)
+
+
+def prioritize_changes(ctx: Context, diff: Diff) -> Diff:
+    """Puts untried changes first, then those whose backoff is over, then the change that was sent last.
+
+    An accepted change remains first until it has had time to become visible.
+    """
+    previous = ctx.previous
+    recent = ctx.now - (previous.phase_start or ctx.now) < timedelta(seconds=CHANGE_VISIBLE_AFTER)
+    waiting = previous.waiting_changes
+
+    def rank(change: PendingChange) -> tuple[int, float]:
+        if change.digest == previous.last_change:
+            return (0 if previous.change_accepted and recent else 3), 0.0
+        if change.digest not in waiting:
+            return 1, 0.0
+        remaining = ((waiting[change.digest].due or ctx.now) - ctx.now).total_seconds()
+        return (2 if remaining <= 0 else 4), remaining
+
+    return diff._replace(changes=tuple(sorted(diff.changes, key=rank))) if len(diff.changes) > 1 else diff

@@ -67,16 +67,7 @@ class History(Enum):
 
 ACCEPTED, REJECTED = "taken", "refused"
 """The result of the last change, the last word of `lastChange`."""
-_TEXT_FIELDS = (
-    "phase",
-    "resourceID",
-    "origin",
-    "cloudState",
-    "lastChange",
-    "appliedSpec",
-    "account",
-    "installation",
-)
+_TEXT_FIELDS = ("phase", "resourceID", "origin", "cloudState", "lastChange", "appliedSpec", "account", "installation")
 
 
 class WaitingChange(NamedTuple):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import MappingProxyType
 
-from hooks.aruba.engine.act.connection_secret import SecretResult
+from hooks.aruba.engine.act.connection_secret import WAITING, SecretResult
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import ReferenceState, Step
@@ -21,7 +21,6 @@ from hooks.aruba.engine.report.changes import (
     report_updating,
 )
 from hooks.aruba.engine.report.conditions import resumed_status, suspended_status
-from hooks.aruba.engine.report.connection_secret import with_secret_record, with_secret_result
 from hooks.aruba.engine.report.creating import (
     report_adopted,
     report_created,
@@ -237,3 +236,23 @@ def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> Pa
         failure=None,
         error=f"{phase} Failed - phase timeout exceeded ({timeout})",
     )
+
+
+def with_secret_result(report: PassReport, secret: SecretResult | None) -> PassReport:
+    """Makes `Ready` depend on the Secret. A problem of the resource itself takes precedence."""
+    if secret is None or not secret.text or report.ready != "True":
+        return report
+    if not secret.reason:
+        return report._replace(message=capitalize("; ".join(filter(None, (report.message, secret.text)))))
+    reason = secret.reason
+    return report._replace(
+        message=capitalize(secret.text), ready_reason=reason, ready="False", stalled=reason != WAITING
+    )
+
+
+def with_secret_record(status: Raw, secret: SecretResult | None) -> Raw:
+    if secret is None:
+        return status
+    others = {name: value for name, value in status.items() if name != "connection"}
+    record = secret.written.model_dump(mode="json", exclude_none=True)
+    return others | {"connection": record} if secret.written.names else others

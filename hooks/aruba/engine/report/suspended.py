@@ -63,12 +63,7 @@ def report_dry_run(assessment: Assessment) -> PassReport:
 def _report_deletion_waits(assessment: Assessment, text: str, reason: str) -> PassReport:
     first = Phase.DELETING not in assessment.previous.conditions
     return PassReport(
-        Phase.DELETING,
-        Reason.SHALL_SYNCHRONIZE,
-        text,
-        reason,
-        restart_clock=first,
-        requeue_after=requeue.MAX_WAIT,
+        Phase.DELETING, Reason.SHALL_SYNCHRONIZE, text, reason, restart_clock=first, requeue_after=requeue.MAX_WAIT
     )
 
 

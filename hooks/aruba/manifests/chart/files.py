@@ -112,11 +112,7 @@ def _resource_metrics(kind: str, plural: str) -> Raw:
         "metricNamePrefix": "aruba",
         "labelsFromPath": {"namespace": ["metadata", "namespace"], "name": ["metadata", "name"]},
         "metrics": [
-            {
-                "name": "object_phase",
-                "help": "Phase of the object",
-                "each": {"type": "StateSet", "stateSet": phases},
-            },
+            {"name": "object_phase", "help": "Phase of the object", "each": {"type": "StateSet", "stateSet": phases}},
             *map(_condition_metric, ("Ready", "Suspended")),
         ],
     }

@@ -14,8 +14,7 @@ from urllib.parse import parse_qs, unquote_plus
 
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
 from hooks.aruba.cloud.session import CloudUrls
-from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.static import StaticCredentials
+from hooks.aruba.credentials.credential import Credential, StaticCredentials
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Call
 from hooks.common.clock import seeded_random

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from hooks.aruba.cloud.compact import compact_rows
+from hooks.aruba.cloud.paging import compact_rows
 from tests.unit.aruba.cloud.script import Reply, World
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
 from hooks.aruba.cloud.session import CloudUrls
-from hooks.aruba.credentials.static import StaticCredentials
+from hooks.aruba.credentials.credential import StaticCredentials
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Reading

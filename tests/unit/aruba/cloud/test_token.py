@@ -4,8 +4,7 @@ import asyncio
 
 import pytest
 
-from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.static import StaticCredentials
+from hooks.aruba.credentials.credential import Credential, StaticCredentials
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
