@@ -22,9 +22,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from hooks.aruba.model.kind import Collection, Kind, Names, Put
-from hooks.aruba.model.marks import At, Column
-from hooks.aruba.model.schema import CommonStatus, RegionalSpec
+from hooks.aruba.model import At, Collection, Column, CommonStatus, Kind, Names, Put, RegionalSpec
 
 
 # RegionalSpec has tenant, tags, region and projectReference. Declare another reference as Annotated[Ref, To("VPC")].

@@ -133,7 +133,7 @@ async def test_they_do_not_hold_up_the_deletion_of_their_namespace() -> None:
 
 
 async def test_hooks_that_are_too_large_to_store_are_refused_first(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(helm_hooks, "MOST", 2048)
+    monkeypatch.setattr(helm_hooks, "MAX_PACKED_BYTES", 2048)
     large = helm(config_map("large", text=token_hex(4096)), hook="pre-delete")
     async with counted() as (user, _):
         await user.deploy_files(chart(a=config_map("a"), large=large))

@@ -88,7 +88,7 @@ async def test_a_depender_that_comes_during_the_deletion_is_polled() -> None:
 
 @pytest.mark.parametrize("singly", [30, 0])
 async def test_a_cycle_among_ready_components_is_found_and_can_be_broken(singly: int, monkeypatch) -> None:
-    monkeypatch.setattr(dependencies, "SINGLY", singly)
+    monkeypatch.setattr(dependencies, "MAX_SINGLE_READS", singly)
     async with running_user() as user:
         await user.apply(*depending("a"), *depending("b", "a"), *depending("c", "b"))
         await user.until_state("Ready", "c")

@@ -203,6 +203,18 @@ async def test_it_does_not_wait_for_a_rollback_that_cannot_come():
         assert (code, said.startswith("Error: "), "owned by Component default/other" in said) == (1, True, True)
 
 
+@pytest.mark.parametrize(("manifest", "failed"), [('{{ fail "on purpose" }}', True), (INGRESS, False)])
+async def test_the_verdict_does_not_depend_on_the_wording_of_the_message(manifest, failed):
+    async with running_components() as cluster:
+        user = cluster.user()
+        refuse_ingresses(cluster, 1000)
+        await deploy(user, manifest)
+        live = await user.live("Component", "app")
+        for message in ("Altre parole", "Cannot render the manifests. No rollback: none"):
+            live["status"]["conditions"][0]["message"] = message
+            assert has_failed(live, timedelta(0)) is failed
+
+
 async def test_an_earlier_rollback_is_not_the_result_of_new_files():
     async with running_components() as cluster:
         user = cluster.user()

@@ -61,7 +61,7 @@ async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_dele
     async with running_user() as user:
         await user.deploy(config_map("a"), requeueInterval="5s")
         await user.until_ready()
-        monkeypatch.setattr(limits, "STORED", limits.RESERVED_BYTES + 100)
+        monkeypatch.setattr(limits, "ETCD_MAX_BYTES", limits.RESERVED_BYTES + 100)
         await asyncio.sleep(20)
         assert (await user.status())["state"] == "Ready"
         await user.provide(config_map("a"), config_map("b"))
@@ -73,7 +73,7 @@ async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_dele
 async def test_no_record_is_larger_than_its_estimate(monkeypatch: pytest.MonkeyPatch) -> None:
     async with running_user() as user:
         estimates, record = list[Object](), limits._estimate_record
-        monkeypatch.setattr(limits, "_record", lambda one: estimates.append(record(one)) or estimates[-1])
+        monkeypatch.setattr(limits, "_estimate_record", lambda one: estimates.append(record(one)) or estimates[-1])
         await user.deploy(config_map("a"))
         await user.until_ready()
         assert 0 <= len(json.dumps(estimates[0])) - len(json.dumps(await user.item("a"))) < 20

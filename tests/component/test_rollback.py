@@ -297,7 +297,7 @@ async def test_what_a_lookup_changes_within_a_revision_is_stored() -> None:
 
 
 async def test_no_rollback_goes_past_a_revision_that_is_too_large(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(revisions, "MOST", 2000)
+    monkeypatch.setattr(revisions, "MAX_PACKED_BYTES", 2000)
     async with running_user() as user:
         await with_versions(user, 1)
         await user.provide(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))

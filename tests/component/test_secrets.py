@@ -87,7 +87,9 @@ async def test_each_origin_of_a_secret(origin: str) -> None:
 
 async def test_large_secrets_are_read_once_and_off_the_event_loop(monkeypatch: pytest.MonkeyPatch) -> None:
     threads, read = [], Redactor._parse_inputs
-    monkeypatch.setattr(Redactor, "_read", lambda one: (one.size and threads.append(current_thread()), read(one)))
+    monkeypatch.setattr(
+        Redactor, "_parse_inputs", lambda one: (one.size and threads.append(current_thread()), read(one))
+    )
     async with running_components() as cluster:
         user = cluster.user()
         await user.apply(secret("values", values=f"a: {PASSWORD}\nb: {'x' * 40_000}"))
@@ -135,7 +137,7 @@ async def test_a_deletion_and_the_log(method: str) -> None:
 
 
 async def test_a_bug_shows_no_secret_in_the_log(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(passes, "desire", lambda *_: int(PASSWORD))
+    monkeypatch.setattr(passes, "render_desired", lambda *_: int(PASSWORD))
     async with running_components() as cluster:
         user = cluster.user()
         await user.apply(secret("values", values=f"a: {PASSWORD}"))
@@ -151,7 +153,7 @@ async def test_a_pass_at_rest_reads_no_secret_for_the_filter(monkeypatch: pytest
         await user.apply(secret("values", values=f"a: {b64encode(PASSWORD.encode()).decode()}"))
         await user.deploy(config_map("a"), valuesFrom=FROM, requeueInterval="5s")
         await user.until_ready()
-        monkeypatch.setattr(Redactor, "_read", lambda hider: read.append(hider))  # noqa: PLW0108 - it must be a method
+        monkeypatch.setattr(Redactor, "_parse_inputs", lambda hider: read.append(hider))  # noqa: PLW0108 - it must be a method
         cluster.requests.clear()
         await asyncio.sleep(20)
         assert cluster.requests

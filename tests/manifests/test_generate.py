@@ -23,7 +23,7 @@ generated_once = cache(generate.generate_files)
 @pytest.fixture(autouse=True)
 def _same_files(monkeypatch):
     """The files take seconds to generate, and no test here changes what they are made of."""
-    monkeypatch.setattr(generate, "generated", generated_once)
+    monkeypatch.setattr(generate, "generate_files", generated_once)
 
 
 @pytest.fixture

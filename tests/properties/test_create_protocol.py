@@ -90,9 +90,9 @@ def test_without_a_protection_of_the_lookup_the_search_finds_a_fault(
         weakened = FunctionType(
             resource._look_up_by_tag.__code__, {**vars(resource), "fresh_since_by_tag": believes_refusals}
         )
-        monkeypatch.setattr(resource, "_by_tag", weakened)
+        monkeypatch.setattr(resource, "_look_up_by_tag", weakened)
     else:
-        monkeypatch.setattr(resource, "whose", believes_tags)
+        monkeypatch.setattr(resource, "ownership_of", believes_tags)
     ruling.cache_clear()
     try:
         _, verdict, _ = search(Rules(), LIMIT, by_engine, start)

@@ -45,7 +45,7 @@ def test_objects_must_be_recorded_before_they_are_created(monkeypatch: pytest.Mo
         planned = plan(inventory, view)
         return plan(planned.inventory, view) if planned.must_store else planned
 
-    monkeypatch.setattr(engine, "plan", impatient)
+    monkeypatch.setattr(engine, "plan_waves", impatient)
     assert search(Rules()).fault is not None
 
 
@@ -54,5 +54,5 @@ def test_records_must_outlive_the_last_write_of_an_abandoned_pass(
     seconds: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert (LATEST + 1) * SECOND == pruning.SETTLE_TIME
-    monkeypatch.setattr(pruning, "SETTLED", seconds * SECOND)
+    monkeypatch.setattr(pruning, "SETTLE_TIME", seconds * SECOND)
     assert search(Rules()).fault is not None

@@ -43,11 +43,11 @@ def always_own(ctx, live):
 RULES = {
     "the path is part of the ID": (TWO_SERVICES, [(ByName, "live", without("path"))]),
     "the date is part of the ID": (DATABASE, [(ByName, "live", without("date"))]),
-    "the older object goes first": (RIVALS, [(name_checks, "_goes_first", lambda *_: False)]),
-    "the name is free just before the fence": (USER, [(create, "name_taken", nothing)]),
-    "the resource is the same just before the DELETE": (DATABASE, [(delete, "still_the_same", nothing)]),
-    "data that is found stays": (DATABASE, [(adopt, "own_tag", always_own)]),
-    "only the time of the request counts": (USER, [(ownership, "_made_during_attempt", lambda *_: True)]),
+    "the older object goes first": (RIVALS, [(name_checks, "_has_priority", lambda *_: False)]),
+    "the name is free just before the fence": (USER, [(create, "check_name_free", nothing)]),
+    "the resource is the same just before the DELETE": (DATABASE, [(delete, "check_name_not_reused", nothing)]),
+    "data that is found stays": (DATABASE, [(adopt, "creation_tag", always_own)]),
+    "only the time of the request counts": (USER, [(ownership, "_was_created_during_attempt", lambda *_: True)]),
 }
 
 

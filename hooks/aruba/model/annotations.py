@@ -305,3 +305,6 @@ def go_finalizer(singular: str) -> str:
 def resource_name(meta: ObjectMeta) -> str:
     """Returns the name of the cloud resource."""
     return meta.annotations.get(RESOURCE_NAME) or meta.name
+
+
+WRITTEN, KNOWN, Place = OPERATOR_ANNOTATIONS, ALL_ANNOTATIONS, ResourceLocation  # released names

@@ -20,3 +20,6 @@ class Requester(NamedTuple):
     namespace: str
     path: str
     activity: Activity
+
+
+Asker, Standing = Requester, Activity  # released names

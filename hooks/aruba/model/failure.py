@@ -61,3 +61,6 @@ class Failure(NamedTuple):
     @property
     def category(self) -> str:
         return CATEGORY.get(self.cause, "transient")
+
+
+CONCERNS_ALL = AFFECT_ALL_REQUESTS  # released name

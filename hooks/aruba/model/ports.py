@@ -86,3 +86,6 @@ class Ports(NamedTuple):
     clock: PassClock
     outputs: Outputs | None = None
     """A plan has none, so it neither downloads nor writes a Secret."""
+
+
+Asker, Clock = Requester, PassClock  # released names

@@ -71,3 +71,6 @@ def mark_replaced(meta: ObjectMeta, records: Iterable[Replaced], changed: Replac
     gone = [record for record in merged if not record.collection][-MAX_DELETED_IDS:]
     entries = " ".join(map(str, (*gone, *(record for record in merged if record.collection))))
     return {REPLACED: f"{entries} {meta.uid}"}
+
+
+REMEMBERED, MOST = MAX_DELETED_IDS, MAX_RECORDS  # released names

@@ -1,4 +1,7 @@
-"""Decides from the status of a Component whether `deploy` has its result, or waits. No I/O."""
+"""Decides from the status of a Component whether `deploy` has its result, or waits. No I/O.
+
+It reads only reasons and fields, never the message: the operator may be of another version, with other wording.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,6 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.status import Readiness, Reason, State
 
 DEFAULT_WAIT = timedelta(minutes=5)
-_NO_MANIFESTS, _NO_ROLLBACK = "cannot render the manifests", ". no rollback: "
 
 
 def ready_condition(live: Raw) -> Raw:
@@ -30,14 +32,13 @@ def default_timeout(applied: Raw) -> timedelta:
 def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
     """Whether further waiting is useless. `unchanged_for` is the time since the state or an object has changed."""
     reason, component = ready_condition(live).get("reason"), read_component(live)
-    text = ready_condition(live).get("message", "").lower()
     if reason == Reason.SUSPENDED or not isinstance(component, Component):
         return True
     if reason == Reason.ROLLED_BACK:  # until the operator has the new files, that is about the last upgrade
         return bool(dig(live, "status", "lastAttemptedDigest") == dig(live, "spec", "digest"))
     if dig(live, "status", "state") != State.ERROR:
         return False
-    if text.startswith(_NO_MANIFESTS) or _NO_ROLLBACK in text:
+    if _was_rejected(component):
         return True
     if _will_remediate(component):
         return False
@@ -46,9 +47,16 @@ def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
     return reason == Reason.TIMEOUT or (unchanged_for >= FAILURE_GRACE and not starting)
 
 
+def _was_rejected(component: Component) -> bool:
+    """Whether the operator has fetched the inputs but started no operation, as after a render or validation error."""
+    digest, operation = component.status.processingDigest, component.status.operation
+    return digest is not None and not (operation and operation.processingDigest == digest)
+
+
 def _will_remediate(component: Component) -> bool:
-    """Whether the operator will retry the upgrade or roll it back, if the error lasts."""
-    policy, operation = component.spec.rollback if component.spec else None, component.status.operation
-    if not (policy and policy.automatic and operation):
+    """Whether the operator will try the upgrade again or roll it back, if the error lasts."""
+    policy, status = component.spec.rollback if component.spec else None, component.status
+    if not (policy and policy.automatic and (operation := status.operation) and is_upgrading(operation)):
         return False
-    return is_upgrading(operation) and not is_untouched(component, operation)
+    can_roll_back = bool(status.history and status.history[-1].secret)
+    return (operation.retries < policy.retries or can_roll_back) and not is_untouched(component, operation)

@@ -219,7 +219,7 @@ def test_it_asks_first_and_keeps_an_old_journal(tmp_path, monkeypatch, capsys):
     for name, text in ENVIRON.items():
         monkeypatch.setenv(name, text)
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(probe, "probe", None)
+    monkeypatch.setattr(probe, "run_probe", None)
     monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
     for option in ("--billable", "--managed", "--trial=keys"):
         assert main(["probe", option]) == 2

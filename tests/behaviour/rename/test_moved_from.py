@@ -325,11 +325,13 @@ async def test_an_object_in_another_namespace_cannot_capture_a_reference():
 
 
 async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_their_delay(monkeypatch):
-    monkeypatch.setattr(claimants, "MANY", 1)
+    monkeypatch.setattr(claimants, "MIN_OBJECTS_TO_CACHE", 1)
     async with running_system() as system:
         await start(system, network()[0], *(renamed(volume()[0], name) for name in ("first", "second", "shop")))
         lists, listed = [], claimants.ClaimCandidates.from_objects
-        monkeypatch.setattr(claimants.ClaimCandidates, "among", lambda *args: lists.append(args) or listed(*args))
+        monkeypatch.setattr(
+            claimants.ClaimCandidates, "from_objects", lambda *args: lists.append(args) or listed(*args)
+        )
         await system.delete("BlockStorage", "first")
         await asyncio.sleep(2)
         await system.delete("BlockStorage", "shop")

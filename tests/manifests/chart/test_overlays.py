@@ -110,7 +110,9 @@ def test_write_updates_files_and_removes_others(tmp_path, capsys):
 
 
 def test_an_unknown_template_is_an_error(monkeypatch):
-    monkeypatch.setattr(overlays, "ORDER", tuple(name for name in overlays.TEMPLATE_ORDER if name != "networkpolicy"))
+    monkeypatch.setattr(
+        overlays, "TEMPLATE_ORDER", tuple(name for name in overlays.TEMPLATE_ORDER if name != "networkpolicy")
+    )
     with pytest.raises(ValueError, match="networkpolicy"):
         overlays.generate_files()
 

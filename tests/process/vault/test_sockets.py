@@ -86,7 +86,7 @@ async def test_case_93_a_missing_answer_of_vault_blocks_only_one_tenant(
     place: Place, proxy: Proxy, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Fifty objects wait for a secret that Vault never returns. `/healthz` and other tenants still work."""
-    monkeypatch.setattr(vault, "CALL_TIME", 8.0)
+    monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 8.0)
     proxy.hold = "/data/t-100$"
     async with run_local(LocalOptions(tmp_path), place.environ(proxy.url)) as ends, AsyncClient(timeout=30) as http:
         await http.post(f"{ends['admin']}/tokens", json={"clients": {"id-200": "secret-200"}})

@@ -50,7 +50,7 @@ WITNESSES = {
 def without(name: str) -> AbstractContextManager[object]:
     remaining = tuple(rule for rule in deletion_guards.GUARDS if rule.__name__ != name)
     assert len(remaining) == len(deletion_guards.GUARDS) - 1, f"there is no rule {name}"
-    return patch.object(deletion_guards, "RULES", remaining)
+    return patch.object(deletion_guards, "GUARDS", remaining)
 
 
 def search(name: str) -> None:

@@ -15,15 +15,14 @@ from hooks.cli.shared.operators import OPERATORS, import_operator_module
 PARTS = {
     "settings": {"Settings"},
     "operator": {"serve"},
-    "manifests": {"BANNER", "FOLDERS", "generated", "names"},
-    "local": {"local"},
+    "manifests": {"BANNER", "FOLDERS", "generate_files", "names"},
 }
 IMPORT = """
 import sys
 from hooks.cli import controllers, demo, local, serve
-from hooks.cli.shared.operators import part
+from hooks.cli.shared.operators import import_operator_module
 for name in sys.argv[2:]:
-    part(sys.argv[1], name)
+    import_operator_module(sys.argv[1], name)
 print(*{module.split(".")[1] for module in sys.modules if module.startswith("hooks.")})
 """
 

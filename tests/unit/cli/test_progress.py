@@ -31,7 +31,7 @@ def plain_terminal(monkeypatch):
 
 
 def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
-    monkeypatch.setattr(progress, "DELAY", 0)
+    monkeypatch.setattr(progress, "START_DELAY", 0)
     monkeypatch.setattr("sys.stderr", screen := Screen())
     with (shown := progress.ProgressLine()).display():
         shown.count("Components planned", 1000, total=2000)
@@ -45,7 +45,7 @@ def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
 def test_a_pipe_a_quick_command_and_an_image_without_the_library_get_nothing(case, monkeypatch):
     if case == "image":
         monkeypatch.setitem(sys.modules, "rich", None)
-    monkeypatch.setattr(progress, "DELAY", 3600)
+    monkeypatch.setattr(progress, "START_DELAY", 3600)
     monkeypatch.setattr("sys.stderr", screen := Screen(case != "pipe"))
     threads = threading.active_count()
     with (shown := progress.ProgressLine()).display():

@@ -77,7 +77,9 @@ def test_a_hostile_archive_is_refused_with_little_memory(name):
         tracemalloc.stop()
 
 
-@pytest.mark.parametrize(("limit", "enough"), [("ENTRIES", 2), ("PACKED", len(GOOD)), ("UNPACKED", 5 * 512)])
+@pytest.mark.parametrize(
+    ("limit", "enough"), [("MAX_ENTRIES", 2), ("MAX_PACKED_BYTES", len(GOOD)), ("MAX_UNPACKED_BYTES", 5 * 512)]
+)
 def test_limits(limit, enough, monkeypatch):
     monkeypatch.setattr(archive, limit, enough)
     assert isinstance(unpack(GOOD), dict)

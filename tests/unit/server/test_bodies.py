@@ -74,7 +74,7 @@ async def test_a_large_body_takes_less_memory_than_its_size_and_lets_others_run(
 
 @pytest.mark.parametrize("step", [1, 2, 3, 7])
 async def test_a_body_may_be_cut_anywhere(step, monkeypatch):
-    monkeypatch.setattr(streaming_json, "PIECE", step)
+    monkeypatch.setattr(streaming_json, "CHUNK_SIZE", step)
     body = {"n": -1.25e30, **call(vpc(spec={'é"}': "😀\\"}), related=family(2, OURS) | NAMESPACE), "last": 123}
     data = json.dumps(body, ensure_ascii=False, indent=1).encode()
 

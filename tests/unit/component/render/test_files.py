@@ -43,7 +43,7 @@ def test_a_path_out_of_the_source_is_refused(path):
 
 
 def test_a_folder_that_is_too_large_is_refused(monkeypatch):
-    monkeypatch.setattr(files, "MOST_BYTES", 50)
+    monkeypatch.setattr(files, "MAX_FOLDER_BYTES", 50)
     assert job_of(FILES, path="x")
     with pytest.raises(BadInput, match="name a smaller folder"):
         job_of(FILES)

@@ -184,8 +184,8 @@ def test_many_objects_are_patched_as_few_are(monkeypatch, patches, sizes):
     files = {"a.yaml": "\n---\n".join([config_map(), *map(pod, "edcba")])}
     changes = {"patches": patches, "images": [{"name": "old", "newName": "new"}]}
     whole, changed, seen = objects_of(files, postBuild=changes), kustomize._patch_objects, []
-    monkeypatch.setattr(kustomize, "BATCH", 2)
-    monkeypatch.setattr(kustomize, "_changed", counted)
+    monkeypatch.setattr(kustomize, "BATCH_SIZE", 2)
+    monkeypatch.setattr(kustomize, "_patch_objects", counted)
     assert objects_of(files, postBuild=changes) == whole
     assert seen == sizes
 

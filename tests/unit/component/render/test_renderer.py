@@ -46,7 +46,7 @@ async def test_a_failed_lookup_never_counts_as_a_missing_object():
     assert await one.render("uid", LOOKING, answering(away)) is away
 
 
-@pytest.mark.parametrize("limit", ["LOOKUPS", "ANSWER_BYTES"])
+@pytest.mark.parametrize("limit", ["MAX_LOOKUPS", "MAX_ANSWER_BYTES"])
 async def test_lookups_are_limited(monkeypatch, limit):
     monkeypatch.setattr(renderer, limit, 5)
     job = job_of({"a": '{{ range 10 }}{{ lookup "v1" "Secret" "a" (print .) }}{{ end }}'})
@@ -95,7 +95,7 @@ async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
 
 
 def test_a_set_that_is_too_large_is_refused(monkeypatch):
-    monkeypatch.setattr(pipeline, "REPLY_BYTES", 2**20)
+    monkeypatch.setattr(pipeline, "MAX_REPLY_BYTES", 2**20)
     text = json.dumps("x" * 2**18)
     repeated = f'{{"apiVersion": "v1", "kind": "Thing", "a": &a {text}, "b": [{", ".join(["*a"] * 7)}]}}'
     assert fault_of({"a.yaml": repeated}) == (

@@ -72,7 +72,7 @@ async def test_a_download_that_never_ends_is_reported_and_tried_again():
 
 async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
     small = pack({"b": ""})
-    monkeypatch.setattr(download, "SMALL", len(small))
+    monkeypatch.setattr(download, "MAX_SMALL_BYTES", len(small))
     server = Server()
     server.slowly(60)
     server.put("/large", DATA)
@@ -87,14 +87,14 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
 
 
 async def test_a_download_ends_at_its_limit(monkeypatch):
-    monkeypatch.setattr(archive, "PACKED", 10)
+    monkeypatch.setattr(archive, "MAX_PACKED_BYTES", 10)
     server = Server()
     server.slowly(1000)
     assert "the archive is larger than" in (await server.files()).text
 
 
 async def test_unpacking_lets_other_tasks_run_and_has_a_time_limit(monkeypatch):
-    monkeypatch.setattr(download, "UNPACK_TIME", 0)
+    monkeypatch.setattr(download, "UNPACK_TIMEOUT", 0)
     server, data = Server(), pack({"a": bytes(8 << 20)})
     server.put("/a", data)
     assert "to unpack" in (await server.files(digest=digest_of(data))).text

@@ -1,0 +1,84 @@
+"""The names that programs may import, and the rule that a class name has one meaning."""
+
+from __future__ import annotations
+
+import ast
+from collections import defaultdict
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+
+from hooks.aruba import model
+from tests.support.pages import TOP
+from tests.support.releases import released
+
+DECLARATIONS = """
+    Accepted Action Added At AtLeast AtMeta BaseSpec ByName CaseInsensitive Check Collection Column CommonSpec
+    CommonStatus Confidential ConnectedStatus ConnectionSecret Download Exclusive Follows From Grows Holder Ignored
+    Impossible InDbaasSpec InKmsSpec InVpcSpec Inherited Keyed Kind Live LocatedSpec Names Of OfVolumeSpec OnDelete
+    Output Overwrites PASSWORD Part Pointer Prerequisite Put Ref ReferenceCheck Refusal RegionalSpec Remote Replace
+    Rotate RotatingStatus Schema SecretKey Seed Seen Sibling Source States Supplies Switch TagInName To Translation
+    USER_DATA Unless UsedBy Version Within
+""".split()
+SHARED = ("cli", "common", "kube", "manifests", "server")
+
+
+def test_the_model_exports_exactly_the_promised_declarations():
+    assert sorted(model.__all__) == DECLARATIONS
+    assert all(hasattr(model, name) for name in DECLARATIONS)
+
+
+def test_every_class_of_the_declaration_modules_is_exported():
+    defined = {name for module in ("kind", "marks") for name in classes(TOP / f"hooks/aruba/model/{module}.py")}
+    assert defined <= set(DECLARATIONS)
+
+
+def test_every_released_import_path_into_the_model_still_works(tmp_path):
+    files = sorted((released("dc96a66", tmp_path, "hooks/aruba/model") / "hooks/aruba/model").glob("[a-z]*.py"))
+    paths = [(f"hooks.aruba.model.{file.stem}", name) for file in files for name in importable(file)]
+    assert len(paths) > 300
+    assert [path for path in paths if not hasattr(import_module(path[0]), path[1])] == []
+
+
+@pytest.mark.parametrize(
+    "packages",
+    [
+        ("aruba", *SHARED),
+        ("component", *SHARED),
+        ("fakes/aruba_cloud",),
+        ("fakes/kubernetes",),
+        ("fakes/metacontroller",),
+    ],
+    ids=lambda packages: packages[0],
+)
+def test_no_public_class_name_is_defined_twice(packages):
+    files = defaultdict(list)
+    for package in packages:
+        for file in (TOP / "hooks" / package).rglob("*.py"):
+            for name in classes(file):
+                files[name].append(str(file.relative_to(TOP)))
+    assert len(files) > 10
+    assert {name: found for name, found in files.items() if len(found) > 1} == {}
+
+
+def statements(file: Path) -> list[ast.stmt]:
+    return ast.parse(file.read_text("utf-8")).body
+
+
+def classes(file: Path) -> list[str]:
+    return [node.name for node in statements(file) if isinstance(node, ast.ClassDef) and node.name[0] != "_"]
+
+
+def importable(file: Path) -> list[str]:
+    """Returns the public names that a module defines, or imports from this project."""
+    names = []
+    for node in statements(file):
+        if isinstance(node, ast.ClassDef | ast.FunctionDef):
+            names.append(node.name)
+        elif isinstance(node, ast.Assign | ast.AnnAssign):
+            targets = node.targets if isinstance(node, ast.Assign) else [node.target]
+            names += [part.id for target in targets for part in ast.walk(target) if isinstance(part, ast.Name)]
+        elif isinstance(node, ast.ImportFrom) and node.module.startswith("hooks"):
+            names += [alias.name for alias in node.names]
+    return [name for name in names if name[0] != "_"]
