@@ -54,9 +54,8 @@ async def start(
         kinds, enabled, KubeClient(kube, clock, GROUP, VERSION, NAME, summarize=partial(summarize, kinds))
     )
     with_notes = front._replace(notes=lambda: (*front.notes(), *in_use.values()))
-    operator = assemble(
-        settings, kube=kube, clock=clock, front=with_notes, catalog=kinds.only({*enabled, *in_use}), **ports
-    )
+    catalog = kinds.only({*enabled, *in_use})
+    operator = assemble(settings, kube=kube, clock=clock, front=with_notes, catalog=catalog, **ports)
     for line in in_use.values():
         operator.telemetry.log.warning(line)
     return operator

@@ -104,9 +104,7 @@ class CloudClient:
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""
-        return await self._with_credential(
-            tenant, deadline, lambda connection: connection.session.prepare_write(deadline)
-        )
+        return await self._with_credential(tenant, deadline, lambda conn: conn.session.prepare_write(deadline))
 
     async def account(self, tenant: str, deadline: Deadline) -> str | Failure:
         """Returns the digest of the client ID that the tenant's requests use now."""

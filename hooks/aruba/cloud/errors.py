@@ -135,9 +135,7 @@ def to_failure(response: RawResponse | Failure, now: datetime) -> Failure:
     if response.is_success:
         return Failure(Cause.TECHNICAL, f"the response (HTTP {response.status}) was cut off")
     failure = classify_response(response.status, response.headers, response.body, now)
-    if (
-        not response.complete and response.status != 429
-    ):  # without its body, a gateway's page looks like the API's refusal
+    if not response.complete and response.status != 429:  # a cut-off gateway page looks like a refusal
         failure = failure._replace(sent=True, unexplained=False)
     if response.status == 401:
         return failure._replace(text=one_line(f"the access token is not accepted: {failure.text}"))

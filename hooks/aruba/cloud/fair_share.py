@@ -89,7 +89,5 @@ class RequeueSpreader:
         if now - self._expired_at < 1.0:
             return
         self._expired_at = now
-        waiting = {
-            name: {project: at for project, at in due.items() if at > now} for name, due in self._last_due.items()
-        }
+        waiting = {name: {key: at for key, at in due.items() if at > now} for name, due in self._last_due.items()}
         self._last_due = {name: due for name, due in waiting.items() if due}

@@ -119,9 +119,7 @@ class Pager:
             count_before = len(rows)
             rows |= {row.id.lower() or f"?{offset + index}": row for index, row in enumerate(page.rows)}
             offset += page.length
-            if page.length and (
-                len(rows) == count_before or page.rows == previous_rows
-            ):  # the server ignores the offset
+            if page.length and (len(rows) == count_before or page.rows == previous_rows):  # the offset is ignored
                 return CollectionRead(rows, number, False, started)
             previous_rows = page.rows
             if not _has_next(page, offset):

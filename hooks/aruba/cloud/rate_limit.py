@@ -35,11 +35,8 @@ class RateLimiter:
 
     def next_slot_in(self, *, admitted: bool = False) -> float:
         """Returns the seconds until the next free slot."""
-        due = (
-            self._next_slot - ADMITTED_BURST
-            if admitted
-            else max(self._next_slot - ADMITTED_BURST, self._next_unadmitted)
-        )
+        earliest = self._next_slot - ADMITTED_BURST
+        due = earliest if admitted else max(earliest, self._next_unadmitted)
         return max(0.0, due - self._burst - self._clock.monotonic())
 
     def has_spare_slot(self) -> bool:

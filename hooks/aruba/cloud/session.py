@@ -100,10 +100,8 @@ class CloudSession:
         project_id, now = project_of(path), self._clock.monotonic()
         if self._is_backing_off(project_id) or (joins and project_id and project_id in self._unresponsive):
             return _unresponsive_failure(project_id)
-        if (
-            self._scheduler.current_pass()
-            and now - self._pending_since.get((project_id, collection_label(path)), now) >= SLOW_AFTER
-        ):
+        pending_since = self._pending_since.get((project_id, collection_label(path)), now)
+        if self._scheduler.current_pass() and now - pending_since >= SLOW_AFTER:
             return busy_failure(f"project {project_id} has not answered a running request yet", SLOW_AFTER)
         return None if joins else self._throttles.check(path) or self._scheduler.admit_read()
 
@@ -158,12 +156,8 @@ class CloudSession:
         finally:
             self._pending_since.pop(collection, None)
         now = self._clock.monotonic()
-        if (
-            isinstance(response, Failure)
-            and response.status == 0
-            and response.sent
-            and now - began >= UNRESPONSIVE_AFTER
-        ):
+        no_response = isinstance(response, Failure) and response.status == 0 and response.sent
+        if no_response and now - began >= UNRESPONSIVE_AFTER:
             self._unresponsive[project_id] = now + UNRESPONSIVE_BACKOFF
         elif project_id:
             self._unresponsive.pop(project_id, None)

@@ -59,8 +59,7 @@ class Throttles:
     def _expire(self, now: float) -> None:
         self._until = {scope: until for scope, until in self._until.items() if until > now}
         active = {
-            scope: {part: until for part, until in parts.items() if until > now}
-            for scope, parts in self._throttled.items()
+            scope: {key: end for key, end in parts.items() if end > now} for scope, parts in self._throttled.items()
         }
         self._throttled = {scope: parts for scope, parts in active.items() if parts}
 

@@ -138,11 +138,8 @@ class CloudTransport:
                 max_bytes=MAX_RESPONSE_BYTES,
             )
             return await pool.exchange(message.method, url.removeprefix(origin), headers, content, bounds)
-        times = {
-            "timeout": Timeout(
-                remaining - 0.1, connect=min(CONNECT_TIMEOUT, start), pool=min(MAX_SLOT_WAIT, start)
-            ).as_dict()
-        }
+        timeout = Timeout(remaining - 0.1, connect=min(CONNECT_TIMEOUT, start), pool=min(MAX_SLOT_WAIT, start))
+        times = {"timeout": timeout.as_dict()}
         return await self._send_with_httpx(
             Request(message.method, url, headers=headers, content=content, extensions=times)
         )

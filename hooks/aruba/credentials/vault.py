@@ -76,9 +76,8 @@ def read_api_key(config: VaultConfig, token: str, tenant: str) -> tuple[str, str
     version = body.get("data")
     values = version.get("data") if isinstance(version, Mapping) else None
     if not isinstance(values, Mapping):
-        raise SecretMissingError(
-            _describe_deleted(config, tenant, version) or f"{config.describe_secret(tenant)}: kv-mount {_NOT_KV2}"
-        )
+        not_kv2 = f"{config.describe_secret(tenant)}: kv-mount {_NOT_KV2}"
+        raise SecretMissingError(_describe_deleted(config, tenant, version) or not_kv2)
     missing = [key for key in ("client-id", "client-secret") if not _string_value(values, key)]
     if missing:
         raise SecretMissingError(f"the secret {config.describe_secret(tenant)} lacks {' and '.join(missing)}")

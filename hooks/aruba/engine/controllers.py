@@ -39,9 +39,8 @@ def _record_internal_error(parent: Parent, error: Exception, ports: Ports) -> No
         f"The operator failed with an internal error ({type(error).__name__}), so the status may be out of date. It "
         f"retries with a growing delay. Ask an administrator to search the log of the webhooks for this object's UID"
     )
-    ports.kube.record_event(
-        parent.model_dump(include={"apiVersion", "metadata"}), parent.kind, True, "InternalError", text
-    )
+    involved = parent.model_dump(include={"apiVersion", "metadata"})
+    ports.kube.record_event(involved, parent.kind, True, "InternalError", text)
 
 
 def _build_controller(
@@ -67,9 +66,8 @@ def _build_controller(
         return run
 
     def customize(call: CustomizeCall) -> CustomizeReply:
-        return CustomizeReply(
-            relatedResources=related_rules(kind, catalog, call.parent, settings().for_kind(kind).requires_grants)
-        )
+        grants = settings().for_kind(kind).requires_grants
+        return CustomizeReply(relatedResources=related_rules(kind, catalog, call.parent, grants))
 
     return Controller(
         kind.names.plural,

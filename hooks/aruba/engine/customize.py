@@ -22,10 +22,8 @@ def related_rules(kind: Kind, catalog: Catalog, parent: Parent, requires_grants:
     `requires_grants`: includes the Namespaces of referenced objects, so that a new grant starts a pass.
     """
     own_namespace = parent.metadata.namespace or ""
-    namespaces = [
-        own_namespace,
-        *(other_namespaces(kind, parent) if requires_grants and not parent.metadata.deleting else []),
-    ]
+    others = other_namespaces(kind, parent) if requires_grants and not parent.metadata.deleting else []
+    namespaces = [own_namespace, *others]
     rules = [RelatedRule(apiVersion="v1", resource="namespaces", names=namespaces)] if own_namespace else []
     if parent.metadata.deleting:
         return rules + list(_dependent_rules(kind, catalog, parent.metadata.uid))

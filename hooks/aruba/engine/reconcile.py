@@ -106,22 +106,18 @@ async def _run_pass(
 
     ports.cloud.begin_pass(rate_limit_identity(ctx))
     lookup_deadline = deadline.within(ports.clock.monotonic(), LOOKUP_TIMEOUT)
-    observation = await observe_attachments(
-        ctx, await observe(ctx, ports.cloud, lookup_deadline), ports.cloud, lookup_deadline
-    )
+    observation = await observe(ctx, ports.cloud, lookup_deadline)
+    observation = await observe_attachments(ctx, observation, ports.cloud, lookup_deadline)
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
-    deletion = (
-        DeletionObservation(awaited)
-        if awaited
-        else await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
-    )
+    deletion = DeletionObservation(awaited) if awaited else None
+    if deletion is None:
+        deletion = await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
     diff = with_replacement(ctx, compute_diff(ctx, observation.ready), observation.ready)
-    diff = prioritize_changes(
-        ctx, await block_protected_detach(ctx, with_rotation(ctx, diff, observation.ready), ports.kube, deadline)
-    )
+    diff = with_rotation(ctx, diff, observation.ready)
+    diff = prioritize_changes(ctx, await block_protected_detach(ctx, diff, ports.kube, deadline))
 
     assessment = assess(ctx, observation, diff, deletion, owners)
     step = apply_mode(assessment.decided_step, ctx)

@@ -52,9 +52,8 @@ class ReplyDelayer:
 
     def delay(self, call: SyncCall, reply: Reply) -> Awaitable[object] | None:
         """Returns the wait before the reply is sent, or None. Implements `Controller.delay`."""
-        seconds = (
-            0.0 if _is_suspended(call) else _delay_for_related(call, reply, busy=self._waiting >= self._max_waiting / 3)
-        )
+        busy = self._waiting >= self._max_waiting / 3
+        seconds = 0.0 if _is_suspended(call) else _delay_for_related(call, reply, busy=busy)
         return self._wait(seconds, self._max_waiting) if seconds else None
 
     async def _wait(self, seconds: float, limit: int) -> bool:
@@ -84,11 +83,8 @@ def _seconds_until_poll(call: SyncCall, reply: Reply) -> float:
 def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
     """Returns the delay while related objects change. If `busy`, only their last step is worth a quick reply."""
     status = call.parent.status or {}
-    unchanged = (
-        reply is RETRY_WHEN_STORED
-        or reply is METADATA_PATCHED
-        or (isinstance(reply, SyncReply) and reply.status == status)
-    )
+    same_status = isinstance(reply, SyncReply) and reply.status == status
+    unchanged = reply is RETRY_WHEN_STORED or reply is METADATA_PATCHED or (same_status)
     if not unchanged or _waits_for_cloud(status):
         return 0.0
     groups = (group for name, group in call.related.items() if name != "Namespace.v1")
@@ -109,9 +105,8 @@ def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
 def _is_changing(item: Raw, finalizing: bool) -> bool:
     """Whether a related object is changing. Its deletion counts only if this object is being deleted too."""
     phase = (item.get("status") or {}).get("phase")
-    return (
-        finalizing and phase != Phase.FAILED if item["metadata"].get("deletionTimestamp") else phase in _CHANGING_PHASES
-    )
+    deleting = item["metadata"].get("deletionTimestamp")
+    return finalizing and phase != Phase.FAILED if deleting else phase in _CHANGING_PHASES
 
 
 def _waits_for_cloud(status: Raw) -> bool:

@@ -43,7 +43,7 @@ def _attached_ids(user: FoundResource, field: FieldSpec, found: Sequence[FoundRe
     """Returns the IDs of the resources that link to the user. A required field defaults to the only one in the VPC."""
     others = [other for other in user.kind.references if other not in user.kind.attachments]
     linked = {
-        linked_id for other in others for linked_id in as_set(other.read(user.live))
+        item for other in others for item in as_set(other.read(user.live))
     }  # its VPC and boot volume, for example
     rows = [
         item for item in found if field.to is not None and str(item.kind) == field.to.kind and item.key[1] not in linked

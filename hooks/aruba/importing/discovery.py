@@ -69,9 +69,7 @@ async def read_project(
                     rows.setdefault(kind.names.kind, []).append(
                         FoundResource(kind, path, await _complete_row(kind, path, live, getter))
                     )
-    return ProjectContents(
-        tuple(found for of_kind in rows.values() for found in of_kind), tuple(warnings), tuple(refused)
-    )
+    return ProjectContents(tuple(item for items in rows.values() for item in items), tuple(warnings), tuple(refused))
 
 
 def _is_valid_id(resource_id: str) -> bool:

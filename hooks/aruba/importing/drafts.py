@@ -67,9 +67,8 @@ def build_drafts(
     for key, item in objects_by_resource(objects).items():
         if key in drafts:
             shared = {name: value for name, value in item.get("spec", {}).items() if name in SHARED_FIELDS}
-            drafts[key] = ObjectDraft(
-                drafts[key].resource, item["metadata"]["name"], shared, {}, item["metadata"]["namespace"]
-            )
+            meta = item["metadata"]
+            drafts[key] = ObjectDraft(drafts[key].resource, meta["name"], shared, {}, meta["namespace"])
     for draft in drafts.values():  # owners come first, so a region reaches all levels
         _copy_from_targets(draft, drafts)
     for user in drafts.values():
@@ -88,9 +87,7 @@ def _drop_scheduled_power_state(drafts: Drafts) -> None:
 def _draft_values(resource: FoundResource, allowed: tuple[str, ...], paths: Mapping[str, str]) -> dict[str, Any]:
     """Reads the values of a resource. Paths of other resources get the operator's spelling."""
     result = read_spec_values(resource.kind, resource.live, allowed)
-    if (
-        "zone" in resource.kind.by_name
-    ):  # otherwise the schema's default would name a zone that the resource may not have
+    if "zone" in resource.kind.by_name:  # otherwise the schema's default may name the wrong zone
         result.setdefault("zone", "")
     for pointer in resource.kind.pointers:
         path = result.get(pointer.field)

@@ -20,9 +20,9 @@ def objects_by_resource(objects: Sequence[Raw]) -> dict[ResourceKey, Raw]:
 def find_matching(found: Sequence[FoundResource], query: str) -> list[FoundResource]:
     """Returns the resources with this ID, name or KIND/NAME."""
     return [
-        item
-        for item in found
-        if query.lower() in map(str.lower, (item.live.id, item.live.name, f"{item.kind}/{item.live.name}"))
+        res
+        for res in found
+        if query.lower() in map(str.lower, (res.live.id, res.live.name, f"{res.kind}/{res.live.name}"))
     ]
 
 

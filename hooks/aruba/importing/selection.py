@@ -154,9 +154,7 @@ def _schema_errors(kind: Kind, item: Mapping[str, Any]) -> str:
     try:
         kind.spec.model_validate(item["spec"])
     except ValidationError as error:
-        return "; ".join(
-            _schema_error(entry["type"], ".".join(map(str, entry["loc"])), entry["msg"]) for entry in error.errors()
-        )
+        return "; ".join(_schema_error(e["type"], ".".join(map(str, e["loc"])), e["msg"]) for e in error.errors())
     return ""
 
 
@@ -226,6 +224,7 @@ def _state_remarks(resource: FoundResource) -> Iterator[str]:
     if resource.live.unremovable:
         yield "the cloud does not allow its deletion"
     if resource.owner_tags:
-        yield f"another object created it (tag {', '.join(resource.owner_tags)}); make sure that object no longer exists"
+        tags = ", ".join(resource.owner_tags)
+        yield f"another object created it (tag {tags}); make sure that object no longer exists"
     if classify_state(resource.kind.states, resource.live.state) in (StateClass.IN_PROGRESS, StateClass.UNKNOWN):
         yield f"the cloud reports {resource.live.state or 'no state yet'}"

@@ -68,9 +68,8 @@ def _spec_value(kind: Kind, field: FieldSpec, raw: dict[str, Any], actual: Any, 
         if kind.translation is not None:
             desired = kind.translation.plain(desired)
         value = desired[field.name]
-        if None not in (candidate, value) and not differs(
-            kind, field, frozenset(value) if isinstance(value, list) else value, actual
-        ):
+        comparable = frozenset(value) if isinstance(value, list) else value
+        if None not in (candidate, value) and not differs(kind, field, comparable, actual):
             return candidate
     return raw[field.name]
 
@@ -105,10 +104,7 @@ def find_suppliers(resource: FoundResource, found: Sequence[FoundResource]) -> d
             if str(other.kind) != field.to.kind or other.kind.owner is None or other.key[1] in parts:
                 continue
             status = {name: other.live.get(mark.path) for name, mark in other.kind.status_marks if isinstance(mark, At)}
-            if (
-                value
-                and field.supplies.read(status) == value
-                and read_references(other)[other.kind.owner.name] in owners
-            ):
+            same_value = value and field.supplies.read(status) == value
+            if same_value and read_references(other)[other.kind.owner.name] in owners:
                 targets[field.name] = (other.key,)
     return targets

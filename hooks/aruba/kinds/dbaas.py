@@ -105,11 +105,8 @@ INCOMPLETE_AUTOSCALING = "spec.autoscaling needs freeGB and stepGB, or enabled: 
 
 def autoscaling_is_complete(spec: DBaaSSpec) -> str | None:
     scaling = spec.autoscaling
-    return (
-        None
-        if scaling is None or scaling.enabled is False or (scaling.freeGB and scaling.stepGB)
-        else INCOMPLETE_AUTOSCALING
-    )
+    complete = scaling is None or scaling.enabled is False or (scaling.freeGB and scaling.stepGB)
+    return None if complete else INCOMPLETE_AUTOSCALING
 
 
 def engine_advice(spec: DBaaSSpec) -> str:

@@ -133,7 +133,8 @@ def newer_version_note(spec: KaaSSpec, live: Live) -> str | None:
     running = str(running_version(live) or "")
     if version_numbers(running) <= version_numbers(spec.kubernetesVersion):
         return None
-    return f"the cluster runs {running} and cannot go back to {spec.kubernetesVersion}: set spec.kubernetesVersion to {running}"
+    advice = f"set spec.kubernetesVersion to {running}"
+    return f"the cluster runs {running} and cannot go back to {spec.kubernetesVersion}: {advice}"
 
 
 def version_advice(spec: KaaSSpec) -> str:

@@ -130,12 +130,8 @@ def normalize(values: dict[str, Any]) -> dict[str, Any]:
     """Converts the values of a spec to those of the API, so that ALL and `ANY` are not a difference."""
     protocol = _normalize_protocol(values.get("protocol"))
     target = _normalize_target(values.get("target.type"), values.get("target.value"))
-    return {
-        **values,
-        "protocol": protocol,
-        "port": _normalize_port(values.get("port"), protocol),
-        "target.value": target,
-    }
+    port = _normalize_port(values.get("port"), protocol)
+    return {**values, "protocol": protocol, "port": port, "target.value": target}
 
 
 def allows_tcp(rule: Live, direction: str, port: int | None = None) -> bool:

@@ -60,11 +60,7 @@ def read_routes(live: Live) -> list[Route] | None:
 
 def name_servers(live: Live) -> list[str] | None:
     servers = live.get("dhcp.dns")
-    return (
-        [server for server in servers if server and isinstance(server, str)] or None
-        if isinstance(servers, list)
-        else None
-    )
+    return [item for item in servers if item and isinstance(item, str)] or None if isinstance(servers, list) else None
 
 
 class Dhcp(Schema):
@@ -106,9 +102,8 @@ class SubnetStatus(CommonStatus):
 
 def cidr_must_be_valid(spec: SubnetSpec) -> str | None:
     if spec.cidr is None:
-        return (
-            "spec.cidr is needed for spec.type Advanced, for example 10.20.1.0/24" if spec.type == "Advanced" else None
-        )
+        text = "spec.cidr is needed for spec.type Advanced, for example 10.20.1.0/24"
+        return text if spec.type == "Advanced" else None
     return validate_range("cidr", spec.cidr)
 
 
@@ -147,9 +142,7 @@ def ignored_settings_note(spec: SubnetSpec, live: Live) -> str | None:
     desired: dict[str, Any] = {"cidr": spec.cidr, "dhcp.enabled": spec.dhcp.enabled if spec.dhcp else None}
     actual = {"cidr": live.get("network.address"), "dhcp.enabled": live.get("dhcp.enabled")}
     names = [
-        name
-        for name in desired
-        if None not in (desired[name], actual[name]) and actual[name] not in ("", desired[name])
+        key for key in desired if None not in (desired[key], actual[key]) and actual[key] not in ("", desired[key])
     ]
     if not names or is_advanced(live):
         return None

@@ -41,11 +41,8 @@ def admission_warnings(rules: list[Raw], new: Raw, old: Raw | None) -> Iterator[
         return
     spec, before = new.get("spec") or {}, (old or {}).get("spec")
     for rule in rules if spec and spec != before else ():
-        if (
-            new["kind"] in rule["kinds"]
-            and _evaluate(rule["when"], spec)
-            and not (before and _evaluate(rule["when"], before))
-        ):
+        violated = new["kind"] in rule["kinds"] and _evaluate(rule["when"], spec)
+        if violated and not (before and _evaluate(rule["when"], before)):
             yield f"{new['kind']} {new['metadata']['name']}: {rule['text']}"
 
 

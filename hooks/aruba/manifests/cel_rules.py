@@ -57,11 +57,8 @@ def mutability_of(kind: Kind, field: FieldSpec) -> Mutability:
 
 def transition_rules(kind: Kind) -> list[CelRule]:
     """Returns the rules for the root of the schema: one for each field that cannot change freely."""
-    return [
-        rule
-        for field in kind.fields
-        if (rule := _transition_rule(kind, mutability_of(kind, field), field.name)) is not None
-    ]
+    rules = (_transition_rule(kind, mutability_of(kind, field), field.name) for field in kind.fields)
+    return [rule for rule in rules if rule is not None]
 
 
 def own_rules(kind: Kind) -> list[CelRule]:
@@ -70,10 +67,8 @@ def own_rules(kind: Kind) -> list[CelRule]:
 
 
 def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule | None:
-    field, exemptions = (
-        kind.by_name[name],
-        [*filter(None, [kind.free_when.get(name)]), _cel_differs(kind.by_name[name])],
-    )
+    field = kind.by_name[name]
+    exemptions = [*filter(None, [kind.free_when.get(name)]), _cel_differs(field)]
     advice = _edit_advice(kind, name)
     if mutability is Mutability.BOUND:
         text = f"{name} cannot be changed once the resource exists. {advice}"
@@ -124,10 +119,8 @@ def _cel_or(*alternatives: str) -> str:
 def _cel_unchanged(name: str) -> tuple[str, str]:
     """Returns alternatives that hold if the field is unchanged: equal in both objects, or missing in both."""
     now, before = _cel_has("self", name), _cel_has("oldSelf", name)
-    return (
-        f"({now} && {before} && {_cel_path('self', name)} == {_cel_path('oldSelf', name)})",
-        f"(!({now}) && !({before}))",
-    )
+    equal = f"({now} && {before} && {_cel_path('self', name)} == {_cel_path('oldSelf', name)})"
+    return (equal, f"(!({now}) && !({before}))")
 
 
 def _cel_not_decreased(field: FieldSpec) -> tuple[str, ...]:

@@ -61,11 +61,8 @@ def status_schema(kind: Kind) -> Schema:
     """
     schema = structural_schema(kind.status)
     properties = schema["properties"]
-    conditions = {
-        **properties.pop("conditions"),
-        "x-kubernetes-list-type": "map",
-        "x-kubernetes-list-map-keys": ["type"],
-    }
+    list_map = {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
+    conditions = {**properties.pop("conditions"), **list_map}
     ids = {field.id_field: _id_schema(field) for field in kind.references if not field.seed}
     for field in kind.references:
         if field.inherited is not None:
@@ -74,11 +71,8 @@ def status_schema(kind: Kind) -> Schema:
     for field in kind.keyed:
         text = f"The items of spec.{field.name} that the operator made, with date and request. It removes no others."
         properties[field.made_field] = {"description": text, "type": "array", "items": {"type": "string"}}
-    return {
-        **schema,
-        "default": {"observedGeneration": -1},
-        "properties": {**properties, **ids, "conditions": conditions},
-    }
+    all_properties = {**properties, **ids, "conditions": conditions}
+    return {**schema, "default": {"observedGeneration": -1}, "properties": all_properties}
 
 
 def _crd_names(kind: Kind) -> dict[str, Any]:

@@ -19,9 +19,8 @@ def group_files(folders: OutputFolders, catalog: Catalog) -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     # Any Namespace, because a kustomization that moves the webhooks does not change this text.
     policy = secrets_policy(f"request.userInfo.username.endsWith(':{operator_names(()).service_account}')")
-    files = _kustomize_folder(
-        f"{folders.metacontroller}/{SECRETS}", {"rbac.yaml": [secrets_role()], "admission.yaml": policy}
-    )
+    shared = {"rbac.yaml": [secrets_role()], "admission.yaml": policy}
+    files = _kustomize_folder(f"{folders.metacontroller}/{SECRETS}", shared)
     for group in catalog.groups:
         kinds = catalog.in_group(group)
         names = operator_names(kinds)

@@ -172,10 +172,8 @@ def _spec_rows(kind: Kind) -> Iterable[list[str]]:
             _describe_field(node, field),
         ]
         for part in field.parts:
-            inner, required = (
-                node_at(node["items"], part.name),
-                "yes" if is_required_at(node["items"], part.name) else "no",
-            )
+            inner = node_at(node["items"], part.name)
+            required = "yes" if is_required_at(node["items"], part.name) else "no"
             yield [
                 f"`{field.name}[].{part.name}`",
                 _describe_type(inner, part),

@@ -63,11 +63,7 @@ def shorten_references(kind: Kind, spec: Mapping[str, Any]) -> dict[str, Any]:
         if field.inherited is not None:
             short.pop(field.name, None)
         elif value := raw_at(spec, field.name):
-            set_at(
-                short,
-                field.name,
-                [_shorten_reference(ref) for ref in value] if field.many else _shorten_reference(value),
-            )
+            set_at(short, field.name, list(map(_shorten_reference, value)) if field.many else _shorten_reference(value))
     return short
 
 

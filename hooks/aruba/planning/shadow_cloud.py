@@ -158,9 +158,8 @@ class ShadowCloud:
 
     async def _delete(self, tenant: str, kind: Kind, path: str, resource_id: str) -> Live | Failure:
         """Deletes a resource, but refuses as the cloud does while it contains others."""
-        for name in (
-            [kind.inventory] if kind.inventory else [child.collection.name for child in self._catalog.children(kind)]
-        ):
+        children = [child.collection.name for child in self._catalog.children(kind)]
+        for name in [kind.inventory] if kind.inventory else children:
             contents = await self._load_collection(tenant, f"{path}/{self._rows[tenant, path][resource_id].id}/{name}")
             rows = () if isinstance(contents, Failure) else contents.values()
             if any(not row.unremovable and row.state.lower() not in ("deleting", "deleted") for row in rows):
@@ -190,10 +189,8 @@ class ShadowCloud:
         if call.path.startswith(f"{PROJECTS}/"):
             metadata["project"] = {"id": call.path.split("/")[2]}
         state = {} if kind.states is States.EXISTS else {"state": "Active"}
-        properties = {
-            **_PLATFORM_VALUES.get(kind.collection.name, {}),
-            **_to_response((call.body or {}).get("properties", {})),
-        }
+        sent = (call.body or {}).get("properties", {})
+        properties = {**_PLATFORM_VALUES.get(kind.collection.name, {}), **_to_response(sent)}
         return rows.put(Live({"metadata": metadata, "status": state, "properties": properties}))
 
     async def _load_collection(self, tenant: str, path: str) -> _IndexedRows | Failure:
@@ -225,9 +222,7 @@ def _is_planned(text: str) -> bool:
 
 def _to_response(sent: Raw) -> Raw:
     """Converts the properties of a request to those of a response, which has links (api §4.4, §8.9)."""
-    links = [
-        link for value in sent.values() for link in (value if isinstance(value, list) else [value]) if _has_uri(link)
-    ]
+    links = [link for item in sent.values() for link in (item if isinstance(item, list) else [item]) if _has_uri(link)]
     nics = [{"subnet": link["uri"]} for link in links if "/subnets/" in link["uri"].lower()]
     more = {"networkInterfaces": nics} if nics else {}
     return {**deepcopy(sent), "linkedResources": deepcopy(links), **more}

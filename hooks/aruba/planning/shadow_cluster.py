@@ -133,10 +133,8 @@ class ShadowObjects(KubePort):
         """Adds a Secret to the plan. The cloud may accept its value even if it has refused an earlier one."""
         self._secrets[name] = secret
         for key, member in followers.items():
-            found, status = (
-                secret_value_of(secret, member, secret.get("type", "")),
-                self._items[key].get("status") or {},
-            )
+            found = secret_value_of(secret, member, secret.get("type", ""))
+            status = self._items[key].get("status") or {}
             if found and status.get("seenSecret") != f"{found.version}/{member}":
                 self.refused.pop(key, None)
 
@@ -187,9 +185,7 @@ class ShadowObjects(KubePort):
         """Returns the applied objects and all objects that refer to them, directly or indirectly."""
         found = dict.fromkeys(applied)
         waiting = {key: set(self._referenced_keys(key)) for key in self._items if key not in found}
-        while more := [
-            key for key, named in waiting.items() if key not in found and not found.keys().isdisjoint(named)
-        ]:
+        while more := [key for key, refs in waiting.items() if key not in found and not found.keys().isdisjoint(refs)]:
             found.update(dict.fromkeys(more))
         return list(found)
 
@@ -332,10 +328,8 @@ def applied_secret(live: Raw | None, manifest: Raw) -> Raw:
     old = live or {"metadata": {"uid": "planned"}}
     data = _merge(old.get("data"), manifest["data"], last_applied(old).get("data"))
     before = old["metadata"].get("annotations") or {}
-    annotations = {
-        **before,
-        **{name: str(text) for name, text in (manifest["metadata"].get("annotations") or {}).items()},
-    }
+    applied = manifest["metadata"].get("annotations") or {}
+    annotations = {**before, **{name: str(text) for name, text in (applied).items()}}
     if live and (data, annotations) == (live.get("data"), before):
         return live
     metadata = {**old["metadata"], "annotations": annotations, "resourceVersion": "planned"}

@@ -152,11 +152,8 @@ class PlanSimulation:
         """Runs one pass. Returns whether it changed anything, and the seconds until the next one."""
         kind, item = self._kinds[key[0]], self._objects.get(key)
         finalizing = key in self._objects.deleted
-        if (
-            item is None
-            or (item["metadata"].get("deletionTimestamp") and not finalizing)
-            or self._objects.stays_refused(key)
-        ):
+        deleted_before = item is not None and item["metadata"].get("deletionTimestamp") and not finalizing
+        if item is None or deleted_before or self._objects.stays_refused(key):
             return False, MAX_DURATION
         parent = Parent.model_validate(item)
         call = SyncCall(parent=parent, related=self._objects.watch_related(key, parent), finalizing=finalizing)

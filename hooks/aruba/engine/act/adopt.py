@@ -155,11 +155,7 @@ async def _list_claimants(
         return others
     if assessment.move.offered_id and (old := assessment.move.predecessor) is not None:
         others = [other for other in others if other.uid != old.uid]
-    found = [
-        other
-        for other in others
-        if owns(other, live) or _is_adopting(other, live) or _has_go_create_pending(other, live)
-    ]
+    found = [obj for obj in others if owns(obj, live) or _is_adopting(obj, live) or _has_go_create_pending(obj, live)]
     return await filter_credible(assessment, found, live, ports.kube, deadline)
 
 

@@ -45,13 +45,8 @@ async def send_attachment(
         ids = await _infer_attached_ids(assessment, response, sent, earlier, ports, deadline)
     if ids is not None:  # if this patch fails, the result stays unknown, as after a kill
         version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
-        await patch_self(
-            assessment,
-            ports,
-            deadline,
-            mark_attachments(meta, {**record, field.name: AttachmentRecord(ids, ids)}),
-            version,
-        )
+        annotations = mark_attachments(meta, {**record, field.name: AttachmentRecord(ids, ids)})
+        await patch_self(assessment, ports, deadline, annotations, version)
     if isinstance(response, Failure):
         return Done() if ids == sent.after else response
     return Done(response)

@@ -58,9 +58,7 @@ def redact_quotes(failure: Failure, values: Iterable[bytes]) -> Failure:
     for value in values:
         for encoded in (b64encode(value).decode(), " ".join(value.decode(errors="replace").split())):
             length = min(MIN_QUOTE_LENGTH, len(encoded))
-            if encoded and any(
-                message[start : start + length] in encoded for start in range(len(message) - length + 1)
-            ):
+            if encoded and any(message[pos : pos + length] in encoded for pos in range(len(message) - length + 1)):
                 text = f"the cloud answered {failure.status}; its text is hidden because it quotes a confidential value"
                 return failure._replace(text=text, title="Hidden", detail=text)
     return failure

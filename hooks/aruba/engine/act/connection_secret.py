@@ -117,9 +117,8 @@ class _SecretWriter:
         """Takes ownership of the Secret, so that it is not deleted with the earlier object, and then writes it."""
         if stale := await self._check_fresh():
             return stale
-        taken = await self._secrets.set_owners(
-            live, self._new_secret({})["metadata"]["ownerReferences"], self._deadline
-        )
+        owners = self._new_secret({})["metadata"]["ownerReferences"]
+        taken = await self._secrets.set_owners(live, owners, self._deadline)
         if isinstance(taken, KubeFailure):
             return self._explain_failure(taken, written=True)
         return taken if isinstance(taken, Stale) else await self.write()
@@ -143,9 +142,8 @@ class _SecretWriter:
             return new
         if old and new.keep_old:
             return SecretResult(self._recorded, "", f"{self._description} keeps its last {key.key}, because {new.text}")
-        return await self._store_without_confidential(
-            live, values, key, f"{self._description} is not up to date, because {new.text}"
-        )
+        text = f"{self._description} is not up to date, because {new.text}"
+        return await self._store_without_confidential(live, values, key, text)
 
     async def _store_without_confidential(
         self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download, text: str

@@ -55,9 +55,8 @@ async def record_intent(assessment: Assessment, ports: Ports, deadline: Deadline
     if assessment.diff.replaced and (old := assessment.observation.live) is not None:
         if conflict := await check_sole_owner(assessment, old, ports.kube, deadline):
             return conflict
-        intent |= mark_replaced(
-            assessment.parent.metadata, assessment.previous.replaced, Replaced(old.id.lower(), assessment.path or "")
-        )
+        replaced = Replaced(old.id.lower(), assessment.path or "")
+        intent |= mark_replaced(assessment.parent.metadata, assessment.previous.replaced, replaced)
     if assessment.previous.resource_id:
         forgotten = [CREATED_ID, OWNER_TAG, RESOURCE_PATH]
         if assessment.origin in (Origin.ADOPTED, Origin.GO_OPERATOR):
@@ -76,9 +75,8 @@ async def record_intent(assessment: Assessment, ports: Ports, deadline: Deadline
 
 async def restore_lost_mark(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Rewrites a lost create mark with the current time, so that a full create window precedes the next attempt."""
-    return await patch_self(
-        assessment, ports, deadline, restore_mark(assessment.parent.metadata, ports.clock.now(), assessment.path)
-    )
+    mark = restore_mark(assessment.parent.metadata, ports.clock.now(), assessment.path)
+    return await patch_self(assessment, ports, deadline, mark)
 
 
 async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
@@ -91,9 +89,8 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         return values
     call = requests.create_request(assessment.kind, meta, assessment.references, path, values.by_path)
     used = {r.id.lower() for r in assessment.references.objects if not assessment.kind.by_name[r.field].late}
-    failure = await _check_not_in_use(assessment, used, ports, deadline) or await check_name_free(
-        assessment, path, ports, deadline
-    )
+    failure: Outcome | None = await _check_not_in_use(assessment, used, ports, deadline)
+    failure = failure or await check_name_free(assessment, path, ports, deadline)
     failure = failure or await check_prerequisites(assessment, ports, deadline)
     failure = failure or await ports.cloud.reserve(assessment.tenant, deadline)
     account = failure or await ports.cloud.account(assessment.tenant, deadline)
@@ -102,11 +99,8 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     fenced_at, stamped = ports.clock.monotonic(), ports.clock.now()
     sent = mark_attachments(meta, _initial_attachments(assessment)) | announce_items(assessment, None)
     name = assessment.references.resource_name(assessment.kind)
-    sent |= (
-        {REQUESTED: f"{name or create_only_digest(assessment)} {meta.uid}"}
-        if name or assessment.kind.replace.fields
-        else {}
-    )
+    if name or assessment.kind.replace.fields:
+        sent[REQUESTED] = f"{name or create_only_digest(assessment)} {meta.uid}"
     fence = await patch_self(
         assessment,
         ports,
@@ -118,19 +112,15 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     if _has_clock_jumped(stamped, fenced_at, ports):
         return await _correct_mark(assessment, ports, deadline, fence)
     leave_by = fenced_at + assessment.settings.act_within.total_seconds()
-    stale = (
-        await _use_consent(assessment, ports, deadline)
-        if _is_unchanged(assessment, fence.raw)
-        else Stale("the object changed")
-    )
+    unchanged = _is_unchanged(assessment, fence.raw)
+    stale = await _use_consent(assessment, ports, deadline) if unchanged else Stale("the object changed")
     if stale or ports.clock.monotonic() > leave_by:
         await _withdraw_attempt(assessment, ports, deadline, fence)
         return stale or Stale("the fence took too long: nothing was sent")
     response = await ports.cloud.write(assessment.tenant, call, deadline, leave_by)
     if isinstance(response, Failure):
-        failure = await _handle_failure(
-            assessment, ports, deadline, fence, confidential.redact_quotes(response, values.by_path.values())
-        )
+        redacted = confidential.redact_quotes(response, values.by_path.values())
+        failure = await _handle_failure(assessment, ports, deadline, fence, redacted)
         return await rename_replaced(assessment, failure, ports, deadline) if assessment.pending_replaced else failure
     untagged = (
         assessment.kind.collection.cloud_names and not response.tags and not has_other_source(assessment, response)
@@ -155,11 +145,8 @@ async def _use_consent(assessment: Assessment, ports: Ports, deadline: Deadline)
     live = OtherObject(target.kind, target.namespace, target.name, raw)
     if (live.uid, live.id) != (target.uid, target.id) or overwrite_consent.check_consent(assessment, live):
         return Stale(f"{target} has changed since")
-    record = {
-        OVERWRITTEN_BY: ",".join(
-            dict.fromkeys((*overwrite_consent.overwriters(live), overwrite_consent.own_entry(assessment)))
-        )
-    }
+    entries = (*overwrite_consent.overwriters(live), overwrite_consent.own_entry(assessment))
+    record = {OVERWRITTEN_BY: ",".join(dict.fromkeys(entries))}
     return await patch_other(live, record, {}, ports.kube, deadline)
 
 
@@ -203,11 +190,8 @@ async def _correct_mark(assessment: Assessment, ports: Ports, deadline: Deadline
     """Corrects the time in the create mark. An earlier attempt gets a full window, because its age was wrong too."""
     meta = assessment.parent.metadata
     nothing_pending = assessment.mark in NOTHING_PENDING
-    mark = (
-        mark_refused(meta, ports.clock.now())
-        if nothing_pending
-        else restore_mark(meta, ports.clock.now(), assessment.path)
-    )
+    now = ports.clock.now()
+    mark = mark_refused(meta, now) if nothing_pending else restore_mark(meta, now, assessment.path)
     await patch_self(assessment, ports, deadline, mark, version=_resource_version(fence))
     return Stale("the clock was wrong: nothing was sent")
 

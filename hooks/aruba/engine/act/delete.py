@@ -46,14 +46,9 @@ async def delete_children(assessment: Assessment, ports: Ports, deadline: Deadli
     """
     assert assessment.deletion_facts is not None, "decide deletes only what `objections` has cleared"
     orphans = assessment.goal is Goal.ORPHAN and assessment.policies.deletion == "orphan"
-    unmarked = [
-        child for child in assessment.dependents.children if orphans and child.annotation(DELETE_POLICY) != "orphan"
-    ]
-    recovered = [
-        child
-        for child in assessment.dependents.children
-        if was_recovered(child) and not child.annotation(DELETE_POLICY)
-    ]
+    all_children = assessment.dependents.children
+    unmarked = [child for child in all_children if orphans and child.annotation(DELETE_POLICY) != "orphan"]
+    recovered = [child for child in all_children if was_recovered(child) and not child.annotation(DELETE_POLICY)]
     for write, children in (
         (partial(_set_policy, "orphan"), unmarked),
         (partial(_set_policy, "delete"), recovered if assessment.goal is Goal.DELETE else []),
@@ -104,9 +99,8 @@ async def delete(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         return await _check_404(assessment, ports, deadline)
     if response.cause not in REFUSAL_CAUSES:
         return response
-    settled = await _check_refusal(assessment, ports, deadline) or await _clear_default_flag(
-        response, assessment, ports, deadline
-    )
+    settled = await _check_refusal(assessment, ports, deadline)
+    settled = settled or await _clear_default_flag(response, assessment, ports, deadline)
     return settled or await _explain_refusal(response, assessment, ports, deadline)
 
 
@@ -153,9 +147,7 @@ async def _clear_default_flag(
 
     This happens only if the owner is being deleted too, so that a remaining project does not lose its default.
     """
-    put = next(
-        (change for change in assessment.kind.changes if isinstance(change, Put) and "default" in change.body), None
-    )
+    put = next((item for item in assessment.kind.changes if isinstance(item, Put) and "default" in item.body), None)
     if put is None or assessment.kind.owner is None or "default" not in refusal.text.lower():
         return None
     advised = refusal._replace(text=f"{refusal.text}. Make another one the default. {ORPHAN_ADVICE}")

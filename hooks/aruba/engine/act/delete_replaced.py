@@ -72,9 +72,8 @@ async def rename_replaced(assessment: Assessment, refusal: Failure, ports: Ports
         if isinstance(reading, Failure):
             return reading._replace(sent=False)
         if (live := reading.live) is not None and live.name == name and _is_ours(assessment, old, live):
-            body = requests.put_body(
-                subject, next(change for change in assessment.kind.changes if isinstance(change, Put)), (), live
-            )
+            put = next(change for change in assessment.kind.changes if isinstance(change, Put))
+            body = requests.put_body(subject, put, (), live)
             body["metadata"]["name"] = f"{name[:40].rstrip('-')}-{old.id[-8:]}"
             response = await ports.cloud.write(assessment.tenant, Call("PUT", old.path, body), deadline)
             if isinstance(response, Failure):
@@ -92,7 +91,6 @@ def _is_ours(assessment: Assessment, old: Replaced, live: Live) -> bool:
 async def _record_replaced(
     assessment: Assessment, changed: Replaced, done: Done, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    patched = await patch_self(
-        assessment, ports, deadline, mark_replaced(assessment.parent.metadata, assessment.previous.replaced, changed)
-    )
+    annotations = mark_replaced(assessment.parent.metadata, assessment.previous.replaced, changed)
+    patched = await patch_self(assessment, ports, deadline, annotations)
     return done if isinstance(patched, Patched) else patched

@@ -46,11 +46,8 @@ async def act(step: Step, assessment: Assessment, ports: Ports, deadline: Deadli
 
 
 def _writes_to_kubernetes(step: Step, assessment: Assessment) -> bool:
-    only_waits = (
-        step is Step.DELETE_CHILDREN
-        and assessment.goal is Goal.DELETE
-        and not assessment.dependents.deletable_children()
-    )
+    deletes_children = step is Step.DELETE_CHILDREN and assessment.goal is Goal.DELETE
+    only_waits = deletes_children and not assessment.dependents.deletable_children()
     return step in _KUBERNETES_WRITES and not only_waits
 
 

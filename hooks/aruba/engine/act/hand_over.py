@@ -106,11 +106,8 @@ async def _relabel_dependents(
     assessment: Assessment, successor: OtherObject, ports: Ports, deadline: Deadline
 ) -> Outcome:
     """Points the labels of children and users to the new object, whose deletion finds them only by these labels."""
-    uid, owner_label, kube = (
-        assessment.parent.metadata.uid,
-        f"{OWNER_LABEL}{assessment.kind.names.singular}",
-        ports.kube,
-    )
+    uid, kube = assessment.parent.metadata.uid, ports.kube
+    owner_label = f"{OWNER_LABEL}{assessment.kind.names.singular}"
     as_child: dict[str, str | None] = {owner_label: successor.uid}
     as_user: dict[str, str | None] = {user_label(uid): None, user_label(successor.uid): "true"}
     groups = [(kind, f"{owner_label}={uid}", as_child) for kind in assessment.catalog.children(assessment.kind)]

@@ -83,9 +83,8 @@ def change_request(assessment: Assessment, pending: PendingChange, live: Live) -
         )
     put = next(change for change in (pending.change, *assessment.kind.changes) if isinstance(change, Put))
     owned = {field.name: owned_keys(assessment, field, live) for field in assessment.kind.keyed}
-    created = (
-        assessment.attempt.at is not None and assessment.origin is not Origin.ADOPTED
-    )  # an adoption may follow a failed create
+    # An adoption may follow a failed create.
+    created = assessment.attempt.at is not None and assessment.origin is not Origin.ADOPTED
     subject = PutSubject(assessment.kind, assessment.parent.metadata, assessment.references, created, owned)
     return Call("PUT", assessment.resource_path, put_body(subject, put, pending.fields, live))
 
@@ -197,10 +196,8 @@ def _request_value(field: FieldSpec, references: ResolvedReferences) -> Any:
     if field.to is None:
         value = value_at(references.spec, field.name) if references.spec is not None else None
         if value == "" and field.follows is not None:
-            return (
-                next((source.spec.get(field.name) for source in references.for_field(field.follows.source)), "")
-                or field.default
-            )
+            sources = references.for_field(field.follows.source)
+            return next((source.spec.get(field.name) for source in sources), "") or field.default
         return None if field.word and value == "" else plain(value)
     uris = [{"uri": reference_uri(reference)} for reference in references.for_field(field.name) if reference.id]
     if field.many:

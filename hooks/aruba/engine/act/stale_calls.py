@@ -67,7 +67,7 @@ async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: 
     checks = [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
     used = assessment.kind.output.references if assessment.kind.output else ()
     checks += [
-        _check_spec_and_status(other, kube, deadline) for other in assessment.references.objects if other.field in used
+        _check_spec_and_status(ref, kube, deadline) for ref in assessment.references.objects if ref.field in used
     ]
     for stale in await kube.gather(checks):
         if stale is not None:
@@ -97,9 +97,7 @@ def _references_in_use(step: Step, assessment: Assessment) -> list[OtherObject]:
     existing = [reference for reference in assessment.references.objects if reference.raw is not None]
     if step is Step.UPDATE:
         in_path = [assessment.kind.parent_field(name).name for name in assessment.kind.collection.placeholders]
-        return [
-            reference for reference in existing if reference.field in (*in_path, *assessment.diff.changes[0].fields)
-        ]
+        return [ref for ref in existing if ref.field in (*in_path, *assessment.diff.changes[0].fields)]
     return existing if step in (Step.CREATE, Step.ADOPT) else []
 
 

@@ -36,11 +36,8 @@ async def update(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     observed, pending = assessment.observation.live, assessment.diff.changes[0]
     assert observed is not None, "decide changes only a resource that is ready"
     path, _, resource_id = assessment.resource_path.rpartition("/")
-    needs_get = (
-        not isinstance(pending.change, Action)
-        or not assessment.previous.was_active
-        or pending.fields[0] in observed.assumed
-    )
+    is_action = isinstance(pending.change, Action)
+    needs_get = not is_action or not assessment.previous.was_active or pending.fields[0] in observed.assumed
     since = ports.clock.now() - (timedelta() if needs_get else MaxAge.BEFORE_ACTION)
     reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, deadline, proof=needs_get)
     if isinstance(reading, Failure):
@@ -98,23 +95,17 @@ async def _rediff_and_put(
     assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
 ) -> Outcome:
     """Diffs again against the new GET before a PUT that starts a long job, because the cloud also changes the resource."""
-    remaining = next(
-        (change for change in compute_diff(assessment, live).changes if change.change == pending.change), None
-    )
+    remaining = next((item for item in compute_diff(assessment, live).changes if item.change == pending.change), None)
     if remaining is None:
         return Done()
     for field in assessment.kind.keyed:
         if keyed.rows(field, assessment.kind.translated(live)) is None:
             text = f"the cloud does not show all of spec.{field.name}, and a request would remove what it hides"
             return Failure(Cause.NOT_READY, text, sent=False)
-    annotations = (
-        announce_items(assessment, live)
-        if any(field.name in remaining.fields for field in assessment.kind.keyed)
-        else {}
-    )
-    return await _annotate_and_send(
-        assessment, requests.change_request(assessment, remaining, live), annotations, ports, deadline
-    )
+    has_keyed_list = any(field.name in remaining.fields for field in assessment.kind.keyed)
+    annotations = announce_items(assessment, live) if has_keyed_list else {}
+    call = requests.change_request(assessment, remaining, live)
+    return await _annotate_and_send(assessment, call, annotations, ports, deadline)
 
 
 async def _annotate_and_send(
@@ -129,7 +120,6 @@ async def _annotate_and_send(
         return Done(response)
     if fence is not None and not response.sent and not response.unexplained:
         before = {name: assessment.parent.metadata.annotations.get(name) for name in annotations}
-        await patch_self(
-            assessment, ports, deadline, before, str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
-        )
+        version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
+        await patch_self(assessment, ports, deadline, before, version)
     return response

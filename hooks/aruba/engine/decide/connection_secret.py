@@ -46,9 +46,7 @@ def is_obsolete(step: Step, assessment: Assessment, output: Output) -> bool:
 def is_ours(assessment: Assessment, secret: Raw) -> bool:
     """Whether this object owns the Secret. The type is immutable, so checking it protects Secrets of other purposes."""
     owners = secret["metadata"].get("ownerReferences") or ()
-    return secret.get("type") == CONNECTION and any(
-        owner.get("uid") == assessment.parent.metadata.uid for owner in owners
-    )
+    return secret.get("type") == CONNECTION and any(ref.get("uid") == assessment.parent.metadata.uid for ref in owners)
 
 
 def may_take_ownership(assessment: Assessment, secret: Raw) -> bool:
@@ -87,13 +85,9 @@ def _matches_resource(assessment: Assessment, other: OtherObject) -> bool:
     kind, ids = other.kind, assessment.kind.collection.ids(assessment.path or "")
     other_ids = {name: other.status.get(kind.parent_field(name).id_field) for name in kind.collection.placeholders}
     other_ids[kind.names.singular] = other.id
-    same_name = (
-        assessment.kind.collection.by_name is None
-        or assessment.references.resource_name(assessment.kind) == assessment.name
-    )
-    return same_name and all(
-        str(other_ids[name]).lower() == ids[name].lower() for name in other_ids.keys() & ids.keys()
-    )
+    by_name = assessment.kind.collection.by_name
+    same_name = by_name is None or assessment.references.resource_name(assessment.kind) == assessment.name
+    return same_name and all(str(other_ids[key]).lower() == ids[key].lower() for key in other_ids.keys() & ids.keys())
 
 
 def value_version(assessment: Assessment, key: Accepted | Download) -> str:
@@ -117,9 +111,8 @@ def withheld_reason(assessment: Assessment, key: Accepted | Download) -> str:
         return ""
     advice = "name a Secret in its spec, which sets a new one"
     if key_ref := rotated_key(other.kind, other.spec):
-        advice = (
-            f"change it in the Secret, or set the Secret's present one: {confirm_command(other.namespace, key_ref[1])}"
-        )
+        command = confirm_command(other.namespace, key_ref[1])
+        advice = f"change it in the Secret, or set the Secret's present one: {command}"
     return f"{other} was adopted with a {key.key} that the operator does not know: {advice}"
 
 

@@ -103,11 +103,8 @@ def check_data_of_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[
     ready = ctx.previous.condition("Ready")
     was_blocked = ready.get("reason") == BLOCKED and f" {ALLOW_DELETE}=" in str(ready.get("message"))
     for owner in ctx.ancestors:
-        if (
-            not owner.verified
-            and (was_blocked or _is_data_of(ctx.as_object, owner))
-            and _owner_policies_apply(ctx, facts)
-        ):
+        at_risk = not owner.verified and (was_blocked or _is_data_of(ctx.as_object, owner))
+        if at_risk and _owner_policies_apply(ctx, facts):
             cause = f"no object has the {owner.object.kind} that contains it, which may have been protected"
             yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}")
 
@@ -138,7 +135,8 @@ def _is_data_of(inner: OtherObject, owner: Ancestor) -> bool:
 
 def _inherit_owner_policy(ctx: Context, owner: Ancestor, inner: OtherObject) -> Objection:
     if owner.orphans:
-        cause = f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{owner.policies.invalid_remark(DELETE_POLICY)}"
+        remark = owner.policies.invalid_remark(DELETE_POLICY)
+        cause = f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{remark}"
         advice = f"set the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name} before you delete its object"
         return Objection(f"{cause}. To delete such a resource on purpose, {advice}", ObjectionEffect.ORPHAN)
     cause = f"it is inside {owner.object}, which is protected{owner.policies.invalid_remark(PROTECTION)}"
@@ -148,7 +146,8 @@ def _inherit_owner_policy(ctx: Context, owner: Ancestor, inner: OtherObject) -> 
 def _allow_delete_advice(target: OtherObject) -> str:
     arguments = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
     data = " and its data" if target.kind.may_contain_data else ""
-    return f"To delete {target}{data} on purpose, run: kubectl annotate --overwrite {arguments} {ALLOW_DELETE}={target.name}"
+    command = f"kubectl annotate --overwrite {arguments} {ALLOW_DELETE}={target.name}"
+    return f"To delete {target}{data} on purpose, run: {command}"
 
 
 def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -192,20 +191,15 @@ def _explain_claim_basis(claim: ResourceClaim) -> str:
 def check_protected_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     for descendant in facts.descendants:
         if descendant.policies.protected:
-            yield Objection(
-                f"{descendant.object} is protected{descendant.policies.invalid_remark(PROTECTION)}: {UNPROTECT_ADVICE}"
-            )
+            remark = descendant.policies.invalid_remark(PROTECTION)
+            yield Objection(f"{descendant.object} is protected{remark}: {UNPROTECT_ADVICE}")
 
 
 def check_kept_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Blocks if a descendant's resource must be kept, because it cannot outlive the resource that contains it."""
     for descendant in facts.descendants:
-        if (
-            descendant.has_resource
-            and descendant.keeps_resource
-            and facts.deletes_resource
-            and not descendant.policies.protected
-        ):
+        must_remain = descendant.has_resource and descendant.keeps_resource
+        if must_remain and facts.deletes_resource and not descendant.policies.protected:
             cause = f"{DELETE_POLICY} is orphan" if descendant.policies.deletion == "orphan" else "it was adopted"
             cause += descendant.policies.invalid_remark(DELETE_POLICY)
             advice = f"set {DELETE_POLICY}: delete on it to delete it too"
@@ -252,14 +246,11 @@ def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
             continue
         if found.rows:
             names = list_first([repr(row.get("name")) for row in found.rows])
-            yield Objection(
-                f"{subject} has {collection} without an object ({names}): {advice}",
-                reason=f"{collection.capitalize()}Exist",
-            )
+            reason = f"{collection.capitalize()}Exist"
+            yield Objection(f"{subject} has {collection} without an object ({names}): {advice}", reason=reason)
         elif found.failure is not None:
-            yield Objection(
-                f"cannot list the {collection} of {target}: {found.failure.text}. Or {advice}", failure=found.failure
-            )
+            text = f"cannot list the {collection} of {target}: {found.failure.text}. Or {advice}"
+            yield Objection(text, failure=found.failure)
 
 
 def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:

@@ -122,10 +122,8 @@ def decide(state: Situation) -> Step:
 def _decide_keep(state: Situation) -> Step:
     if not state.claimed:
         return Step.CLAIM
-    if state.references is ReferenceState.INVALID or state.resource in (
-        ResourceState.NOT_OURS,
-        ResourceState.AMBIGUOUS,
-    ):
+    conflict = state.resource in (ResourceState.NOT_OURS, ResourceState.AMBIGUOUS)
+    if state.references is ReferenceState.INVALID or conflict:
         return Step.BLOCKED
     if state.resource is ResourceState.ADOPTABLE:
         return Step.ADOPT if state.references is ReferenceState.READY else Step.WAIT
@@ -133,11 +131,8 @@ def _decide_keep(state: Situation) -> Step:
         return _decide_existing(state)
     if state.resource is ResourceState.GONE:
         return _decide_missing(state)
-    if (
-        state.history is History.NEW
-        and state.references is ReferenceState.READY
-        and state.mark is not CreateMark.RECENT
-    ):
+    can_begin = state.history is History.NEW and state.references is ReferenceState.READY
+    if can_begin and state.mark is not CreateMark.RECENT:
         return Step.RECORD_INTENT
     return Step.RESTORE_MARK if _is_mark_lost(state) and state.resource is ResourceState.NOT_FOUND else Step.WAIT
 

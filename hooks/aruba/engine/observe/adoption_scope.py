@@ -21,12 +21,8 @@ def restrict_to_scope(ctx: Context, found: Observation) -> Observation:
     live = found.live
     if live is None:
         return found
-    if (
-        _is_proven(ctx, live)
-        or _is_offered(ctx, live)
-        or _is_below_own_parent(ctx, found, live)
-        or may_adopt(ctx, live.id)
-    ):
+    is_own = _is_proven(ctx, live) or _is_offered(ctx, live) or _is_below_own_parent(ctx, found, live)
+    if is_own or may_adopt(ctx, live.id):
         return found._replace(
             candidates=tuple(item for item in found.candidates if item == live.id or may_adopt(ctx, item)),
             name_conflicts=found.name_conflicts
@@ -45,9 +41,8 @@ def may_adopt(ctx: Context, resource_id: str) -> bool:
 
 
 def _is_proven(ctx: Context, live: Live) -> bool:
-    return (
-        live.id.lower() == ctx.previous.id_of("resourceID").lower() or owner_tag(ctx.parent.metadata.uid) in live.tags
-    )
+    recorded = ctx.previous.id_of("resourceID")
+    return live.id.lower() == recorded.lower() or owner_tag(ctx.parent.metadata.uid) in live.tags
 
 
 def _is_offered(ctx: Context, live: Live) -> bool:
@@ -69,10 +64,8 @@ def refuse_adoption(ctx: Context) -> Observation:
     """Returns the refusal, which says nothing about the resource."""
     namespace = ctx.parent.metadata.namespace
     if ctx.previous.resource_id not in ("", ctx.previous.id_of("resourceID")):
-        cause, advice = (
-            f"the annotation {CREATED_ID} names a resource without this object's tag",
-            "remove the annotation",
-        )
+        cause = f"the annotation {CREATED_ID} names a resource without this object's tag"
+        advice = "remove the annotation"
     elif ctx.named_id or ctx.move.offered_id:
         annotation = MOVED_FROM if ctx.move.offered_id else RESOURCE_ID
         cause, advice = f"the annotation {annotation} asks for an existing resource", "remove the annotation"
@@ -90,8 +83,8 @@ def refuse_adoption(ctx: Context) -> Observation:
     )
     if ctx.settings.adoption == "none":
         allow = "change the setting adoption-scope"
-    rename = f"If this is the new name of another object, set {MOVED_FROM} to the old name. " * (
-        not ctx.move.predecessor
+    rename = (
+        "" if ctx.move.predecessor else f"If this is the new name of another object, set {MOVED_FROM} to the old name. "
     )
     text = (
         f"{cause}, and Namespace {namespace} may not adopt it. {rename}To adopt it, ask a cluster administrator to "

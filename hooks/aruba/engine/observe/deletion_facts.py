@@ -92,11 +92,9 @@ async def observe_deletion(
     )
     facts, lister = facts._replace(deletes_children=starts), _ObjectLister(cache, kube, deadline)
     found = await _read_tree(ctx, observation, facts, dependents, lister, ports.cloud)
-    return (
-        DeletionObservation(Dependents(failure=found))
-        if isinstance(found, KubeFailure)
-        else DeletionObservation(dependents, found)
-    )
+    if isinstance(found, KubeFailure):
+        return DeletionObservation(Dependents(failure=found))
+    return DeletionObservation(dependents, found)
 
 
 async def _read_tree(
@@ -192,11 +190,8 @@ async def _describe_descendants(
     described = []
     for other in subtree:
         candidates = dict.fromkeys((*users.get(str(other), ()), *users.get(other.id.lower(), ())))
-        described.append(
-            _build_descendant(
-                ctx, other, namespaces, tuple(filter(ctx.relatives.for_target(other).is_user, candidates))
-            )
-        )
+        outside = tuple(filter(ctx.relatives.for_target(other).is_user, candidates))
+        described.append(_build_descendant(ctx, other, namespaces, outside))
     return tuple(described)
 
 
@@ -238,7 +233,5 @@ async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort
     namespaces = await read_namespace_annotations(foreign, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return Dependents(failure=namespaces)
-    kept = {
-        child.uid for child in foreign if policies_of(ctx, child, namespaces).protected or child.annotation(USED_BY)
-    }
+    kept = {obj.uid for obj in foreign if policies_of(ctx, obj, namespaces).protected or obj.annotation(USED_BY)}
     return found._replace(children=tuple(child for child in found.children if child.uid not in kept))

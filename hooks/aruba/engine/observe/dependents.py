@@ -127,9 +127,7 @@ async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> D
     direct += [(user, using, users) for user in catalog.outside_users(kind)]
     nested = [(user, using, users) for user in catalog.users(kind) if user not in catalog.outside_users(kind)]
     for queries in (direct, nested):
-        results = await kube.gather(
-            kube.list_objects(other.names.plural, selector, deadline) for other, selector, _ in queries
-        )
+        results = await kube.gather(kube.list_objects(other.names.plural, term, deadline) for other, term, _ in queries)
         for (other, _, into), found in zip(queries, results, strict=True):
             if isinstance(found, KubeFailure):
                 return Dependents(failure=found)

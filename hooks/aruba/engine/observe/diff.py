@@ -152,9 +152,7 @@ def _compare_values(ctx: Context, live: Live) -> Diff:
     unwritten = ctx.defaulted_fields
     defaulted = tuple(f.name for f in differing if f.name in unwritten)
     differing = [f for f in differing if f.name not in defaulted and not _is_verified_source(ctx, f)]
-    changes = tuple(
-        pending for change in kind.changes for pending in _plan_change(ctx, change, differing, (desired, actual))
-    )
+    changes = tuple(item for change in kind.changes for item in _plan_change(ctx, change, differing, (desired, actual)))
     drifted = _has_drifted(ctx, changes, desired_digest)
     reported = drifted and not ctx.corrects_drift
     return Diff(

@@ -26,9 +26,8 @@ async def check_name_free(ctx: Context, path: str, ports: Ports, deadline: Deadl
         return others
     advice = f"change spec.{ctx.kind.collection.by_name.field}"
     if rival := next((other for other in others if _has_priority(other, ctx, path, name)), None):
-        return _held_failure(
-            f"{rival} has asked for the name {name!r} first: {advice}, or delete one of the two", "NameTaken"
-        )
+        text = f"{rival} has asked for the name {name!r} first: {advice}, or delete one of the two"
+        return _held_failure(text, "NameTaken")
     reading = await ports.cloud.get_resource(ctx.tenant, path, name, ports.clock.now(), deadline, proof=True)
     if isinstance(reading, Failure):
         return reading._replace(sent=False)

@@ -46,9 +46,9 @@ def item_records(ctx: Context, field: FieldSpec, live: Live) -> list[ItemRecord]
         return list(recorded.values())
     announced, wanted = _read_announcements(ctx).get(field.name, {}), keyed.desired(field, spec)
     found = {
-        key: record
-        for key, record in recorded.items()
-        if record.matches(dates.get(key)) or announced.get(key) == record.request
+        key: item
+        for key, item in recorded.items()
+        if item.matches(dates.get(key)) or announced.get(key) == item.request
     }
     for key, record in found.items():
         if record.date == UNDATED:
@@ -79,11 +79,8 @@ def announce_items(ctx: Context, live: Live | None) -> dict[str, str | None]:
 
 def _unconfirmed_requests(ctx: Context, field: FieldSpec) -> dict[str, str]:
     settled = {(record.key, record.request) for record in _read_records(ctx, field).values()}
-    return {
-        key: request
-        for key, request in _read_announcements(ctx).get(field.name, {}).items()
-        if (key, request) not in settled
-    }
+    announced = _read_announcements(ctx).get(field.name, {})
+    return {key: request for key, request in announced.items() if (key, request) not in settled}
 
 
 def _read_announcements(ctx: Context) -> Mapping[str, Mapping[str, str]]:
@@ -107,11 +104,9 @@ def _creation_dates(ctx: Context, field: FieldSpec, live: Live) -> dict[str, str
     """Returns the creation date of each item. It is read from the untranslated response, as requests have no dates."""
     assert field.keyed is not None
     keys = keyed.rows(field, ctx.kind.translated(live))
-    return (
-        None
-        if keys is None
-        else dict(zip(keys, (_to_token(date or "") for date in field.keyed.dates(live)), strict=True))
-    )
+    if keys is None:
+        return None
+    return dict(zip(keys, (_to_token(date or "") for date in field.keyed.dates(live)), strict=True))
 
 
 def _to_token(value: object) -> str:

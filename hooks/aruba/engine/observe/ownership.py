@@ -87,9 +87,7 @@ def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
     if live.name != ctx.name:
         return Ownership.OTHERS
     if recorded:
-        new = ctx.mark is CreateMark.RECENT or _was_created_during_attempt(
-            ctx, live
-        )  # the first needs no clock of the cloud
+        new = ctx.mark is CreateMark.RECENT or _was_created_during_attempt(ctx, live)  # RECENT needs no cloud clock
         return Ownership.OURS if recorded == live.name and new else Ownership.UNPROVEN
     return Ownership.UNPROVEN if ctx.mark is CreateMark.MISSING and ctx.previous.intent_recorded else Ownership.OTHERS
 
@@ -151,11 +149,8 @@ def _fits_last_request(ctx: Context, live: Live) -> bool:
 def _may_have_lost_its_tags(ctx: Context, live: Live) -> bool:
     """Whether this untagged resource may come from the last request, and somebody or some service removed its tags."""
     response_lost = not ctx.previous.resource_id and ctx.mark is CreateMark.EXPIRED
-    return (
-        response_lost
-        and ctx.attempt.at is not None
-        and (ctx.kind.collection.cloud_names or _is_newer_than_attempt(ctx, live))
-    )
+    attempted = response_lost and ctx.attempt.at is not None
+    return attempted and (ctx.kind.collection.cloud_names or _is_newer_than_attempt(ctx, live))
 
 
 def _is_newer_than_attempt(ctx: Context, live: Live) -> bool:
@@ -207,11 +202,8 @@ async def find_owners(ctx: Context, observation: Observation, kube: KubePort, de
         if ctx.goal is Goal.KEEP and (observation.violation or ctx.violations or ctx.managed_by):
             return {}  # the message is about something else
         return {live.id.lower(): await _find_owner(ctx, live, kube, deadline)}
-    rows = [
-        row
-        for row in observation.name_conflicts or ()
-        if not any(row.id in text for text in ctx.previous.name_conflicts)
-    ]
+    reported_conflicts = ctx.previous.name_conflicts
+    rows = [row for row in observation.name_conflicts or () if not any(row.id in text for text in reported_conflicts)]
     listed = await list_others(ctx, kube, deadline) if rows else []
     if isinstance(listed, KubeFailure):
         return {}
@@ -288,7 +280,5 @@ def owns(other: OtherObject, live: Live) -> bool:
     tag = other.recorded_value(OWNER_TAG) or owner_tag(other.uid)
     if other.kind.collection.by_name and other.id == live.name:  # it has just created a resource with this name
         return True
-    untagged = (
-        other.recorded_value(CREATED_ID) if other.kind.collection.by_name else ""
-    )  # after a hand-over or a restore
+    untagged = other.recorded_value(CREATED_ID) if other.kind.collection.by_name else ""  # after a move or a restore
     return tag in live.tags or (other.id or untagged or adopted).lower() == live.id.lower()

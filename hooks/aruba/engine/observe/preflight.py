@@ -103,9 +103,8 @@ async def check_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) ->
                 return listing._replace(sent=False)
             ready = (row for row in listing.rows if classify_state(kind.states, row.state) is StateClass.READY)
             if not any(map(prerequisite.test, ready)):
-                missing.setdefault(f"{reference} of spec.{prerequisite.reference}", []).append(
-                    f"no {kind} {prerequisite.text}"
-                )
+                location = f"{reference} of spec.{prerequisite.reference}"
+                missing.setdefault(location, []).append(f"no {kind} {prerequisite.text}")
     if not missing:
         return None
     text = "; ".join(f"in the cloud, {place} has {' and '.join(texts)}" for place, texts in missing.items())
@@ -161,9 +160,8 @@ async def check_delete_blockers(ctx: Context, item: str, ports: Ports, deadline:
         if blockers:
             return _still_needed_failure(blockers, holder)
         if not listing.complete:
-            return Failure(
-                Cause.TECHNICAL, f"the list at {path} is incomplete, so the operator deletes nothing", sent=False
-            )
+            text = f"the list at {path} is incomplete, so the operator deletes nothing"
+            return Failure(Cause.TECHNICAL, text, sent=False)
     return None
 
 
@@ -174,6 +172,5 @@ def _depends_on(row: Live, holder: Holder, item: str) -> bool:
 def _still_needed_failure(blockers: list[Live], holder: Holder) -> Failure:
     collection = holder.collection.rpartition("/")[2]
     text = f"it still has {collection}: {list_first([f'{row.name!r} ({row.id})' for row in blockers])}"
-    return Failure(
-        Cause.HELD, text, title="Still needed", detail=text, sent=False, reason=f"{collection.capitalize()}Exist"
-    )
+    reason = f"{collection.capitalize()}Exist"
+    return Failure(Cause.HELD, text, title="Still needed", detail=text, sent=False, reason=reason)

@@ -46,13 +46,9 @@ def _edited_fields(ctx: Context, diff: Diff, live: Live) -> tuple[str, ...]:
     if sent is None:
         applied = ctx.previous.applied_spec
         return () if (applied == diff.digest if applied else ctx.origin is Origin.GO_OPERATOR) else differing
-    if sent == create_only_digest(
-        ctx
-    ):  # the spec may have followed a change in the cloud, and now returns to what was sent
-        reported, edited = (
-            ctx.previous.raw.get("differingFields") or (),
-            ctx.previous.applied_spec not in ("", diff.digest),
-        )
+    if sent == create_only_digest(ctx):  # the spec may have followed a change in the cloud, and now be reverted
+        reported = ctx.previous.raw.get("differingFields") or ()
+        edited = ctx.previous.applied_spec not in ("", diff.digest)
         return tuple(name for name in differing if edited and name not in reported)
     desired, actual = desired_values(ctx.kind, ctx.references), actual_values(ctx.kind, live)
     return differing or tuple(name for name in fields if desired.get(name) is not None and actual.get(name) is None)

@@ -86,12 +86,8 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
     if ctx.move.predecessor is not None and ctx.move.predecessor.id:
         return await find_predecessor_resource(ctx, cloud, deadline)
     never_sent = ctx.mark in UNSENT_MARKS and ctx.history in (History.NEW, History.INTENT_RECORDED)
-    if (
-        ctx.id_to_adopt
-        and ctx.path is not None
-        and never_sent
-        and (ctx.goal is Goal.KEEP or _has_go_create_pending(ctx))
-    ):
+    can_adopt = never_sent and (ctx.goal is Goal.KEEP or _has_go_create_pending(ctx))
+    if ctx.id_to_adopt and ctx.path is not None and can_adopt:
         return await find_by_annotation(ctx, ctx.path, ctx.id_to_adopt, cloud, deadline)
     if ctx.history is History.NEW and ctx.mark in UNSENT_MARKS:
         # Before a creation the intent comes first. A deletion has nothing to look for.
@@ -206,12 +202,8 @@ async def _read_recent(
         )
     if isinstance(reading, Reading) and _may_be_incomplete(ctx, reading):
         reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
-    if (
-        isinstance(reading, Failure)
-        or reading.live is None
-        or ctx.goal is not Goal.DELETE
-        or ctx.kind.collection.by_name
-    ):
+    needs_recheck = ctx.goal is Goal.DELETE and not ctx.kind.collection.by_name
+    if isinstance(reading, Failure) or reading.live is None or not needs_recheck:
         return reading
     live = await _recheck_ownership(ctx, path, reading.live, cloud, deadline)
     return live if isinstance(live, Failure) else reading._replace(live=live)
@@ -261,9 +253,8 @@ async def _recheck_ownership(
     newer = next((row for row in rows if row.id.lower() == live.id.lower()), None)
     if newer is None or ownership_of(ctx, newer) is Ownership.OTHERS:
         return newer
-    return (
-        live if ownership_of(ctx, newer) is ownership_of(ctx, live) is Ownership.OURS else None
-    )  # a list may omit the tags
+    # A list may omit the tags.
+    return live if ownership_of(ctx, newer) is ownership_of(ctx, live) is Ownership.OURS else None
 
 
 def _shows_stale_user(ctx: Context, live: Live | None) -> bool:
@@ -288,9 +279,8 @@ def _may_predate_delete(ctx: Context, found: Observation) -> bool:
     if start is None or ctx.now - start >= DELETE_VISIBLE_AFTER:
         return False
     had_failed = found.live is not None and found.live.state == ctx.previous.cloud_state
-    return found.state in (ResourceState.READY, ResourceState.UNKNOWN) or (
-        found.state is ResourceState.FAILED and had_failed
-    )
+    still_failed = found.state is ResourceState.FAILED and had_failed
+    return found.state in (ResourceState.READY, ResourceState.UNKNOWN) or (still_failed)
 
 
 async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:

@@ -81,9 +81,8 @@ def _needs_rotation(ctx: Context) -> bool:
 
 def secret_status(ctx: Context) -> Raw:
     """Returns the status fields of a resource for which this pass has sent no value."""
-    return current_fingerprint(ctx).to_status() | {
-        "pendingSecret": ctx.secret.fingerprint.version if _needs_rotation(ctx) else ""
-    }
+    fields = current_fingerprint(ctx).to_status()
+    return fields | {"pendingSecret": ctx.secret.fingerprint.version if _needs_rotation(ctx) else ""}
 
 
 def sends_secret_in_every_put(ctx: Context) -> bool:

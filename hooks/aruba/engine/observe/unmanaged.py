@@ -68,9 +68,8 @@ class _UnmanagedFinder:
         """Marks the parts that the cloud created for resources of this kind as managed, such as a cluster's subnet."""
         if kind is self._ctx.kind:
             return []
-        listed = await self._list(
-            self._tree[0], kind, f"{_path_of(self._ctx, self._tree[0])}/{_project_relative_path(kind)}"
-        )
+        path = f"{_path_of(self._ctx, self._tree[0])}/{_project_relative_path(kind)}"
+        listed = await self._list(self._tree[0], kind, path)
         for row in listed.rows:
             if self._is_managed(row, kind):
                 self._ids |= kind.part_ids(row)

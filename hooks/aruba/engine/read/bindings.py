@@ -44,9 +44,7 @@ def redirected_references(
         old = recorded.get(new.field, new)
         return new.name != old.name and new.id not in {old.id, *previous.ids_of(kind.by_name[new.field].id_field)}
 
-    return tuple(
-        reference for reference in references.objects if leads_elsewhere(ReferenceBinding.from_object(reference))
-    )
+    return tuple(ref for ref in references.objects if leads_elsewhere(ReferenceBinding.from_object(ref)))
 
 
 def lost_references(kind: Kind, references: ResolvedReferences, previous: PreviousStatus) -> tuple[OtherObject, ...]:

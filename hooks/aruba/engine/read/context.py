@@ -216,9 +216,7 @@ class Context:
     def pending_replaced(self) -> tuple[Replaced, ...]:
         """The replaced resources that must still be deleted."""
         existing = (item for item in self.previous.replaced if item.collection)
-        return tuple(
-            item for item in existing if self.kind.replace.fields and self.kind.collection.has(item.collection)
-        )
+        return tuple(old for old in existing if self.kind.replace.fields and self.kind.collection.has(old.collection))
 
     @property
     def id_to_adopt(self) -> str:
@@ -265,10 +263,8 @@ def build_context(
     parent = in_long_form(kind, catalog, call.parent, _visible_objects(kind, call.parent, call.related, live))
     meta = parent.metadata
     previous, attempt = read_status(parent), create_attempt(meta)
-    requested = is_reconcile_requested(parent) or live.secret.fingerprint.version not in (
-        "",
-        previous.id_of("seenSecret"),
-    )
+    new_secret = live.secret.fingerprint.version not in ("", previous.id_of("seenSecret"))
+    requested = is_reconcile_requested(parent) or new_secret
     policies = read_policies(meta, namespace_annotations(_own_namespace(call, live)), settings.default_policies)
     origin = origin_of(previous, meta, attempt, kind.names.singular)
     visible = _visible_objects(kind, parent, call.related, live)
@@ -279,9 +275,8 @@ def build_context(
         # This mode writes no intent. Continuing as if it were recorded shows what would be created.
         history, mark = History.INTENT_RECORDED, CreateMark.INTENT
     tenant = resource_tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
-    obj = OtherObject(
-        kind, meta.namespace or "", meta.name, {"metadata": {"annotations": meta.annotations}, "status": parent.status}
-    )
+    raw = {"metadata": {"annotations": meta.annotations}, "status": parent.status}
+    obj = OtherObject(kind, meta.namespace or "", meta.name, raw)
     relatives = RelativeFilter(obj, tenant, settings, tenancy.NamespaceGrants(_own_namespace(call, live)).grants)
     users = cached_users(relatives, catalog, call.related)
     checked = tenancy.check_tenancy(kind, parent, references, tenant, settings, live.namespaces)

@@ -103,9 +103,8 @@ async def _read_references(
 ) -> LiveState | KubeFailure:
     """Adds the renamed and the inherited references, which the webhook call lacks."""
     status = call.parent.status or {}
-    renamed = await follow_references(
-        _permitted_references(kind, catalog, call.parent, call.related, state), status, kube, deadline
-    )
+    permitted = _permitted_references(kind, catalog, call.parent, call.related, state)
+    renamed = await follow_references(permitted, status, kube, deadline)
     if isinstance(renamed, KubeFailure):
         return renamed
     fields = omitted(kind, call.parent.spec)
@@ -116,11 +115,8 @@ async def _read_references(
     inherited = await _read_inherited(kind, catalog, parent, fields, kube, deadline)
     if isinstance(inherited, KubeFailure):
         return inherited
-    others = [
-        other
-        for other in _permitted_references(kind, catalog, parent, inherited, state)
-        if kind.by_name[other.field] in fields
-    ]
+    permitted = _permitted_references(kind, catalog, parent, inherited, state)
+    others = [other for other in permitted if kind.by_name[other.field] in fields]
     more = await follow_references(others, status, kube, deadline)
     if isinstance(more, KubeFailure):
         return more

@@ -80,9 +80,7 @@ def ownership_patch(
         annotations[USED_BY] = used_by or None
     labels = _user_labels(kind, parent, references, previous) | _move_label(parent)
     owner = next(iter(references.for_field(kind.owner.name)), None) if kind.owner is not None else None
-    if owner in redirected_references(
-        kind, references, previous
-    ):  # its deletion must not delete a resource of another owner
+    if owner in redirected_references(kind, references, previous):  # it must not delete another owner's resource
         owner = None
     may_have_resource = previous.resource_id or previous.intent_recorded
     # An owner in deletion gets no new children, but it must find those that have a resource.
@@ -112,9 +110,7 @@ def _user_labels(
     """
     owner = kind.owner.name if kind.owner is not None else ""
     used = {user_label(r.uid) for r in references.objects if r.field != owner and r.uid}
-    present = {
-        label for label, value in parent.metadata.labels.items() if label.startswith(USER_LABEL) and value == USED
-    }
+    present = {key for key, value in parent.metadata.labels.items() if key.startswith(USER_LABEL) and value == USED}
     changed: dict[str, str | None] = dict.fromkeys(sorted(used - present), USED)
     if present <= used:
         return changed

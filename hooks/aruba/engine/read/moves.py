@@ -62,9 +62,8 @@ async def read_move(
     if isinstance(raw, KubeFailure):
         return raw
     predecessor = OtherObject(kind, *named, raw)
-    consented = await _has_consented(
-        predecessor, ReferencedName(meta.namespace or "", meta.name), settings, kube, deadline
-    )
+    new = ReferencedName(meta.namespace or "", meta.name)
+    consented = await _has_consented(predecessor, new, settings, kube, deadline)
     return consented if isinstance(consented, KubeFailure) else Move(predecessor, consented)
 
 

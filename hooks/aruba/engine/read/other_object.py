@@ -56,10 +56,8 @@ class OtherObject:
     @property
     def last_transition(self) -> datetime | None:
         """When one of its conditions last changed."""
-        times = (
-            parse_time(found.get("lastTransitionTime"))
-            for found in conditions_by_type(self.status.get("conditions")).values()
-        )
+        conditions = conditions_by_type(self.status.get("conditions")).values()
+        times = (parse_time(found.get("lastTransitionTime")) for found in conditions)
         return max(filter(None, times), default=None)
 
     @property

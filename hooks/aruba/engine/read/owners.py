@@ -52,19 +52,14 @@ async def read_ancestors(
     if not (previous.resource_id or previous.intent_recorded):
         return ()
     ids = kind.collection.ids(recorded_path(meta, kind.collection)) or recorded_parents(kind, previous) or {}
-    references = {
-        field.name: named for field, named in named_references(kind, parent.spec, meta.namespace, parent.status)
-    }
+    references = {field.name: ref for field, ref in named_references(kind, parent.spec, meta.namespace, parent.status)}
     owners: list[Ancestor] = []
     for placeholder in reversed(kind.collection.placeholders):
         field = kind.parent_field(placeholder)
         assert field.to is not None, "a placeholder is filled by a reference"
         inner = owners[-1].object if owners else None
-        named = (
-            references.get(field.name)
-            or _bound_reference(previous, field.name)
-            or _inherited_reference(inner, field.name)
-        )
+        named = references.get(field.name) or _bound_reference(previous, field.name)
+        named = named or _inherited_reference(inner, field.name)
         other = OtherObject(catalog[field.to.kind], *(named or ("", "")), None)
         owner = await _read_ancestor(
             other, ids.get(placeholder, ""), meta.namespace or "", own_namespace, kube, deadline
@@ -107,6 +102,5 @@ async def _read_ancestor(
         return namespace
     defaults = NO_ANNOTATIONS if other.namespace == own_name else namespace_annotations(namespace)
     times = (parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace))
-    return Ancestor(
-        other, verified, read_policies(other.meta, defaults, NO_ANNOTATIONS), min(filter(None, times), default=None)
-    )
+    policies = read_policies(other.meta, defaults, NO_ANNOTATIONS)
+    return Ancestor(other, verified, policies, min(filter(None, times), default=None))

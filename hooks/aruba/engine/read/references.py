@@ -195,11 +195,8 @@ def _find_object(
 
 def other_namespaces(kind: Kind, parent: Parent) -> list[str]:
     """Returns the other Namespaces that a spec refers to."""
-    named = {
-        ref.namespace
-        for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
-        if field.to is not None
-    }
+    references = named_references(kind, parent.spec, parent.metadata.namespace)
+    named = {ref.namespace for field, ref in references if field.to is not None}
     return sorted(named - {parent.metadata.namespace or ""})
 
 

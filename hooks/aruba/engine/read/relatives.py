@@ -52,9 +52,7 @@ class RelativeFilter(NamedTuple):
     def _refers_to_target(self, other: OtherObject, field: FieldSpec) -> bool:
         """Whether the reference is permitted, or took effect in the cloud before a grant or the spec changed."""
         if field.inherited is not None and not other.spec.get(field.name):
-            return self._is_permitted(
-                other
-            )  # until the status records it, the label by which it was found is the claim
+            return self._is_permitted(other)  # until the status records it, the object's label is the claim
         names = filter(None, (self.target.key, self.target.moved_from))
         named = any(other.refers_to(field.name, *name) for name in names)
         if other.id and self.target.id.lower() in other.recorded_ids(field):

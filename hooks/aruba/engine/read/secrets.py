@@ -108,7 +108,6 @@ async def read_rotated_secret(kind: Kind, parent: Parent, kube: KubePort, deadli
     secret = await read_secret(*key_ref, parent.metadata.namespace or "", kube, deadline)
     status, fingerprint = parent.status or {}, secret.fingerprint
     if fingerprint.version not in ("", status.get("pendingSecret")) and read_status(parent).resource_id:
-        fingerprint = fingerprint._replace(
-            digest=Fingerprint.from_status(status).digest_of(secret.value, fingerprint.version)
-        )
+        digest = Fingerprint.from_status(status).digest_of(secret.value, fingerprint.version)
+        fingerprint = fingerprint._replace(digest=digest)
     return secret._replace(value=b"", fingerprint=fingerprint)

@@ -207,9 +207,7 @@ def _is_from_backup(parent: Parent) -> bool:
 
 def _forget_replaced_resource(raw: Raw) -> Raw:
     """Removes the replaced resource from a status whose update was lost, so that the intent is recorded again first."""
-    conditions = [
-        condition for name, condition in conditions_by_type(raw.get("conditions")).items() if name != Phase.CREATING
-    ]
+    conditions = [item for name, item in conditions_by_type(raw.get("conditions")).items() if name != Phase.CREATING]
     forgotten = ("resourceID", "origin", "cloudState", "appliedSpec", "lastChange")
     return {name: value for name, value in raw.items() if name not in forgotten} | {"conditions": conditions}
 

@@ -146,10 +146,8 @@ def permitted_objects(
     """Returns the related objects without those that this object may not refer to."""
     if not namespaces:
         return related
-    hidden = {
-        (f"{k}.{GROUP}/{VERSION}", f"{namespace}/{name}")
-        for k, namespace, name in denied_references(kind, parent, namespaces)
-    }
+    denied = denied_references(kind, parent, namespaces)
+    hidden = {(f"{k}.{GROUP}/{VERSION}", f"{namespace}/{name}") for k, namespace, name in denied}
     if not hidden:
         return related
     return {group: {k: v for k, v in items.items() if (group, k) not in hidden} for group, items in related.items()}

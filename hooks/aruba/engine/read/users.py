@@ -35,9 +35,7 @@ def affected_kinds(kind: Kind, catalog: Catalog, spec: Raw) -> list[Kind]:
 
 def affected_users(relatives: RelativeFilter, catalog: Catalog, spec: Raw, related: Related) -> tuple[OtherObject, ...]:
     """Returns the users in the webhook call that conflict with this spec."""
-    cached = [
-        other for user in affected_kinds(relatives.target.kind, catalog, spec) for other in objects_of(user, related)
-    ]
+    cached = [obj for user in affected_kinds(relatives.target.kind, catalog, spec) for obj in objects_of(user, related)]
     return tuple(sorted((other for other in cached if other.id and relatives.is_user(other)), key=str))
 
 

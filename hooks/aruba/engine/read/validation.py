@@ -102,7 +102,7 @@ def _check_consistency(
         near = (o for o in others if not (kind.by_name[o.field].remote or kind.by_name[o.field].within))
         differing = [o for o in near if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
         differing = [
-            o for o in differing if not any(_leads_to(o, field, named) for named in references.for_field(field.name))
+            o for o in differing if not any(_leads_to(o, field, ref) for ref in references.for_field(field.name))
         ]
         if differing:
             yield Violation(
@@ -145,7 +145,8 @@ def _check_within(kind: Kind, references: ResolvedReferences) -> Iterator[Violat
 
 def _mismatch_rule(kind: Kind, name: str, differing: list[OtherObject]) -> str:
     field = kind.by_name[differing[0].field]
-    return f"{name[:1].upper()}{name[1:]}MustMatch{'All' if field.many else ''}{_rule_stem(field)}{'s' if field.many else ''}"
+    suffix = f"All{_rule_stem(field)}s" if field.many else _rule_stem(field)
+    return f"{name[:1].upper()}{name[1:]}MustMatch{suffix}"
 
 
 def _describe_mismatch(name: str, own: str, differing: list[OtherObject]) -> str:
@@ -209,7 +210,8 @@ def _check_tags(tags: Collection[str]) -> Iterator[tuple[str, Violation]]:
         yield "tags", Violation("TagsFit", text)
     reserved = [repr(tag) for tag in dict.fromkeys(tags) if is_owner_tag(tag)]
     if reserved:
-        text = f"spec.tags has {', '.join(reserved[:MAX_LISTED])}: tags of this form are reserved for the operator, remove them"
+        listed = ", ".join(reserved[:MAX_LISTED])
+        text = f"spec.tags has {listed}: tags of this form are reserved for the operator, remove them"
         yield "tags", Violation("TagsReserved", text)
 
 

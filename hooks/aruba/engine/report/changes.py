@@ -31,11 +31,8 @@ ORPHAN_CLAUSE = f"you set {DELETE_POLICY}: orphan"
 def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
     """Reports a change that the cloud accepted. It is sent again only after it has had time to become visible."""
     fields = ", ".join(f"spec.{name}" for name in assessment.diff.changes[0].fields)
-    elapsed = (
-        (assessment.now - (assessment.previous.phase_start or assessment.now)).total_seconds()
-        if assessment.is_resend
-        else 0.0
-    )
+    start = assessment.previous.phase_start or assessment.now
+    elapsed = (assessment.now - (start)).total_seconds() if assessment.is_resend else 0.0
     phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING
     return PassReport(
         phase,
@@ -61,11 +58,8 @@ def report_lost_with_reference(assessment: Assessment) -> PassReport | None:
     """Reports not Ready before the absence of the resource is proven, if a referenced resource is lost too."""
     lost = lost_references(assessment.kind, assessment.references, assessment.previous)
     missing = assessment.situation.resource in (ResourceState.GONE, ResourceState.NOT_FOUND)
-    if (
-        not (missing and assessment.previous.phase == Phase.ACTIVE and lost)
-        or assessment.kind.overwrites
-        or assessment.expiry_violations
-    ):
+    just_lost = missing and assessment.previous.phase == Phase.ACTIVE and lost
+    if not (just_lost) or assessment.kind.overwrites or assessment.expiry_violations:
         return None
     text = (
         f"The cloud no longer shows the resource {assessment.previous.resource_id}, and {lost[0]} has lost its resource too. "
@@ -85,9 +79,8 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         stalled = refused or bool(assessment.diff.protected)
         return _active_progress(assessment, ". ".join(parts), "ChangeRefused" if refused else reason, "False", stalled)
     if error := secret_error(assessment):
-        return _active_progress(
-            assessment, f"The cloud keeps the last value, because {error}", "SecretUnavailable", "False", True
-        )
+        text = f"The cloud keeps the last value, because {error}"
+        return _active_progress(assessment, text, "SecretUnavailable", "False", True)
     if assessment.attach_blockers:
         text = assessment.references.describe_wait(assessment.attach_blockers)
         if assessment.previous.was_active:
@@ -159,10 +152,8 @@ def _describe_differences(assessment: Assessment, names: Iterable[str]) -> str:
 
 
 def _format_differences(fields: Iterable[tuple[str, Any, Any]]) -> str:
-    return "; ".join(
-        f"spec.{name} is {format_value(wanted)}, the cloud has {format_value(actual)}"
-        for name, wanted, actual in fields
-    )
+    texts = (f"spec.{name} is {format_value(spec)}, the cloud has {format_value(live)}" for name, spec, live in fields)
+    return "; ".join(texts)
 
 
 def _kind_notes(assessment: Assessment) -> Iterator[str]:
@@ -172,11 +163,8 @@ def _kind_notes(assessment: Assessment) -> Iterator[str]:
     for check in (
         item for item in assessment.kind.reference_checks if item.lasting and not assessment.expiry_violations
     ):
-        yield from (
-            f"{ref} {text}"
-            for ref in assessment.references.for_field(check.reference)
-            if (text := check.test(ref.spec))
-        )
+        refs = assessment.references.for_field(check.reference)
+        yield from (f"{ref} {text}" for ref in refs if (text := check.test(ref.spec)))
     for user in assessment.affected_users:
         yield from (
             f"{user} is affected: this {assessment.kind} {text}"

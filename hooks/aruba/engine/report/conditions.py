@@ -39,11 +39,8 @@ def build_conditions(assessment: Assessment, report: PassReport, ended: datetime
         )
     others = [dict(item) for name, item in previous.conditions.items() if name not in found]
     now = format_time(ended)
-    return [
-        with_transition_time(found[name], previous.conditions.get(name), now)
-        for name in CONDITION_ORDER
-        if name in found
-    ] + others
+    names = [name for name in CONDITION_ORDER if name in found]
+    return [with_transition_time(found[name], previous.conditions.get(name), now) for name in names] + others
 
 
 def _past_phase_condition(report: PassReport, previous: PreviousStatus, name: str, observed: bool) -> Condition:
@@ -84,7 +81,7 @@ def resumed_status(assessment: Assessment, status: Raw, ended: datetime) -> Raw:
     if assessment.previous.condition("Suspended").get("status") != "True":
         return status
     phase, ready = (
-        assessment.previous.condition(name).get("message", "") for name in (assessment.previous.phase, "Ready")
+        assessment.previous.condition(key).get("message", "") for key in (assessment.previous.phase, "Ready")
     )
     resumed = _carry_suspended(assessment, "", ended)
     items = [resumed if item.get("type") == "Suspended" else dict(item) for item in status.get("conditions", ())]

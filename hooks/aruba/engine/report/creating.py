@@ -28,11 +28,8 @@ LOOKUP_NOTICE = "The operator looks for the resource. If there is none, it"
 def report_waiting_for_references(assessment: Assessment) -> PassReport:
     reason = "DependencyFailed" if assessment.references.failed else "WaitingForReferences"
     text = assessment.references.describe_wait(assessment.references.waits)
-    source = (
-        next(iter(assessment.references.for_field(assessment.kind.source.name)), None)
-        if assessment.kind.source
-        else None
-    )
+    field = assessment.kind.source
+    source = next(iter(assessment.references.for_field(field.name)), None) if field else None
     if source is not None and source.deleting:
         text = (
             f"No copy will be made, because {source} is being deleted. To keep the {source_noun(assessment)}, leave its "
@@ -40,22 +37,16 @@ def report_waiting_for_references(assessment: Assessment) -> PassReport:
             f"kubectl aruba undelete {source.kind.names.singular} {source.name} -n {source.namespace}"
         )
     since = parse_time(assessment.previous.condition(Phase.PENDING).get("lastTransitionTime"))
-    if (
-        since is not None
-        and assessment.now - since < MESSAGE_HOLD_TIME
-        and _covers_same_wait(previous_message(assessment), text)
-    ):
+    recent = since is not None and assessment.now - since < MESSAGE_HOLD_TIME
+    if recent and _covers_same_wait(previous_message(assessment), text):
         text = previous_message(assessment)
     return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, text, reason)
 
 
 def _covers_same_wait(earlier: str, text: str) -> bool:
     """Whether both messages only wait for objects to become Active, and the earlier one names all of them."""
-    return (
-        earlier.startswith(WAITING_UNTIL)
-        and text.startswith(WAITING_UNTIL)
-        and objects_in_message(text) <= objects_in_message(earlier)
-    )
+    both_wait = earlier.startswith(WAITING_UNTIL) and text.startswith(WAITING_UNTIL)
+    return both_wait and objects_in_message(text) <= objects_in_message(earlier)
 
 
 def report_intent(assessment: Assessment, outcome: Outcome) -> PassReport:
@@ -94,7 +85,8 @@ def report_outcome_unknown(assessment: Assessment) -> PassReport | RetryLater:
     wait = (requeue.poll_times(at, assessment.now)[1] - assessment.now).total_seconds()
     if assessment.now - at < assessment.settings.hook_timeout:
         return RetryLater(max(1, ceil(wait)), "a create request is under way")
-    text = f"{previous_create_error(assessment) or 'An earlier create request may have succeeded'}. {describe_retry(assessment, at)}"
+    cause = previous_create_error(assessment) or "An earlier create request may have succeeded"
+    text = f"{cause}. {describe_retry(assessment, at)}"
     return PassReport(Phase.CREATING, Reason.SYNCHRONIZING, text, "CreateOutcomeUnknown", requeue_after=max(1.0, wait))
 
 
@@ -130,7 +122,8 @@ def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | Ret
         text = f"{outcome.rival} also wants the resource {live.id}, but is younger and withdraws. No action is needed"
         return PassReport(phase, Reason.SYNCHRONIZED, text, "NameTaken", requeue_after=2.0)
     if isinstance(outcome, Done) and outcome.rival:
-        text = f"The resource {live.id} belongs to {outcome.rival}, so nothing was changed. {_rival_advice(assessment, outcome)}"
+        advice = _rival_advice(assessment, outcome)
+        text = f"The resource {live.id} belongs to {outcome.rival}, so nothing was changed. {advice}"
         return PassReport(Phase.FAILED, Reason.INTENTION_FAILED, text, "AlreadyExists", stalled=True, error=text)
     text = f"Adopted {live.id}; comparing it with the spec"
     reason = Reason.SYNCHRONIZING if started else Reason.SYNCHRONIZED

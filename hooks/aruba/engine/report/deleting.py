@@ -116,9 +116,8 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
     state = assessment.observation.live.state if assessment.observation.live is not None else ""
     if assessment.situation.resource is ResourceState.DELETING:
         state_class = classify_state(assessment.kind.states, state)
-        if state_class is StateClass.FAILED or (
-            assessment.previous.next_attempt is not None and state_class is not StateClass.DELETING
-        ):
+        retrying = assessment.previous.next_attempt is not None and state_class is not StateClass.DELETING
+        if state_class is StateClass.FAILED or (retrying):
             return report_unchanged(assessment)  # the result of the last DELETE is not visible yet
         return _progress(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting")
     if assessment.situation.resource is ResourceState.IN_PROGRESS:
@@ -138,9 +137,8 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
 def _report_cloud_failure(assessment: Assessment) -> PassReport:
     """Reports that the cloud accepted the DELETE but then failed. The DELETE is retried with a backoff."""
     requested_at = assessment.parent.metadata.deletionTimestamp or assessment.now
-    backoff = requeue.backoff(
-        (assessment.now - requested_at).total_seconds(), assessment.parent.metadata.uid, MAX_RESEND_BACKOFF
-    )
+    elapsed = (assessment.now - requested_at).total_seconds()
+    backoff = requeue.backoff(elapsed, assessment.parent.metadata.uid, MAX_RESEND_BACKOFF)
     wait = max(requeue.CHANGE_VISIBLE_AFTER, backoff)
     text = f"{_describe_cloud_failure(assessment)}. Repair the resource in the cloud{ORPHAN_ADVICE}"
     failed = _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, "CloudFailed", after=requeue.MAX_WAIT)
@@ -152,7 +150,8 @@ def _report_accepted(assessment: Assessment) -> PassReport:
     after = 0.0 if assessment.kind.states is States.EXISTS else requeue.USUAL_FIRST_POLL
     if not _has_started(assessment) or assessment.previous.condition("Ready").get("reason") != "CloudFailed":
         return _progress(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting", restart=True, after=after)
-    text = f"{_describe_cloud_failure(assessment)}. The operator sent the deletion again. Repair the resource in the cloud{ORPHAN_ADVICE}"
+    cause = _describe_cloud_failure(assessment)
+    text = f"{cause}. The operator sent the deletion again. Repair the resource in the cloud{ORPHAN_ADVICE}"
     return _progress(assessment, Reason.SYNCHRONIZING, text, "CloudFailed", restart=True, after=after)._replace(
         stalled=True
     )
@@ -200,13 +199,8 @@ def _report_objections(assessment: Assessment) -> PassReport:
     if first.effect is ObjectionEffect.DELAY:
         until = max(objection.until or assessment.now for objection in assessment.objections)
         text = f"The deletion waits until {format_time(until)}, because {causes}. No action is needed"
-        return _progress(
-            assessment,
-            Reason.SHALL_SYNCHRONIZE,
-            text,
-            first.reason,
-            after=(until - assessment.now).total_seconds() + 0.01,
-        )
+        delay = (until - assessment.now).total_seconds() + 0.01
+        return _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=delay)
     advice = f"To remove the object and keep the resources, set {DELETE_POLICY}: orphan on it"
     text = f"The deletion waits: {causes}. {advice}"
     progress = _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=status_retry_delay(assessment))
@@ -217,9 +211,7 @@ def _report_blocked(
     assessment: Assessment, prefix: str, blockers: tuple[OtherObject, ...], ready_reason: str
 ) -> PassReport:
     """Reports the objects that block the deletion. The timeout restarts when one of them is gone or makes progress."""
-    text = prefix + list_first(
-        [f"{other} (Failed)" if other.phase == Phase.FAILED else str(other) for other in blockers]
-    )
+    text = prefix + list_first([f"{obj} (Failed)" if obj.phase == Phase.FAILED else str(obj) for obj in blockers])
     recent = _was_recently_reported(assessment, ready_reason)
     failed = "(Failed)" in previous_message(assessment) or any(other.phase == Phase.FAILED for other in blockers)
     if recent and ready_reason == "ChildrenExist" and not failed:
@@ -241,9 +233,8 @@ def _report_blocked(
 def _was_recently_reported(assessment: Assessment, ready_reason: str) -> bool:
     """Whether the status says the same and is recent, so that the progress of single dependents is not written."""
     since = assessment.now - (assessment.previous.phase_start or assessment.now)
-    return assessment.previous.condition("Ready").get("reason") == ready_reason and since < min(
-        MESSAGE_HOLD_TIME, assessment.timeout / 4
-    )
+    same_reason = assessment.previous.condition("Ready").get("reason") == ready_reason
+    return same_reason and since < min(MESSAGE_HOLD_TIME, assessment.timeout / 4)
 
 
 def _has_fewer_blockers(assessment: Assessment, blockers: tuple[OtherObject, ...]) -> bool:

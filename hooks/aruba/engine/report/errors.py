@@ -161,9 +161,8 @@ def report_unreachable(assessment: Assessment, failure: Failure) -> PassReport |
     )
     if fulfilled and failure.cause in (Cause.THROTTLED, Cause.TRANSIENT):
         return report_unchanged(assessment, after)
-    return PassReport(
-        phase, reason, text, rule.reason, "Unknown" if _was_applied(assessment) else "False", requeue_after=after
-    )
+    ready_status = "Unknown" if _was_applied(assessment) else "False"
+    return PassReport(phase, reason, text, rule.reason, ready_status, requeue_after=after)
 
 
 def _asks_for_correction(assessment: Assessment) -> bool:
@@ -189,10 +188,8 @@ def _was_applied(assessment: Assessment) -> bool:
     """Whether the cloud matched the present spec at the last lookup."""
     if assessment.references.spec is None or not assessment.previous.applied_spec:
         return not assessment.previous.applied_spec
-    return (
-        spec_digest(assessment.kind, desired_values(assessment.kind, assessment.references))
-        == assessment.previous.applied_spec
-    )
+    desired = desired_values(assessment.kind, assessment.references)
+    return spec_digest(assessment.kind, desired) == assessment.previous.applied_spec
 
 
 def current_phase(assessment: Assessment) -> Phase:
@@ -235,24 +232,18 @@ def report_blocked(assessment: Assessment) -> PassReport:
         wait, text = requeue.MAX_WAIT, ". ".join(filter(None, (previous_create_error(assessment), lost.text)))
         return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, lost.reason, stalled=True, requeue_after=wait)
     if assessment.observation.violation is not None:
-        return _report_invalid(
-            assessment, validation_message((assessment.observation.violation,)), assessment.observation.violation.reason
-        )
-    if (
-        assessment.situation.resource in (ResourceState.AMBIGUOUS, ResourceState.NOT_OURS)
-        and assessment.observation.live is not None
-    ):
+        violation = assessment.observation.violation
+        return _report_invalid(assessment, validation_message((violation,)), violation.reason)
+    conflict = assessment.situation.resource in (ResourceState.AMBIGUOUS, ResourceState.NOT_OURS)
+    if conflict and assessment.observation.live is not None:
         return _report_not_ours(assessment, assessment.observation.live)
     if assessment.situation.history is History.INVALID:
         if assessment.mark is CreateMark.RECENT:  # the refused request may have created something
             return report_unchanged(assessment, requeue.POLL_INTERVAL)
         due = assessment.previous.next_attempt
         return report_unchanged(assessment, None if due is None else max(1.0, (due - assessment.now).total_seconds()))
-    return (
-        _report_record_lost(assessment)
-        if assessment.kind.overwrites or assessment.expiry_violations
-        else _report_lost(assessment)
-    )
+    runs_once = assessment.kind.overwrites or assessment.expiry_violations
+    return _report_record_lost(assessment) if runs_once else _report_lost(assessment)
 
 
 def _report_record_lost(assessment: Assessment) -> PassReport:
@@ -261,9 +252,8 @@ def _report_record_lost(assessment: Assessment) -> PassReport:
         text = capitalize(EXPIRED_NOTE) if assessment.expiry_violations else text
         after = assessment.settings.listing_age.total_seconds()
         return PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, text, "Available", ready="True", requeue_after=after)
-    return PassReport(
-        Phase.FAILED, Reason.SYNCHRONIZED, may_have_run_violation(assessment).text, MAY_HAVE_RUN, stalled=True
-    )
+    text = may_have_run_violation(assessment).text
+    return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, MAY_HAVE_RUN, stalled=True)
 
 
 def _report_lost(assessment: Assessment) -> PassReport:
@@ -311,11 +301,8 @@ def _report_not_ours(assessment: Assessment, live: Live) -> PassReport:
     ambiguous = assessment.situation.resource is ResourceState.AMBIGUOUS
     if ambiguous:
         advice = "delete this object" if assessment.kind.collection.by_name else "rename it in the cloud"
-        advice = (
-            f"set {DELETE_POLICY}: orphan and create this object anew"
-            if assessment.kind.collection.cloud_names
-            else advice
-        )
+        if assessment.kind.collection.cloud_names:
+            advice = f"set {DELETE_POLICY}: orphan and create this object anew"
         text = f"{describe_ambiguity(assessment, live)}. If not, {advice}"
     elif assessment.previous.resource_id:
         ownership = f"belongs to {assessment.owner}" if assessment.owner else "has the tag of another object"
@@ -354,7 +341,8 @@ def _describe_name_conflict(assessment: Assessment, live: Live) -> str:
     rename = f"change spec.{by_name.field}" if (by_name := assessment.kind.collection.by_name) else rename
     otherwise = f"Only for a new, empty resource, {rename}"
     if assessment.owner:
-        return f"{exists} and belongs to {assessment.owner}. Nothing was changed. {move_advice(assessment, assessment.owner)}{otherwise}"
+        advice = move_advice(assessment, assessment.owner)
+        return f"{exists} and belongs to {assessment.owner}. Nothing was changed. {advice}{otherwise}"
     if has_other_source(assessment, live):
         return (
             f"{exists}, but is not known to be a copy of this {source_noun(assessment)}. Nothing was changed. To keep "

@@ -33,14 +33,8 @@ def record_events(step: Step, assessment: Assessment, outcome: Outcome, reply: R
     names = {"name": meta.name, "namespace": meta.namespace, "uid": meta.uid, "resourceVersion": meta.resourceVersion}
     involved = {"apiVersion": assessment.parent.apiVersion, "metadata": names}
     for event in build_events(step, assessment, outcome, reply):
-        kube.record_event(
-            involved,
-            assessment.kind.names.kind,
-            event.warning,
-            event.reason,
-            event.message,
-            _dedup_key(step, assessment),
-        )
+        key = _dedup_key(step, assessment)
+        kube.record_event(involved, assessment.kind.names.kind, event.warning, event.reason, event.message, key)
 
 
 def _dedup_key(step: Step, assessment: Assessment) -> str:
@@ -62,19 +56,15 @@ def build_events(step: Step, assessment: Assessment, outcome: Outcome, reply: Re
     if not isinstance(reply, SyncReply):
         return []
     found = () if reply.status == assessment.previous.raw else _status_events(assessment, reply.status)
-    wanted = (
-        event
-        for event in found
-        if assessment.settings.all_events or event.warning or event.reason not in ROUTINE_REASONS
-    )
+    all_events = assessment.settings.all_events
+    wanted = (event for event in found if all_events or event.warning or event.reason not in ROUTINE_REASONS)
     return [*_action_events(step, assessment, outcome), *wanted]
 
 
 def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iterator[PassEvent]:
     """Yields Events for what the pass did."""
-    if step is Step.RELEASE and (
-        assessment.goal in (Goal.RELEASE, Goal.ORPHAN) or assessment.situation.resource is ResourceState.NOT_OURS
-    ):
+    keeps = assessment.goal in (Goal.RELEASE, Goal.ORPHAN)
+    if step is Step.RELEASE and (keeps or assessment.situation.resource is ResourceState.NOT_OURS):
         resource = (
             f"the resource {assessment.previous.resource_id}" if assessment.previous.resource_id else "any resource"
         )

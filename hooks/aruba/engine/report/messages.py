@@ -65,11 +65,8 @@ def describe_change(assessment: Assessment, change: PendingChange, live: Live) -
     if isinstance(change.change, Rotate):
         return f"{SETS_SECRET}{change.change.field}"
     desired, actual = compared_values(assessment, live)
-    pairs = (
-        pair
-        for name in change.fields
-        for pair in value_pairs(assessment.kind.by_name[name], actual[name], desired[name])
-    )
+    fields = assessment.kind.by_name
+    pairs = (pair for name in change.fields for pair in value_pairs(fields[name], actual[name], desired[name]))
     values = (f"spec.{name} {format_value(old)} → {format_value(new)}" for name, old, new in pairs)
     suffix = "".join(f" and {SETS_SECRET}{rotation.field}" for rotation in rotations if not rotation.name)
     return f"change {', '.join(values)}{suffix}"

@@ -100,9 +100,8 @@ def retry_cloud(failure: Failure, default: int) -> RetryLater:
 
 def status_retry_delay(assessment: Assessment) -> float:
     """Returns a fallback requeue time, in case Metacontroller cannot store the status, which starts the next pass."""
-    wait = requeue.backoff(
-        seconds_in_phase(assessment.parent, assessment.now), assessment.parent.metadata.uid, cap=requeue.MAX_WAIT
-    )
+    elapsed = seconds_in_phase(assessment.parent, assessment.now)
+    wait = requeue.backoff(elapsed, assessment.parent.metadata.uid, cap=requeue.MAX_WAIT)
     return min(wait, requeue.MAX_WAIT)
 
 

@@ -92,11 +92,8 @@ def build_reply(
 def _requeue_after(assessment: Assessment, report: PassReport) -> float:
     """Returns the seconds until the next pass. After a refused request it is due as soon as a lookup counts."""
     wait = MAX_WAIT if report.requeue_after is None else report.requeue_after
-    wait = (
-        min(wait, SECRET_POLL_INTERVAL)
-        if assessment.kind.rotation or "connectionSecret" in assessment.parent.spec
-        else wait
-    )
+    if assessment.kind.rotation or "connectionSecret" in assessment.parent.spec:
+        wait = min(wait, SECRET_POLL_INTERVAL)
     return min(wait, assessment.listing_wait or wait)
 
 
@@ -113,11 +110,8 @@ def _report_step(step: Step, assessment: Assessment, outcome: Outcome) -> PassRe
         return RetryLater(2, "the annotation create-pending was lost: an earlier create request may still succeed")
     if step is Step.WAIT and _has_just_started(assessment):
         return report_unchanged(assessment)
-    return (
-        _report_kept(step, assessment, outcome)
-        if assessment.goal is Goal.KEEP
-        else report_deleting(step, assessment, outcome)
-    )
+    reporter = _report_kept if assessment.goal is Goal.KEEP else report_deleting
+    return reporter(step, assessment, outcome)
 
 
 def _has_just_started(assessment: Assessment) -> bool:
@@ -163,12 +157,8 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
     sent = state.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
     if observation.failure is not None:
         return report_unreachable(assessment, observation.failure)
-    if state.resource in (
-        ResourceState.IN_PROGRESS,
-        ResourceState.UNKNOWN,
-        ResourceState.DELETING,
-        ResourceState.FAILED,
-    ):
+    not_ready = (ResourceState.IN_PROGRESS, ResourceState.UNKNOWN, ResourceState.DELETING, ResourceState.FAILED)
+    if state.resource in not_ready:
         return report_not_ready(assessment)
     if state.history in (History.NEW, History.INTENT_RECORDED):
         if state.references is ReferenceState.WAITING and (state.resource is ResourceState.GONE or not sent):

@@ -118,12 +118,10 @@ def _waiting_changes(assessment: Assessment) -> list[str]:
     """Returns the changes that were tried and are now postponed in favour of the change that this pass sent."""
     previous = assessment.previous
     tried = {**previous.waiting_changes, previous.last_change: (previous.change_accepted, previous.next_attempt)}
-    waiting = [
-        (change.digest, *tried[change.digest]) for change in assessment.diff.changes[1:] if change.digest in tried
-    ]
+    waiting = [(item.digest, *tried[item.digest]) for item in assessment.diff.changes[1:] if item.digest in tried]
+    now = assessment.now
     return [
-        f"{key} {ACCEPTED if accepted else REJECTED} {format_precise(due or assessment.now)}"
-        for key, accepted, due in waiting
+        f"{key} {ACCEPTED if accepted else REJECTED} {format_precise(due or now)}" for key, accepted, due in waiting
     ]
 
 
@@ -135,12 +133,8 @@ def _applied_spec(step: Step, assessment: Assessment) -> str:
     """
     first = assessment.origin is Origin.GO_OPERATOR and not assessment.previous.applied_spec
     wrong_source = any(assessment.kind.by_name[item.field].source for item in assessment.diff.immutable)
-    unapplied = (
-        wrong_source
-        or assessment.diff.irreplaceable
-        or assessment.diff.protected
-        or (assessment.diff.drift and not first)
-    )
+    diff = assessment.diff
+    unapplied = wrong_source or diff.irreplaceable or diff.protected or (diff.drift and not first)
     if step is not Step.DONE or assessment.goal is not Goal.KEEP or unapplied:
         return ""
     differs = assessment.diff.immutable or assessment.diff.drift
@@ -240,21 +234,17 @@ def _kind_fields(assessment: Assessment, live: Live) -> Raw:
             attached = [user for user in assessment.users if is_attached(assessment.kind, user, live.id)]
             users = list_first([f"{user.namespace}/{user.name}" for user in attached])
             fields[name] = _scalar(users or mark.read(live))
-        if (
-            isinstance(mark, (Seen, At))
-            and fields[name] in (None, "")
-            and live.id == assessment.previous.id_of("resourceID")
-        ):
+        is_missing = isinstance(mark, (Seen, At)) and fields[name] in (None, "")
+        if is_missing and live.id == assessment.previous.id_of("resourceID"):
             del fields[name]  # a list may show less than a GET did
     return fields
 
 
 def _owned_item_fields(assessment: Assessment) -> Raw:
     live = assessment.observation.ready
+    fields = assessment.kind.keyed
     return (
-        {f.made_field: [" ".join(item) for item in item_records(assessment, f, live)] for f in assessment.kind.keyed}
-        if live
-        else {}
+        {f.made_field: [" ".join(item) for item in item_records(assessment, f, live)] for f in fields} if live else {}
     )
 
 
@@ -271,9 +261,7 @@ def _from_reference(assessment: Assessment, live: Live, mark: Of) -> Any:
     attached = as_set(field.read(assessment.kind.translated(live)))
     if not attached and field.name not in assessment.kind.mutable and assessment.origin is Origin.CREATED:
         attached = as_set(assessment.references.ids(field))  # the create attached it, and the cloud may hide that
-    objects = [
-        reference for reference in assessment.references.for_field(mark.reference) if reference.id.lower() in attached
-    ]
+    objects = [ref for ref in assessment.references.for_field(mark.reference) if ref.id.lower() in attached]
     return objects[0].status.get(mark.field) if objects else None
 
 
@@ -282,10 +270,7 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
     fields: Raw = {}
     live = assessment.kind.translated(live)
     in_path = {assessment.kind.parent_field(name).name for name in assessment.kind.collection.placeholders}
-    refused = {
-        reference.field
-        for reference in redirected_references(assessment.kind, assessment.references, assessment.previous)
-    }
+    refused = {ref.field for ref in redirected_references(assessment.kind, assessment.references, assessment.previous)}
     for field in assessment.kind.references:
         if field.name in in_path or field.seed or (field.name in refused and field.read(live) is None):
             continue

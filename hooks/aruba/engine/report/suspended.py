@@ -40,9 +40,8 @@ def report_managed_elsewhere(assessment: Assessment) -> PassReport:
     if assessment.goal is not Goal.KEEP:
         return _report_deletion_waits(assessment, text, "ManagedElsewhere")._replace(stalled=True)
     phase = current_phase(assessment)
-    return PassReport(
-        phase, current_reason(assessment, phase), text, "ManagedElsewhere", stalled=True, requeue_after=requeue.MAX_WAIT
-    )
+    reason = current_reason(assessment, phase)
+    return PassReport(phase, reason, text, "ManagedElsewhere", stalled=True, requeue_after=requeue.MAX_WAIT)
 
 
 def report_dry_run(assessment: Assessment) -> PassReport:
@@ -79,7 +78,8 @@ def describe_step(assessment: Assessment) -> str:
         fields = ", ".join(f"spec.{name}" for name in change.fields)
         return f"Would send {requests.change_request(assessment, change, live).target} to change {fields}"
     if step is Step.DELETE:
-        return f"Would send {requests.delete_request(assessment.kind, assessment.resource_path, assessment.references.spec).target}"
+        call = requests.delete_request(assessment.kind, assessment.resource_path, assessment.references.spec)
+        return f"Would send {call.target}"
     if step is Step.ORPHAN:
         return "Would release this object and keep the resource, as the policy of an owner says"
     if step is Step.ADOPT and live is not None:

@@ -120,8 +120,5 @@ def _resource_metrics(kind: str, plural: str) -> Raw:
 
 def _condition_metric(name: str) -> Raw:
     gauge = {"path": ["status", "conditions", f"[type={name}]", "status"], "nilIsZero": True}
-    return {
-        "name": f"object_{name.lower()}",
-        "help": f"1 if the condition {name} is True",
-        "each": {"type": "Gauge", "gauge": gauge},
-    }
+    help_text = f"1 if the condition {name} is True"
+    return {"name": f"object_{name.lower()}", "help": help_text, "each": {"type": "Gauge", "gauge": gauge}}
