@@ -48,9 +48,7 @@ class ListingCache:
         self._pager = pager
         self._tasks = tasks
         self._clock = clock
-        self._cache: MutableMapping[str, CachedListing] = TTLCache(
-            MAX_CACHED_ROWS, CACHE_TTL, clock.monotonic, _cache_weight
-        )
+        self._cache: MutableMapping[str, CachedListing] = TTLCache(MAX_CACHED_ROWS, CACHE_TTL, clock.monotonic, _weight)
         self._running: dict[str, _RunningRead] = {}
 
     def last_listing(self, path: str) -> CachedListing | None:
@@ -99,7 +97,7 @@ class ListingCache:
     def _store(self, path: str, read: CollectionRead) -> None:
         """Replaces an older read. A read that is larger than the cache is not stored."""
         last = self.last_listing(path)
-        if _cache_weight(CachedListing(read, set())) <= MAX_CACHED_ROWS and (
+        if _weight(CachedListing(read, set())) <= MAX_CACHED_ROWS and (
             last is None or last.read.started <= read.started
         ):
             self._cache[path] = CachedListing(read, set())
@@ -109,5 +107,5 @@ class ListingCache:
             del self._running[path]
 
 
-def _cache_weight(cached: CachedListing) -> int:
+def _weight(cached: CachedListing) -> int:
     return len(cached.read.by_id) + 1

@@ -26,7 +26,7 @@ def build_controllers(
     """Returns one controller per kind, by plural. Each pass calls `settings` again, since settings may change."""
     cache = ReplicaCache.empty(ports.clock)
     return {
-        kind.names.plural: _build_controller(kind, catalog, ports, settings, cache, new_delayer()) for kind in catalog
+        kind.names.plural: _controller_for(kind, catalog, ports, settings, cache, new_delayer()) for kind in catalog
     }
 
 
@@ -43,7 +43,7 @@ def _record_internal_error(parent: Parent, error: Exception, ports: Ports) -> No
     ports.kube.record_event(involved, parent.kind, True, "InternalError", text)
 
 
-def _build_controller(
+def _controller_for(
     kind: Kind,
     catalog: Catalog,
     ports: Ports,

@@ -14,7 +14,7 @@ from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.engine.decide.step import Step, apply_mode
 from hooks.aruba.engine.observe.attachments import observe_attachments
 from hooks.aruba.engine.observe.claimants import CandidateCache
-from hooks.aruba.engine.observe.deletion_facts import DeletionObservation, observe_deletion
+from hooks.aruba.engine.observe.deletion_facts import DeletionState, observe_deletion
 from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, was_just_deleted
 from hooks.aruba.engine.observe.detach_guard import block_protected_detach
 from hooks.aruba.engine.observe.diff import compute_diff, prioritize_changes
@@ -110,7 +110,7 @@ async def _run_pass(
     observation = await observe_attachments(ctx, observation, ports.cloud, lookup_deadline)
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
-    deletion = DeletionObservation(awaited) if awaited else None
+    deletion = DeletionState(awaited) if awaited else None
     if deletion is None:
         deletion = await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)

@@ -84,7 +84,7 @@ def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
     """Returns the delay while related objects change. If `busy`, only their last step is worth a quick reply."""
     status = call.parent.status or {}
     same_status = isinstance(reply, SyncReply) and reply.status == status
-    unchanged = reply is RETRY_WHEN_STORED or reply is METADATA_PATCHED or (same_status)
+    unchanged = reply is RETRY_WHEN_STORED or reply is METADATA_PATCHED or same_status
     if not unchanged or _waits_for_cloud(status):
         return 0.0
     groups = (group for name, group in call.related.items() if name != "Namespace.v1")

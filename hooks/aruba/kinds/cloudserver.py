@@ -35,12 +35,12 @@ def security_group_ids(live: Live) -> Ids | None:
     return live.linked("securityGroups") or None
 
 
-def elastic_ip_ids(live: Live) -> Ids | None:
+def elastic_ips(live: Live) -> Ids | None:
     """Returns the ID of the elastic IP, which the API returns in `linkedResources`, too."""
     return live.linked("elasticIps") or None
 
 
-def data_volume_ids(live: Live) -> Ids | None:
+def data_volumes(live: Live) -> Ids | None:
     """Returns the IDs of the linked volumes without the boot volume. The API also calls them `volumes` (api §3.2)."""
     boot = last_segment(live.get("bootVolume.uri"))
     linked = (live.linked("blockStorages") or frozenset()) | (live.linked("volumes") or frozenset())
@@ -87,13 +87,9 @@ class CloudServerSpec(InVpcSpec):
     """The SSH key for logging in to the server. Without it, the user data must set up a login."""
     bootVolumeReference: Annotated[Ref, To("BlockStorage"), At("bootVolume"), Exclusive()]
     """The bootable volume from which the server starts."""
-    dataVolumeReferences: Annotated[tuple[Ref, ...] | None, To("BlockStorage"), Seen(data_volume_ids), Exclusive()] = (
-        None
-    )
+    dataVolumeReferences: Annotated[tuple[Ref, ...] | None, To("BlockStorage"), Seen(data_volumes), Exclusive()] = None
     """Additional volumes. They are attached when the server is active."""
-    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("elasticIp"), Seen(elastic_ip_ids), Exclusive()] = (
-        None
-    )
+    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("elasticIp"), Seen(elastic_ips), Exclusive()] = None
     """The public address of the server."""
     powerState: Annotated[Literal["On", "Off"] | None, Seen(power_state), Added()] = None
     """Keeps the server "On" or "Off"; YAML needs the quotes. If it is omitted, the operator never switches it."""

@@ -20,7 +20,7 @@ def group_files(folders: OutputFolders, catalog: Catalog) -> dict[str, str]:
     # Any Namespace, because a kustomization that moves the webhooks does not change this text.
     policy = secrets_policy(f"request.userInfo.username.endsWith(':{operator_names(()).service_account}')")
     shared = {"rbac.yaml": [secrets_role()], "admission.yaml": policy}
-    files = _kustomize_folder(f"{folders.metacontroller}/{SECRETS}", shared)
+    files = _folder_files(f"{folders.metacontroller}/{SECRETS}", shared)
     for group in catalog.groups:
         kinds = catalog.in_group(group)
         names = operator_names(kinds)
@@ -33,13 +33,11 @@ def group_files(folders: OutputFolders, catalog: Catalog) -> dict[str, str]:
             "rbac-hooks.yaml": [role, binding],
             "rbac-metacontroller.yaml": [controller_role],
         }
-        files |= _kustomize_folder(
-            f"{folders.crds}/{group}", {f"{kind.names.plural}.yaml": [crd(kind)] for kind in kinds}
-        )
-        files |= _kustomize_folder(f"{folders.metacontroller}/{group}", parts, f"../../{folders.crds}/{group}")
+        files |= _folder_files(f"{folders.crds}/{group}", {f"{kind.names.plural}.yaml": [crd(kind)] for kind in kinds})
+        files |= _folder_files(f"{folders.metacontroller}/{group}", parts, f"../../{folders.crds}/{group}")
     return files
 
 
-def _kustomize_folder(path: str, files: dict[str, list[Raw]], *bases: str) -> dict[str, str]:
+def _folder_files(path: str, files: dict[str, list[Raw]], *bases: str) -> dict[str, str]:
     listed = {**files, "kustomization.yaml": [kustomization([*bases, *sorted(files)])]}
     return {f"{path}/{name}": manifest(objects) for name, objects in listed.items()}

@@ -329,7 +329,7 @@ def applied_secret(live: Raw | None, manifest: Raw) -> Raw:
     data = _merge(old.get("data"), manifest["data"], last_applied(old).get("data"))
     before = old["metadata"].get("annotations") or {}
     applied = manifest["metadata"].get("annotations") or {}
-    annotations = {**before, **{name: str(text) for name, text in (applied).items()}}
+    annotations = {**before, **{name: str(text) for name, text in applied.items()}}
     if live and (data, annotations) == (live.get("data"), before):
         return live
     metadata = {**old["metadata"], "annotations": annotations, "resourceVersion": "planned"}

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from hooks.aruba.engine.act.requests import PutSubject, create_request, delete_request, put_body
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.references import ResolvedReferences
+from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.importing import FoundResource
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Action, Put
@@ -82,10 +82,9 @@ class ProbeSession:
             )
         ]
         names = {item.field: [{"name": "x"}] if kind.by_name[item.field].many else {"name": "x"} for item in objects}
-        references = ResolvedReferences(kind.spec.model_validate({**names, **spec}), "", tuple(objects), (), ())
-        subject = PutSubject(
-            kind, ObjectMeta(name=name, uid=str(UUID(secrets.token_hex(16)))), references, created_by_us=True
-        )
+        references = ResolvedRefs(kind.spec.model_validate({**names, **spec}), "", tuple(objects), (), ())
+        meta = ObjectMeta(name=name, uid=str(UUID(secrets.token_hex(16))))
+        subject = PutSubject(kind, meta, references, created_by_us=True)
         path = kind.collection.at({key: value for item in parents for key, value in item.found.ids.items()})
         before = {row.id for row in or_raise(await self.account.cloud.list_resources(path)).rows}
         self.log(f"creating {kind} {name}")
@@ -144,7 +143,7 @@ class ProbeSession:
     async def wait_ready(
         self, found: FoundResource, predicate: Callable[[Live], bool] = lambda _: True, polls: int = -1
     ) -> FoundResource:
-        """Waits until the resource is ready and `predicate` is true, but for at most `polls` reads of a ready resource."""
+        """Waits until the resource is ready and `predicate` is true, for at most `polls` reads of a ready resource."""
         while True:
             live = await self.account.read(found)
             state = classify_state(found.kind.states, live.state) if live else StateClass.GONE
@@ -184,11 +183,9 @@ class ProbeSession:
         changed = {name: value for name, value in (body["properties"] | properties).items() if value is not None}
         return await self.send(Call("PUT", created.found.item_path, body | {"properties": changed}))
 
-    async def try_change(
-        self, created: CreatedResource, spec: Raw, field: str, is_applied: Callable[[Live], bool]
-    ) -> str:
+    async def try_change(self, created: CreatedResource, spec: Raw, field: str, applied: Callable[[Live], bool]) -> str:
         """Sends the PUT for a changed spec. Returns what went wrong, in words that a report may have."""
-        return await self.try_put(created, await self.build_put(created, spec, field), is_applied)
+        return await self.try_put(created, await self.build_put(created, spec, field), applied)
 
     async def try_put(self, created: CreatedResource, body: Raw, is_applied: Callable[[Live], bool]) -> str:
         kind = created.found.kind
@@ -196,11 +193,8 @@ class ProbeSession:
         if isinstance(result, Failure):
             self.log(result.text)
             return f"HTTP {result.status} for a {kind}"
-        return (
-            ""
-            if is_applied((await self.wait_ready(created.found, is_applied, MAX_ATTEMPTS)).live)
-            else f"no effect on a {kind}"
-        )
+        found = await self.wait_ready(created.found, is_applied, MAX_ATTEMPTS)
+        return "" if is_applied((found).live) else f"no effect on a {kind}"
 
     async def attach(self, server: CreatedResource, field: str, other: CreatedResource) -> Live | Failure:
         found = await self.wait_ready(server.found)

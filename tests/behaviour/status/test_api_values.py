@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.kinds.cloudserver import data_volume_ids
+from hooks.aruba.kinds.cloudserver import data_volumes
 from hooks.aruba.model.live import Live, last_segment
 from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.resource import unlink
@@ -233,7 +233,7 @@ def test_case_40_an_empty_uri_refers_to_nothing() -> None:
     """A response without links says nothing about them."""
     assert last_segment("") == ""
     assert Live({"properties": {}}).linked("elasticIps") is None
-    assert data_volume_ids(Live({"properties": {"linkedResources": None}})) is None
+    assert data_volumes(Live({"properties": {"linkedResources": None}})) is None
 
 
 async def test_case_40_another_spelling_of_uris_is_no_drift() -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from base64 import b64decode, b64encode
 from typing import NamedTuple
 
-from hooks.aruba.engine.act.stale_calls import FreshnessFailure, check_before_secret
+from hooks.aruba.engine.act.stale_calls import StaleCheck, check_before_secret
 from hooks.aruba.engine.decide import connection_secret as decide
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
@@ -43,7 +43,7 @@ class _MissingValue(NamedTuple):
 
 async def sync_secret(
     step: Step, assessment: Assessment, ports: Ports, deadline: Deadline
-) -> SecretResult | FreshnessFailure:
+) -> SecretResult | StaleCheck:
     """Brings the connection Secret up to date. Returns None if none is wanted, or if this pass may not write it."""
     if (
         assessment.kind.output is None
@@ -92,7 +92,7 @@ class _SecretWriter:
             return not found.permanent or bool(self._recorded.version)
         return found is not None and decide.is_ours(self._ctx, found)
 
-    async def write(self) -> SecretResult | FreshnessFailure:
+    async def write(self) -> SecretResult | StaleCheck:
         live = await self._secrets.get(self._namespace, self._name, self._deadline)
         if (
             isinstance(live, dict)
@@ -113,7 +113,7 @@ class _SecretWriter:
             return await self._store(live, values, Written(), f"{self._description} has no {key.key}, because {reason}")
         return await self._store_with_confidential(live, values, key)
 
-    async def _take_ownership(self, live: Raw) -> SecretResult | FreshnessFailure:
+    async def _take_ownership(self, live: Raw) -> SecretResult | StaleCheck:
         """Takes ownership of the Secret, so that it is not deleted with the earlier object, and then writes it."""
         if stale := await self._check_fresh():
             return stale
@@ -125,7 +125,7 @@ class _SecretWriter:
 
     async def _store_with_confidential(
         self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download
-    ) -> SecretResult | FreshnessFailure:
+    ) -> SecretResult | StaleCheck:
         """Stores the Secret with its confidential value, which is reused unless it was edited or needs a refresh."""
         intact = live if live is not None and decide.version_of(live) == self._recorded.version else {}
         names = [key.key, *(dict(key.more) if isinstance(key, Download) else ())]
@@ -147,7 +147,7 @@ class _SecretWriter:
 
     async def _store_without_confidential(
         self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download, text: str
-    ) -> SecretResult | FreshnessFailure:
+    ) -> SecretResult | StaleCheck:
         """Repairs the other keys and keeps the confidential key. A new Secret is only ever written complete."""
         if not (values and self._recorded.version):
             return SecretResult(self._recorded, WAITING, text)
@@ -180,7 +180,7 @@ class _SecretWriter:
 
     async def _store(
         self, live: Raw | None, values: dict[str, bytes], written: Written, note: str = ""
-    ) -> SecretResult | FreshnessFailure:
+    ) -> SecretResult | StaleCheck:
         data = {key: b64encode(value).decode() for key, value in values.items()}
         stored: Raw | Stale | KubeFailure
         if live is not None and (live.get("data") or {}) == data:
@@ -205,7 +205,7 @@ class _SecretWriter:
         metadata = {"name": self._name, "namespace": self._namespace, "ownerReferences": owners}
         return {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": CONNECTION, "data": data}
 
-    async def delete_old_secrets(self, written: Written, note: str = "") -> SecretResult | FreshnessFailure:
+    async def delete_old_secrets(self, written: Written, note: str = "") -> SecretResult | StaleCheck:
         """Deletes the Secrets with earlier names. A failed deletion does not prevent the object from being Ready."""
         names = [self._name] if self._name else []
         for name in (name for name in written.names if name != self._name):
@@ -225,7 +225,7 @@ class _SecretWriter:
                 note = f"the earlier Secret {name} is not deleted yet: {advice or 'the operator retries'}"
         return SecretResult(written.model_copy(update={"names": tuple(names)}) if names else Written(), "", note)
 
-    async def _check_fresh(self) -> FreshnessFailure:
+    async def _check_fresh(self) -> StaleCheck:
         """Checks, once per pass, that the webhook call is not stale."""
         stale = None if self._checked else await check_before_secret(self._ctx, self._kube, self._deadline)
         self._checked = stale is None

@@ -11,7 +11,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe import overwrite_consent
 from hooks.aruba.engine.observe.name_checks import check_name_free
 from hooks.aruba.engine.observe.owned_items import announce_items
-from hooks.aruba.engine.observe.ownership import check_sole_owner, has_other_source
+from hooks.aruba.engine.observe.ownership import check_no_rival, has_other_source
 from hooks.aruba.engine.observe.preflight import check_exclusive_use, check_prerequisites
 from hooks.aruba.engine.observe.replacement import create_only_digest
 from hooks.aruba.engine.observe.values import as_set
@@ -53,7 +53,7 @@ async def record_intent(assessment: Assessment, ports: Ports, deadline: Deadline
         assessment.parent.metadata, assessment.tenant, "" if assessment.earlier_uid else str(assessment.installation)
     )
     if assessment.diff.replaced and (old := assessment.observation.live) is not None:
-        if conflict := await check_sole_owner(assessment, old, ports.kube, deadline):
+        if conflict := await check_no_rival(assessment, old, ports.kube, deadline):
             return conflict
         replaced = Replaced(old.id.lower(), assessment.path or "")
         intent |= mark_replaced(assessment.parent.metadata, assessment.previous.replaced, replaced)

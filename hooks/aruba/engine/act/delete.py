@@ -14,7 +14,7 @@ from hooks.aruba.engine.observe.name_checks import check_name_not_reused
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.other_policies import was_recovered
-from hooks.aruba.engine.observe.ownership import check_sole_owner
+from hooks.aruba.engine.observe.ownership import check_no_rival
 from hooks.aruba.engine.observe.preflight import check_delete_blockers
 from hooks.aruba.engine.observe.unmanaged import find_unmanaged
 from hooks.aruba.engine.read.context import Goal
@@ -80,7 +80,7 @@ async def delete(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     assert assessment.observation.live is not None, "decide deletes only a resource that was seen"
     if assessment.observation.live.unremovable:
         return _defer_to_owner(assessment)
-    blocked: Outcome | None = await check_sole_owner(assessment, assessment.observation.live, ports.kube, deadline)
+    blocked: Outcome | None = await check_no_rival(assessment, assessment.observation.live, ports.kube, deadline)
     blocked = blocked or await check_delete_blockers(assessment, assessment.resource_path, ports, deadline)
     blocked = blocked or await _recheck_objections(assessment, ports, deadline)
     blocked = blocked or await check_name_not_reused(assessment, assessment.observation.live, ports, deadline)
@@ -100,7 +100,7 @@ async def delete(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     if response.cause not in REFUSAL_CAUSES:
         return response
     settled = await _check_refusal(assessment, ports, deadline)
-    settled = settled or await _clear_default_flag(response, assessment, ports, deadline)
+    settled = settled or await _unset_default(response, assessment, ports, deadline)
     return settled or await _explain_refusal(response, assessment, ports, deadline)
 
 
@@ -140,9 +140,7 @@ def _defer_to_owner(assessment: Assessment) -> Outcome:
     return Failure(Cause.SEMANTIC, text, title="Preset", detail=text, sent=False)
 
 
-async def _clear_default_flag(
-    refusal: Failure, assessment: Assessment, ports: Ports, deadline: Deadline
-) -> Failure | None:
+async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
     """Clears the flag `default`, because the cloud refuses to delete a default VPC, subnet or group (api §9.3).
 
     This happens only if the owner is being deleted too, so that a remaining project does not lose its default.
@@ -172,11 +170,11 @@ async def _check_404(assessment: Assessment, ports: Ports, deadline: Deadline) -
     Later lookups must confirm the deletion, because a new resource may not be visible everywhere yet.
     """
     resource_id = assessment.resource_path.rpartition("/")[2]
-    failure = await confirm_not_found(assessment, ports.cloud, resource_id, _just_after_now(ports), deadline, sent=True)
+    failure = await confirm_not_found(assessment, ports.cloud, resource_id, _after_now(ports), deadline, sent=True)
     return Done() if failure is None else failure._replace(sent=False)
 
 
-def _just_after_now(ports: Ports) -> datetime:
+def _after_now(ports: Ports) -> datetime:
     """Returns a time after the DELETE, even if the clock has not advanced."""
     return ports.clock.now() + timedelta(milliseconds=1)
 
@@ -190,9 +188,7 @@ async def _check_refusal(assessment: Assessment, ports: Ports, deadline: Deadlin
     if isinstance(reading, Failure):
         return None
     if reading.live is None:
-        failure = await confirm_not_found(
-            assessment, ports.cloud, resource_id, _just_after_now(ports), deadline, sent=True
-        )
+        failure = await confirm_not_found(assessment, ports.cloud, resource_id, _after_now(ports), deadline, sent=True)
         return Done(gone=True) if failure is None else failure._replace(sent=False)
     return Done() if state_of(assessment, reading.live) in (StateClass.DELETING, StateClass.GONE) else None
 

@@ -9,7 +9,7 @@ from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
-from hooks.aruba.engine.observe.ownership import check_sole_owner
+from hooks.aruba.engine.observe.ownership import check_no_rival
 from hooks.aruba.engine.observe.resource import DELETE_VISIBLE_AFTER
 from hooks.aruba.model.annotations import resource_name
 from hooks.aruba.model.failure import Cause, Failure
@@ -51,7 +51,7 @@ async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, d
     just_sent = old.deleted_at is not None and now < old.deleted_at + DELETE_VISIBLE_AFTER
     if just_sent or state_of(assessment, live) in (StateClass.DELETING, StateClass.IN_PROGRESS):
         return Done()
-    if conflict := await check_sole_owner(assessment, live, ports.kube, deadline):
+    if conflict := await check_no_rival(assessment, live, ports.kube, deadline):
         return conflict
     response = await ports.cloud.write(assessment.tenant, requests.delete_request(assessment.kind, old.path), deadline)
     if isinstance(response, Failure):

@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.attachments import collection_of
 from hooks.aruba.engine.observe.diff import PendingChange
 from hooks.aruba.engine.observe.owned_items import owned_keys
 from hooks.aruba.engine.observe.values import as_set, desired_values
-from hooks.aruba.engine.read.references import ResolvedReferences, reference_uri
+from hooks.aruba.engine.read.references import ResolvedRefs, reference_uri
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag, resource_name, tag_of
@@ -29,18 +29,14 @@ class PutSubject(NamedTuple):
 
     kind: Kind
     meta: ObjectMeta
-    references: ResolvedReferences
+    references: ResolvedRefs
     created_by_us: bool
     owned_keys: Mapping[str, Collection[str]] = MappingProxyType({})
     """The keys of the items that the operator created, by field. The PUT omits those that the spec has dropped."""
 
 
 def create_request(
-    kind: Kind,
-    meta: ObjectMeta,
-    references: ResolvedReferences,
-    path: str,
-    confidential: Mapping[str, bytes] | None = None,
+    kind: Kind, meta: ObjectMeta, references: ResolvedRefs, path: str, confidential: Mapping[str, bytes] | None = None
 ) -> Call:
     """Returns the POST that creates the resource, with the owner tag."""
     spec = references.spec
@@ -89,9 +85,7 @@ def change_request(assessment: Assessment, pending: PendingChange, live: Live) -
     return Call("PUT", assessment.resource_path, put_body(subject, put, pending.fields, live))
 
 
-def confidential_request(
-    assessment: Assessment, pending: PendingChange, live: Live, values: Mapping[str, bytes]
-) -> Call:
+def secret_request(assessment: Assessment, pending: PendingChange, live: Live, values: Mapping[str, bytes]) -> Call:
     """Returns the request for a change, with the values of Secrets in it."""
     call = change_request(assessment, pending, live)
     assert call.body is not None
@@ -189,7 +183,7 @@ def _unique(*tags: str) -> list[str]:
     return list(dict.fromkeys(tags))
 
 
-def _request_value(field: FieldSpec, references: ResolvedReferences) -> Any:
+def _request_value(field: FieldSpec, references: ResolvedRefs) -> Any:
     """Returns the value of a field as a request contains it: a reference becomes a URI."""
     if field.keyed is not None and references.spec is not None:
         return keyed.request(field, references.spec, {})

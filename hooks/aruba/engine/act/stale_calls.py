@@ -19,12 +19,10 @@ from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
 from hooks.common.reconcile.ports import KubePort
 
-FreshnessFailure = Stale | KubeFailure | SchemaChanged | None
+StaleCheck = Stale | KubeFailure | SchemaChanged | None
 
 
-async def check_before_reply(
-    step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline
-) -> FreshnessFailure:
+async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
     """Checks a call whose step only writes the status.
 
     A reply to a stale call could overwrite a newer status, which would start another pass, and so on without end (mc
@@ -47,9 +45,7 @@ def is_at_rest(step: Step, assessment: Assessment) -> bool:
     return step is Step.DONE and assessment.previous.phase == Phase.ACTIVE and same
 
 
-async def check_before_write(
-    step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline
-) -> FreshnessFailure:
+async def check_before_write(step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
     """Checks a call whose step writes. The object itself comes last, so that this read is the most recent."""
     checks = [_check_reference(reference, kube, deadline) for reference in _references_in_use(step, assessment)]
     if _depends_on_policies(step, assessment):
@@ -62,7 +58,7 @@ async def check_before_write(
     return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
 
 
-async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
+async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
     """Checks a call before a confidential value is read or a Secret is written, including the referenced statuses."""
     checks = [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
     used = assessment.kind.output.references if assessment.kind.output else ()
@@ -75,7 +71,7 @@ async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: 
     return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
 
 
-async def _check_spec_and_status(other: OtherObject, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
+async def _check_spec_and_status(other: OtherObject, kube: KubePort, deadline: Deadline) -> StaleCheck:
     raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
@@ -101,7 +97,7 @@ def _references_in_use(step: Step, assessment: Assessment) -> list[OtherObject]:
     return existing if step in (Step.CREATE, Step.ADOPT) else []
 
 
-async def _check_reference(reference: OtherObject, kube: KubePort, deadline: Deadline) -> FreshnessFailure:
+async def _check_reference(reference: OtherObject, kube: KubePort, deadline: Deadline) -> StaleCheck:
     raw = await kube.get_shared(reference.kind.names.plural, reference.namespace, reference.name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
@@ -119,7 +115,7 @@ def _used_values(reference: OtherObject) -> Raw:
 
 async def _check_namespace(
     name: str, used: Mapping[str, object] | None, kube: KubePort, deadline: Deadline
-) -> FreshnessFailure:
+) -> StaleCheck:
     raw = await kube.get_namespace(name, deadline)
     if isinstance(raw, KubeFailure):
         return raw

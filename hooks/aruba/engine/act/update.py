@@ -12,7 +12,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import PendingChange, compute_diff
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.observe.owned_items import announce_items
-from hooks.aruba.engine.observe.ownership import Ownership, check_sole_owner, ownership_of
+from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, ownership_of
 from hooks.aruba.engine.observe.preflight import check_exclusive_use
 from hooks.aruba.engine.observe.rotation import current_fingerprint, sends_secret_in_every_put
 from hooks.aruba.model import keyed
@@ -50,7 +50,7 @@ async def update(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         return Stale("the resource has the tag of another object now")
     if state_of(assessment, live) is not StateClass.READY:
         return Failure(Cause.NOT_READY, f"the cloud reports {live.state or 'no state'}", sent=False)
-    conflict = await check_sole_owner(assessment, live, ports.kube, deadline)
+    conflict = await check_no_rival(assessment, live, ports.kube, deadline)
     conflict = conflict or await check_exclusive_use(assessment, pending.add, ports, deadline)
     if conflict is not None:
         return conflict
@@ -81,7 +81,7 @@ async def _send_with_secret(
     values = await confidential.read_values(assessment, ports.kube, deadline)
     if isinstance(values, Failure):
         return values
-    call = requests.confidential_request(assessment, pending, live, values.by_path)
+    call = requests.secret_request(assessment, pending, live, values.by_path)
     current, version = current_fingerprint(assessment), values.rotated.fingerprint.version if values.rotated else ""
     replaces = current.digest and version not in ("", current.version)
     annotations = {SECRET_REPLACED: f"{current.digest} {assessment.parent.metadata.uid}"} if replaces else {}

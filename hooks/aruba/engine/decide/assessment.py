@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from hooks.aruba.engine.decide.deletion_guards import Objection, find_objections
 from hooks.aruba.engine.decide.step import Situation, Step, classify_situation, decide, find_violations
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionObservation
+from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionState
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation
@@ -83,7 +83,7 @@ class Assessment(Context):
 
 
 def assess(
-    ctx: Context, observation: Observation, diff: Diff, deletion: DeletionObservation, owners: Mapping[str, str]
+    ctx: Context, observation: Observation, diff: Diff, deletion: DeletionState, owners: Mapping[str, str]
 ) -> Assessment:
     """Decides the next step, and returns it with everything that led to it."""
     violations = find_violations(ctx, observation, diff)

@@ -27,9 +27,7 @@ def _may_have_owner(live: Live) -> bool:
     return not live.tags or any(map(is_owner_tag, live.tags))
 
 
-async def find_by_annotation(
-    ctx: Context, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline
-) -> Observation:
+async def find_named_id(ctx: Context, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline) -> Observation:
     """Looks up the resource that the annotation resource-id names.
 
     A new reading must confirm that the resource is missing, or that it carries an owner tag.

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.tenancy import NamespaceGrants
+from hooks.aruba.engine.read.tenancy import Grants
 from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, MOVED_TO, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import raw_at
@@ -108,7 +108,7 @@ def _claim_basis(
     target: OtherObject, other: OtherObject, names: set[str], predecessor_exists: bool
 ) -> ClaimBasis | None:
     if other.id.lower() == target.id.lower():
-        return ClaimBasis.PREDECESSOR if other.handed_over else None  # `check_sole_owner` decides other duplicates
+        return ClaimBasis.PREDECESSOR if other.handed_over else None  # `check_no_rival` decides other duplicates
     if other.moved_from == target.key:
         if not other.id:
             return ClaimBasis.MOVE
@@ -170,4 +170,4 @@ async def _may_claim(
     namespace = await kube.get_namespace(other.namespace, deadline)
     if isinstance(namespace, KubeFailure):
         return namespace
-    return str(target.status.get("projectID") or target.id).lower() in NamespaceGrants(namespace).adoptable
+    return str(target.status.get("projectID") or target.id).lower() in Grants(namespace).adoptable

@@ -53,7 +53,7 @@ class DeletionFacts(NamedTuple):
     unmanaged: tuple[UnmanagedContents, ...] = ()
 
 
-class DeletionObservation(NamedTuple):
+class DeletionState(NamedTuple):
     """The dependents, and the facts if they were read. Without facts, nothing is deleted."""
 
     dependents: Dependents = Dependents()
@@ -68,23 +68,23 @@ def deletion_requested_at(ctx: Context) -> datetime:
 
 async def observe_deletion(
     ctx: Context, observation: Observation, cache: CandidateCache, ports: Ports, deadline: Deadline
-) -> DeletionObservation:
+) -> DeletionState:
     """Returns the dependents and the facts. Whatever cannot be read makes the dependents unknown."""
     if ctx.goal not in (Goal.DELETE, Goal.ORPHAN) or ctx.history is History.DELETED:
-        return DeletionObservation()
+        return DeletionState()
     state, kube = observation.state, ports.kube
     absent = state in (ResourceState.GONE, ResourceState.NOT_OURS)
     may_exist = not absent and bool(ctx.previous.resource_id or ctx.attempt.at or observation.live)
     facts = DeletionFacts(ctx.goal is Goal.DELETE and state is not ResourceState.NOT_OURS, False, may_exist)
     if ctx.previous.delete_accepted or (ctx.tenant_violations and ctx.goal is Goal.DELETE and may_exist):
-        return DeletionObservation(facts=facts)
+        return DeletionState(facts=facts)
     if ctx.goal_failure is not None:
-        return DeletionObservation(Dependents(failure=ctx.goal_failure))
+        return DeletionState(Dependents(failure=ctx.goal_failure))
     if may_exist and ctx.now < deletion_requested_at(ctx) + ctx.settings.deletion_delay:
-        return DeletionObservation(facts=facts)  # what is read now would have to be read again
+        return DeletionState(facts=facts)  # what is read now would have to be read again
     dependents = await _drop_foreign_children(ctx, await list_dependents(ctx, kube, deadline), kube, deadline)
     if dependents.failure is not None:
-        return DeletionObservation(dependents)
+        return DeletionState(dependents)
     if ctx.policies.deletion == "orphan":  # the way out of every deadlock: users do not stop it
         dependents = Dependents(children=dependents.children)
     starts = (
@@ -93,8 +93,8 @@ async def observe_deletion(
     facts, lister = facts._replace(deletes_children=starts), _ObjectLister(cache, kube, deadline)
     found = await _read_tree(ctx, observation, facts, dependents, lister, ports.cloud)
     if isinstance(found, KubeFailure):
-        return DeletionObservation(Dependents(failure=found))
-    return DeletionObservation(dependents, found)
+        return DeletionState(Dependents(failure=found))
+    return DeletionState(dependents, found)
 
 
 async def _read_tree(

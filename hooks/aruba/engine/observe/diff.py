@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.observe.owned_items import owned_keys
 from hooks.aruba.engine.observe.values import (
-    FieldValues,
+    Values,
     actual_values,
     as_set,
     desired_values,
@@ -168,7 +168,7 @@ def _compare_values(ctx: Context, live: Live) -> Diff:
     )
 
 
-def compared_values(ctx: Context, live: Live) -> tuple[FieldValues, FieldValues]:
+def compared_values(ctx: Context, live: Live) -> tuple[Values, Values]:
     """Returns the desired and the actual values. The actual values omit list items that somebody else created."""
     desired, actual = desired_values(ctx.kind, ctx.references), dict(actual_values(ctx.kind, live))
     for field in ctx.kind.keyed:
@@ -178,15 +178,13 @@ def compared_values(ctx: Context, live: Live) -> tuple[FieldValues, FieldValues]
     return desired, actual
 
 
-def _foreign_items(kind: Kind, live: Live, actual: FieldValues) -> Iterator[UnmanagedLink]:
+def _foreign_items(kind: Kind, live: Live, actual: Values) -> Iterator[UnmanagedLink]:
     for field in kind.keyed:
         if others := frozenset(keyed.rows(field, kind.translated(live)) or ()) - set(actual[field.name] or ()):
             yield UnmanagedLink(field.name, others)
 
 
-def _unconfirmed_fields(
-    ctx: Context, desired: FieldValues, actual: FieldValues, desired_digest: str
-) -> Iterator[FieldSpec]:
+def _unconfirmed_fields(ctx: Context, desired: Values, actual: Values, desired_digest: str) -> Iterator[FieldSpec]:
     """Finds the values that the cloud does not show and that may have been edited since they were last sent."""
     previous = ctx.previous
     if previous.applied_spec:
@@ -201,7 +199,7 @@ def _unconfirmed_fields(
             yield from (ctx.kind.by_name[name] for name in names)
 
 
-def _change_digest(change: Change, desired: FieldValues) -> str:
+def _change_digest(change: Change, desired: Values) -> str:
     """Returns the digest of a request that sets values."""
     return digest({name: desired[name] for name in change.fields})
 
@@ -224,7 +222,7 @@ def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], desired_diges
 
 
 def _immutable_fields(
-    kind: Kind, differing: list[FieldSpec], desired: FieldValues, actual: FieldValues
+    kind: Kind, differing: list[FieldSpec], desired: Values, actual: Values
 ) -> Iterator[ImmutableField]:
     for field in differing:
         if not _is_changeable(kind, field, desired, actual):
@@ -257,7 +255,7 @@ def _wrong_parents(ctx: Context, live: Live) -> Iterator[Violation]:
             yield Violation(f"{parent}MustMatchCloud", text)
 
 
-def _is_changeable(kind: Kind, field: FieldSpec, desired: FieldValues, actual: FieldValues) -> bool:
+def _is_changeable(kind: Kind, field: FieldSpec, desired: Values, actual: Values) -> bool:
     """Whether a request can resolve the difference in this field."""
     if field.name not in kind.mutable:
         return False
@@ -265,7 +263,7 @@ def _is_changeable(kind: Kind, field: FieldSpec, desired: FieldValues, actual: F
 
 
 def _plan_change(
-    ctx: Context, change: Change, differing: list[FieldSpec], values: tuple[FieldValues, FieldValues]
+    ctx: Context, change: Change, differing: list[FieldSpec], values: tuple[Values, Values]
 ) -> Iterator[PendingChange]:
     """Yields the request for this change, if one is needed.
 
@@ -300,7 +298,7 @@ def managed_ids(ctx: Context, field: FieldSpec) -> frozenset[str]:
     return ids | (ctx.previous.attaching if sent is None else sent.before | sent.after)
 
 
-def _attach_blockers(ctx: Context, differing: list[FieldSpec], actual: FieldValues) -> Iterator[str]:
+def _attach_blockers(ctx: Context, differing: list[FieldSpec], actual: Values) -> Iterator[str]:
     """Yields why a reference with a known ID cannot be attached, for example because its resource is lost."""
     for field in differing:
         if field.name in ctx.kind.mutable and field.to is not None:
@@ -310,7 +308,7 @@ def _attach_blockers(ctx: Context, differing: list[FieldSpec], actual: FieldValu
 
 
 def _unmanaged_links(
-    ctx: Context, differing: list[FieldSpec], desired: FieldValues, actual: FieldValues
+    ctx: Context, differing: list[FieldSpec], desired: Values, actual: Values
 ) -> Iterator[UnmanagedLink]:
     """Finds what somebody else attached: it is reported and left alone."""
     for field in differing:

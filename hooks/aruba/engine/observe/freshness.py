@@ -20,7 +20,7 @@ from hooks.aruba.model.wire import Reading
 from hooks.common.reconcile import requeue
 from hooks.common.times import parse_time
 
-SHARING_WINDOW = timedelta(seconds=0.3)
+SHARE_WINDOW = timedelta(seconds=0.3)
 """Lookups that are due within this time of each other share one reading."""
 
 
@@ -104,7 +104,7 @@ def fresh_since_by_tag(ctx: Context) -> datetime | None:
         return ctx.now
     recent = ctx.now - MaxAge.BEFORE_FIRST_ATTEMPT
     if ctx.mark is CreateMark.INTENT:
-        return max((ctx.previous.phase_start or ctx.now) - SHARING_WINDOW, recent)
+        return max((ctx.previous.phase_start or ctx.now) - SHARE_WINDOW, recent)
     if ctx.mark is CreateMark.MISSING or ctx.attempt.at is None:
         return ctx.now
     if ctx.mark is CreateMark.RECENT:
@@ -123,4 +123,4 @@ def poll_times(ctx: Context, start: datetime) -> tuple[datetime | None, datetime
 
 def _relax_for_sharing(start: datetime, due: datetime | None) -> datetime | None:
     """Moves `due` slightly earlier, so that objects created together share a reading, but never to the previous poll."""
-    return None if due is None else due - min(SHARING_WINDOW, (due - start) / 7)
+    return None if due is None else due - min(SHARE_WINDOW, (due - start) / 7)

@@ -24,7 +24,7 @@ from hooks.common.reconcile import requeue
 MAX_JOBS = 5_000
 SAMPLE_COUNT = 3
 """The estimate is the median of this many jobs, so that a single slow job delays no others."""
-FIRST_POLL_FRACTION = 0.65
+POLL_FRACTION = 0.65
 """Lookups start after this fraction of the estimated duration."""
 DECAY = 0.75
 """Factor for the estimate if a job was done at the first lookup, so that a faster cloud is noticed."""
@@ -32,9 +32,7 @@ MAX_FIRST_POLL = 15.0
 """Maximum seconds before the first lookup."""
 MAX_GUESS = 5.5
 """Limit in seconds for an estimate that comes from other jobs."""
-_CONCLUSIVE_STATES = frozenset(
-    {ResourceState.IN_PROGRESS, ResourceState.READY, ResourceState.DELETING, ResourceState.GONE}
-)
+_USABLE_STATES = frozenset({ResourceState.IN_PROGRESS, ResourceState.READY, ResourceState.DELETING, ResourceState.GONE})
 
 
 @dataclass
@@ -65,18 +63,16 @@ class JobDurationEstimator:
             if start is None or not operation:
                 return requeue.USUAL_FIRST_POLL
             job = self._jobs[uid] = _Job((str(kind), operation), start, self._estimate(str(kind), operation))
-        return min(job.estimate * FIRST_POLL_FRACTION, MAX_FIRST_POLL)
+        return min(job.estimate * POLL_FRACTION, MAX_FIRST_POLL)
 
     def record_pass(self, ctx: Context, observation: Observation, done: bool) -> None:
         """Updates the estimate after a pass. `done` means that the object no longer waits for the cloud."""
         uid = ctx.parent.metadata.uid
         job = self._jobs.get(uid)
-        if job is None or job.start != ctx.previous.phase_start or observation.state not in _CONCLUSIVE_STATES:
+        if job is None or job.start != ctx.previous.phase_start or observation.state not in _USABLE_STATES:
             return
         if done:
-            self._samples[job.key].append(
-                min(job.at_least, MAX_FIRST_POLL / FIRST_POLL_FRACTION) or job.estimate * DECAY
-            )
+            self._samples[job.key].append(min(job.at_least, MAX_FIRST_POLL / POLL_FRACTION) or job.estimate * DECAY)
             del self._jobs[uid]
         else:
             job.at_least = (requeue.poll_times(job.start, ctx.now, first=0.0)[1] - job.start).total_seconds()

@@ -35,22 +35,20 @@ async def confirm_not_found(
     same_key = _recorded_account(ctx) in ("", account)
     if is_deletion_accepted(ctx) and (same_key or not _project_id(ctx)) and not ctx.kind.precious:
         return None  # in other cases, a wrong 404 could hide a deletion that the cloud has accepted and then dropped
-    visibility = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at, deadline)
-    if isinstance(visibility, Failure):
-        return visibility
-    if visibility is ProjectVisibility.PROJECT_ANSWERS and _project_id(ctx):
+    result = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at, deadline)
+    if isinstance(result, Failure):
+        return result
+    if result is ProjectVisibility.PROJECT_ANSWERS and _project_id(ctx):
         return None
     if isinstance(account, Failure):
         return account
     if not same_key:
         return _other_account_failure(ctx)
-    if visibility is ProjectVisibility.PROJECT_ANSWERS or _is_project_loss_expected(ctx, visibility, resource_id, sent):
+    if result is ProjectVisibility.PROJECT_ANSWERS or _is_project_loss_expected(ctx, result, resource_id, sent):
         return None
     if _is_missing_long_enough(ctx):
         return None
-    return (
-        _project_missing_failure(ctx) if visibility is ProjectVisibility.PROJECT_GONE else _nothing_visible_failure(ctx)
-    )
+    return _no_project_failure(ctx) if result is ProjectVisibility.PROJECT_GONE else _nothing_visible_failure(ctx)
 
 
 def _recorded_account(ctx: Context) -> str:
@@ -61,7 +59,7 @@ def _recorded_account(ctx: Context) -> str:
     return (recorded_value(ctx.parent.metadata, RESOURCE_ACCOUNT) or ctx.previous.account) if sent else ""
 
 
-def _is_project_loss_expected(ctx: Context, visibility: ProjectVisibility, resource_id: str, sent: bool) -> bool:
+def _is_project_loss_expected(ctx: Context, result: ProjectVisibility, resource_id: str, sent: bool) -> bool:
     """Whether the loss of the project is accepted at once.
 
     If the resource is wanted, that needs another sign: the Project has a new ID, or it was the last one. A deletion
@@ -69,12 +67,10 @@ def _is_project_loss_expected(ctx: Context, visibility: ProjectVisibility, resou
     """
     if ctx.goal is Goal.DELETE:
         expected = sent or ctx.previous.delete_accepted or not resource_id
-        return visibility is ProjectVisibility.LAST_PROJECT_GONE and expected
+        return result is ProjectVisibility.LAST_PROJECT_GONE and expected
     parents = ctx.references.parent_ids(ctx.kind) or {}
     replaced = parents.get("project", _project_id(ctx)).lower() != _project_id(ctx).lower()
-    return visibility is ProjectVisibility.LAST_PROJECT_GONE or (
-        visibility is ProjectVisibility.PROJECT_GONE and replaced
-    )
+    return result is ProjectVisibility.LAST_PROJECT_GONE or (result is ProjectVisibility.PROJECT_GONE and replaced)
 
 
 def _is_missing_long_enough(ctx: Context) -> bool:
@@ -87,15 +83,15 @@ def _is_missing_long_enough(ctx: Context) -> bool:
 
 def _nothing_visible_failure(ctx: Context) -> Failure:
     text = (
-        f"the API shows neither {_describe_project(ctx)} nor any other project, which may be an error: the operator creates and "
+        f"the API shows neither {_project_label(ctx)} nor any other project, which may be an error: the operator creates and "
         f"deletes nothing"
     )
     return Failure(Cause.BLIND, text, title="Nothing is visible")
 
 
-def _project_missing_failure(ctx: Context) -> Failure:
+def _no_project_failure(ctx: Context) -> Failure:
     text = (
-        f"the API shows other projects, but not {_describe_project(ctx)}: the operator checks again before it treats the "
+        f"the API shows other projects, but not {_project_label(ctx)}: the operator checks again before it treats the "
         f"project as deleted"
     )
     return Failure(Cause.BLIND, text, title="The project is not found")
@@ -103,13 +99,13 @@ def _project_missing_failure(ctx: Context) -> Failure:
 
 def _other_account_failure(ctx: Context) -> Failure:
     text = (
-        f"the API does not show {_describe_project(ctx)}, and the API key is not the one that the resource was created with: "
+        f"the API does not show {_project_label(ctx)}, and the API key is not the one that the resource was created with: "
         f"the operator creates and deletes nothing until it has that API key again"
     )
     return Failure(Cause.BLIND, text, title="Another API key")
 
 
-def _describe_project(ctx: Context) -> str:
+def _project_label(ctx: Context) -> str:
     return f"project {_project_id(ctx) or ctx.previous.resource_id or ctx.parent.metadata.name}"
 
 

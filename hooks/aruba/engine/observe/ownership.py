@@ -13,7 +13,7 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.status import CREATED, Origin
-from hooks.aruba.engine.read.tenancy import NamespaceGrants
+from hooks.aruba.engine.read.tenancy import Grants
 from hooks.aruba.model.annotations import (
     CREATED_ID,
     DELETE_POLICY,
@@ -87,7 +87,7 @@ def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
     if live.name != ctx.name:
         return Ownership.OTHERS
     if recorded:
-        new = ctx.mark is CreateMark.RECENT or _was_created_during_attempt(ctx, live)  # RECENT needs no cloud clock
+        new = ctx.mark is CreateMark.RECENT or _fits_attempt_time(ctx, live)  # RECENT needs no cloud clock
         return Ownership.OURS if recorded == live.name and new else Ownership.UNPROVEN
     return Ownership.UNPROVEN if ctx.mark is CreateMark.MISSING and ctx.previous.intent_recorded else Ownership.OTHERS
 
@@ -95,9 +95,7 @@ def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
 def is_from_lost_request(ctx: Context, live: Live) -> bool:
     """Whether an untagged resource matches a create whose response was lost. A person may have created it instead."""
     lost = not ctx.previous.resource_id and ctx.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
-    return (
-        bool(ctx.kind.collection.by_name) and lost and live.name == ctx.name and _was_created_during_attempt(ctx, live)
-    )
+    return bool(ctx.kind.collection.by_name) and lost and live.name == ctx.name and _fits_attempt_time(ctx, live)
 
 
 def creation_tag(ctx: Context, live: Live) -> str:
@@ -115,7 +113,7 @@ def creation_tag(ctx: Context, live: Live) -> str:
     return ctx.owner_tag if saved or (restored and (in_own_server or not ctx.kind.holds_data)) else ""
 
 
-def _was_created_during_attempt(ctx: Context, live: Live) -> bool:
+def _fits_attempt_time(ctx: Context, live: Live) -> bool:
     created, attempt = parse_time(live.meta("creationDate")), ctx.attempt.at
     if created is None or attempt is None:
         return attempt is not None
@@ -210,9 +208,7 @@ async def find_owners(ctx: Context, observation: Observation, kube: KubePort, de
     return {row.id.lower(): str(other) for row in rows for other in listed if owns(other, row)}
 
 
-async def check_sole_owner(
-    ctx: Context, live: Live, kube: KubePort, deadline: Deadline
-) -> Failure | KubeFailure | None:
+async def check_no_rival(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> Failure | KubeFailure | None:
     """Checks before a request that no other object has recorded this resource too.
 
     Anybody can write the ID of a resource on an object. Only the tag of the object's own UID makes the check needless.
@@ -249,7 +245,7 @@ async def filter_credible(
         raw = await kube.get_namespace(name, deadline)
         if isinstance(raw, KubeFailure):
             return raw
-        if project in NamespaceGrants(raw).adoptable:
+        if project in Grants(raw).adoptable:
             allowed.add(name)
     return [other for other in claimants if other.namespace in allowed or _has_proof(ctx, other, live)]
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.observe.adoption import find_by_annotation
+from hooks.aruba.engine.observe.adoption import find_named_id
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context
@@ -27,7 +27,7 @@ async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: De
         return refuse_adoption(ctx)
     if ctx.installation.other_manager(old.annotation(INSTALLATION), old.uid, str(old.status.get("installation") or "")):
         return _refuse_move(f"Another installation manages {old}: follow the message of that object first")
-    found = await find_by_annotation(ctx, path, old.id, cloud, deadline)
+    found = await find_named_id(ctx, path, old.id, cloud, deadline)
     if found.violation is None:
         return found
     return _refuse_move(

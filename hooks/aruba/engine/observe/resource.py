@@ -12,18 +12,13 @@ from datetime import datetime, timedelta
 
 from hooks.aruba.engine.observe.adoption import (
     find_adoptable_by_name,
-    find_by_annotation,
+    find_named_id,
     may_only_adopt,
     refuse_empty_restore,
     resolve_name_conflicts,
 )
 from hooks.aruba.engine.observe.adoption_scope import restrict_to_scope
-from hooks.aruba.engine.observe.freshness import (
-    SHARING_WINDOW,
-    fresh_since_by_id,
-    fresh_since_by_tag,
-    may_predate_active,
-)
+from hooks.aruba.engine.observe.freshness import SHARE_WINDOW, fresh_since_by_id, fresh_since_by_tag, may_predate_active
 from hooks.aruba.engine.observe.not_found import confirm_not_found, is_deletion_accepted
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.ownership import (
@@ -88,7 +83,7 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
     never_sent = ctx.mark in UNSENT_MARKS and ctx.history in (History.NEW, History.INTENT_RECORDED)
     can_adopt = never_sent and (ctx.goal is Goal.KEEP or _has_go_create_pending(ctx))
     if ctx.id_to_adopt and ctx.path is not None and can_adopt:
-        return await find_by_annotation(ctx, ctx.path, ctx.id_to_adopt, cloud, deadline)
+        return await find_named_id(ctx, ctx.path, ctx.id_to_adopt, cloud, deadline)
     if ctx.history is History.NEW and ctx.mark in UNSENT_MARKS:
         # Before a creation the intent comes first. A deletion has nothing to look for.
         return Observation(ResourceState.GONE if ctx.goal is Goal.DELETE else ResourceState.NOT_CHECKED)
@@ -99,7 +94,7 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
     named = ctx.named_id.lower() not in ("", ctx.previous.resource_id.lower())
     taken = ctx.goal is Goal.KEEP and found.state is ResourceState.NOT_OURS and not ctx.previous.resource_id
     if named and (missing or taken or found.state is ResourceState.AMBIGUOUS):
-        return await find_by_annotation(ctx, ctx.path, ctx.named_id, cloud, deadline)  # a person said which one it is
+        return await find_named_id(ctx, ctx.path, ctx.named_id, cloud, deadline)  # a person said which one it is
     return found
 
 
@@ -197,9 +192,7 @@ async def _read_recent(
     if isinstance(reading, Reading) and may_predate_active(ctx, reading):
         reading = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now, deadline, proof=False)
     if isinstance(reading, Reading) and _shows_stale_user(ctx, reading.live):
-        reading = await cloud.get_resource(
-            ctx.tenant, path, resource_id, ctx.now - SHARING_WINDOW, deadline, proof=False
-        )
+        reading = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now - SHARE_WINDOW, deadline, proof=False)
     if isinstance(reading, Reading) and _may_be_incomplete(ctx, reading):
         reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
     needs_recheck = ctx.goal is Goal.DELETE and not ctx.kind.collection.by_name
@@ -280,7 +273,7 @@ def _may_predate_delete(ctx: Context, found: Observation) -> bool:
         return False
     had_failed = found.live is not None and found.live.state == ctx.previous.cloud_state
     still_failed = found.state is ResourceState.FAILED and had_failed
-    return found.state in (ResourceState.READY, ResourceState.UNKNOWN) or (still_failed)
+    return found.state in (ResourceState.READY, ResourceState.UNKNOWN) or still_failed
 
 
 async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:

@@ -68,7 +68,7 @@ class _UnmanagedFinder:
         """Marks the parts that the cloud created for resources of this kind as managed, such as a cluster's subnet."""
         if kind is self._ctx.kind:
             return []
-        path = f"{_path_of(self._ctx, self._tree[0])}/{_project_relative_path(kind)}"
+        path = f"{_path_of(self._ctx, self._tree[0])}/{_path_in_project(kind)}"
         listed = await self._list(self._tree[0], kind, path)
         for row in listed.rows:
             if self._is_managed(row, kind):
@@ -85,13 +85,11 @@ class _UnmanagedFinder:
             if inventory.failure is None:
                 # The deletion of a volume depends on the list of snapshots itself, whatever the inventory shows.
                 holders = {holder.collection for other in self._tree for holder in other.kind.held_by}
-                kinds = tuple(
-                    kind for kind in kinds if _project_relative_path(kind).removeprefix("providers/") in holders
-                )
+                kinds = tuple(kind for kind in kinds if _path_in_project(kind).removeprefix("providers/") in holders)
                 rows = self._direct_contents(inventory.rows, skipped={kind.collection.name.lower() for kind in kinds})
                 found.append(self._without_managed(inventory._replace(rows=tuple(rows))))
         for kind in filter(_outlasts_or_holds_data, kinds):
-            suffix = _project_relative_path(kind) if container.kind.inventory else kind.collection.name
+            suffix = _path_in_project(kind) if container.kind.inventory else kind.collection.name
             found.append(self._without_managed(await self._list(container, kind, f"{path}/{suffix}")))
         return found
 
@@ -143,5 +141,5 @@ def _path_of(ctx: Context, other: OtherObject) -> str:
     return ""
 
 
-def _project_relative_path(kind: Kind) -> str:
+def _path_in_project(kind: Kind) -> str:
     return kind.collection.path.removeprefix("/projects/{project}/")

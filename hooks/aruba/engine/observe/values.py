@@ -11,7 +11,7 @@ import json
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from hooks.aruba.engine.read.references import ResolvedReferences
+from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.by_name import unstamped
@@ -19,17 +19,17 @@ from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 
-FieldValues = Mapping[str, Any]
+Values = Mapping[str, Any]
 _CANONICAL_JSON = json.JSONEncoder(sort_keys=True, default=lambda value: sorted(map(str, value)))
 
 
-def desired_values(kind: Kind, references: ResolvedReferences) -> FieldValues:
+def desired_values(kind: Kind, references: ResolvedRefs) -> Values:
     """Returns what the spec asks for, in the form in which `actual_values` returns the cloud's side."""
     values = {f.name: _desired_value(f, references) for f in kind.fields if f.compared}
     return kind.translation.plain(values) if kind.translation is not None else values
 
 
-def actual_values(kind: Kind, live: Live) -> FieldValues:
+def actual_values(kind: Kind, live: Live) -> Values:
     """Returns what the cloud has; None for a value that it does not return."""
     plain = kind.translated(live)
     return {f.name: _actual_value(f, plain) for f in kind.fields if f.compared}
@@ -59,7 +59,7 @@ def value_pairs(field: FieldSpec, left: Any, right: Any) -> Iterable[tuple[str, 
     return [(field.name, left, right)] if field.keyed is None else keyed.differences(field, left or {}, right or {})
 
 
-def spec_digest(kind: Kind, desired: FieldValues) -> str:
+def spec_digest(kind: Kind, desired: Values) -> str:
     """Returns the digest for `status.appliedSpec`. A field that a release added counts only once it is set."""
     return digest({name: value for name, value in desired.items() if value is not None or not kind.by_name[name].added})
 
@@ -84,7 +84,7 @@ def _normalize(field: FieldSpec, value: Any) -> Any:
     return value.strip().casefold() if field.word else value.strip()
 
 
-def _desired_value(field: FieldSpec, references: ResolvedReferences) -> Any:
+def _desired_value(field: FieldSpec, references: ResolvedRefs) -> Any:
     """Returns the desired value. None, for an unset field, keeps the cloud's value; an empty list removes everything."""
     if field.to is not None:
         return references.ids(field)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.other_object import OtherObject, ids_in
-from hooks.aruba.engine.read.references import ResolvedReferences
+from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.model.kind import Kind
 from hooks.common.kube_types.objects import Raw
@@ -34,9 +34,7 @@ def recorded_bindings(previous: PreviousStatus) -> dict[str, ReferenceBinding]:
     return {parts[0]: ReferenceBinding(*parts) for parts in rows if len(parts) == len(ReferenceBinding._fields)}
 
 
-def redirected_references(
-    kind: Kind, references: ResolvedReferences, previous: PreviousStatus
-) -> tuple[OtherObject, ...]:
+def redirected_references(kind: Kind, references: ResolvedRefs, previous: PreviousStatus) -> tuple[OtherObject, ...]:
     """Returns the references with a new name that does not lead to the same resource, or to none yet."""
     recorded = recorded_bindings(previous)
 
@@ -47,7 +45,7 @@ def redirected_references(
     return tuple(ref for ref in references.objects if leads_elsewhere(ReferenceBinding.from_object(ref)))
 
 
-def lost_references(kind: Kind, references: ResolvedReferences, previous: PreviousStatus) -> tuple[OtherObject, ...]:
+def lost_references(kind: Kind, references: ResolvedRefs, previous: PreviousStatus) -> tuple[OtherObject, ...]:
     """Returns the referenced objects that no longer have the resource with which this object's was last seen.
 
     Another ID in a field that actions change is only an edit that is not applied yet.
@@ -61,7 +59,7 @@ def lost_references(kind: Kind, references: ResolvedReferences, previous: Previo
     return tuple(filter(is_lost, references.objects))
 
 
-def next_bindings(kind: Kind, references: ResolvedReferences, previous: PreviousStatus, status: Raw) -> list[str]:
+def next_bindings(kind: Kind, references: ResolvedRefs, previous: PreviousStatus, status: Raw) -> list[str]:
     """Returns the entries for the new `status`. A reference gets its first entry when it is known to be right."""
     if not status.get("resourceID"):
         return []

@@ -20,7 +20,7 @@ from hooks.aruba.engine.read.policies import (
     namespace_annotations,
     read_policies,
 )
-from hooks.aruba.engine.read.references import ResolvedReferences, in_long_form, resolve_references
+from hooks.aruba.engine.read.references import ResolvedRefs, in_long_form, resolve_references
 from hooks.aruba.engine.read.relatives import RelativeFilter
 from hooks.aruba.engine.read.secrets import SecretRead
 from hooks.aruba.engine.read.status import (
@@ -94,7 +94,7 @@ class Context:
     origin: Origin
     attempt: CreateAttempt
     mark: CreateMark
-    references: ResolvedReferences
+    references: ResolvedRefs
     relatives: RelativeFilter
     adoptable_projects: frozenset[str]
     users: tuple[OtherObject, ...]
@@ -277,7 +277,7 @@ def build_context(
     tenant = resource_tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
     raw = {"metadata": {"annotations": meta.annotations}, "status": parent.status}
     obj = OtherObject(kind, meta.namespace or "", meta.name, raw)
-    relatives = RelativeFilter(obj, tenant, settings, tenancy.NamespaceGrants(_own_namespace(call, live)).grants)
+    relatives = RelativeFilter(obj, tenant, settings, tenancy.Grants(_own_namespace(call, live)).grants)
     users = cached_users(relatives, catalog, call.related)
     checked = tenancy.check_tenancy(kind, parent, references, tenant, settings, live.namespaces)
     named = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))

@@ -17,7 +17,7 @@ from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.read.references import in_long_form, spec_tenant
 from hooks.aruba.engine.read.secrets import SecretRead, read_rotated_secret
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
-from hooks.aruba.engine.read.tenancy import NamespaceGrants, denied_references, permitted_objects, read_namespaces
+from hooks.aruba.engine.read.tenancy import Grants, denied_references, permitted_objects, read_namespaces
 from hooks.aruba.model.annotations import RESOURCE_TENANT, create_attempt, recorded_path, recorded_value
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec
@@ -37,7 +37,7 @@ EMPTY: Mapping[str, Any] = MappingProxyType({})
 class LiveState(NamedTuple):
     """What the pass has read live from the Kubernetes API."""
 
-    namespaces: Mapping[str, NamespaceGrants] = EMPTY
+    namespaces: Mapping[str, Grants] = EMPTY
     """Namespaces whose annotations allow tenants and references; empty unless the settings ask for them."""
     references: Mapping[str, Mapping[str, Raw]] = EMPTY
     """Referenced objects, as in `SyncCall.related`, if a deletion still needs them."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.read.references import ResolvedReferences
+from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.engine.read.status import PreviousStatus, recorded_parents
 from hooks.aruba.model.annotations import RESOURCE_TENANT, CreateMark, recorded_path, recorded_value
 from hooks.aruba.model.kind import Kind
@@ -21,7 +21,7 @@ def resource_tenant(parent: Parent, previous: PreviousStatus, mark: CreateMark, 
 
 
 def collection_path(
-    kind: Kind, parent: Parent, previous: PreviousStatus, mark: CreateMark, references: ResolvedReferences
+    kind: Kind, parent: Parent, previous: PreviousStatus, mark: CreateMark, references: ResolvedRefs
 ) -> str | None:
     """Returns the collection in which the resource was created, else the one that the references lead to."""
     recorded = recorded_path(parent.metadata, kind.collection)

@@ -13,7 +13,7 @@ from msgspec.json import encode
 
 from hooks.aruba.engine.read.bindings import redirected_references
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.references import ResolvedReferences
+from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.engine.read.status import Origin, PreviousStatus
 from hooks.aruba.model.annotations import (
     INSTALLATION,
@@ -55,7 +55,7 @@ class MetadataPatch(NamedTuple):
 def ownership_patch(
     kind: Kind,
     parent: Parent,
-    references: ResolvedReferences,
+    references: ResolvedRefs,
     users: tuple[OtherObject, ...],
     previous: PreviousStatus,
     origin: Origin,
@@ -101,7 +101,7 @@ def _move_label(parent: Parent) -> dict[str, str | None]:
 
 
 def _user_labels(
-    kind: Kind, parent: Parent, references: ResolvedReferences, previous: PreviousStatus
+    kind: Kind, parent: Parent, references: ResolvedRefs, previous: PreviousStatus
 ) -> dict[str, str | None]:
     """Returns the labels to add for objects in use, and to remove for others.
 

@@ -39,7 +39,7 @@ FIELD_ERRORS = MappingProxyType(
 WAITING_UNTIL = "Waiting until "
 
 
-class ResolvedReferences(NamedTuple):
+class ResolvedRefs(NamedTuple):
     """The spec of an object and the objects that it refers to."""
 
     spec: BaseSpec | None
@@ -122,7 +122,7 @@ def in_long_form(kind: Kind, catalog: Catalog, parent: Parent, visible: Related)
 
 def resolve_references(
     kind: Kind, catalog: Catalog, parent: Parent, visible: Related, installation: Installation
-) -> ResolvedReferences:
+) -> ResolvedRefs:
     """Reads the spec, and finds the objects that it refers to in the webhook call."""
     objects = tuple(
         _find_object(catalog[field.to.kind], field, ref, visible, installation)
@@ -134,7 +134,7 @@ def resolve_references(
     without_id = [reference for reference in waiting if not reference.id and reference.field in kind.mutable]
     needed = [reference for reference in waiting if reference.raw is None or not kind.by_name[reference.field].late]
     unsupplied = tuple(_missing_supplied_values(kind, spec, objects))
-    return ResolvedReferences(
+    return ResolvedRefs(
         spec,
         error,
         objects,

@@ -14,15 +14,7 @@ from hooks.common.webhook_api.controller import finalizer_name
 MAX_ANNOTATION_LENGTH = 512
 """Maximum characters of an annotation. A longer value is invalid anyway, or only its presence matters."""
 MAX_NAME_LENGTH = 253
-IDENTITY_FIELDS = (
-    "name",
-    "namespace",
-    "uid",
-    "resourceVersion",
-    "generation",
-    "creationTimestamp",
-    "deletionTimestamp",
-)
+META_FIELDS = ("name", "namespace", "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp")
 
 
 def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
@@ -36,7 +28,7 @@ def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
     fields = ("tenant", *(field.name.partition(".")[0] for field in needed))
     return {
         "metadata": {
-            **{name: meta[name] for name in IDENTITY_FIELDS if name in meta},
+            **{name: meta[name] for name in META_FIELDS if name in meta},
             "annotations": {
                 name: annotations[name][:MAX_ANNOTATION_LENGTH] for name in ALL_ANNOTATIONS if name in annotations
             },

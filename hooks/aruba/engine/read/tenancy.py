@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations
-from hooks.aruba.engine.read.references import ResolvedReferences, other_namespaces, spec_tenant
+from hooks.aruba.engine.read.references import ResolvedRefs, other_namespaces, spec_tenant
 from hooks.aruba.engine.read.status import is_reconcile_requested
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_TENANT
@@ -45,7 +45,7 @@ class WildcardSet(frozenset[str]):
         return super().__contains__(name) or super().__contains__("*")
 
 
-class NamespaceGrants(NamedTuple):
+class Grants(NamedTuple):
     """The grants in the annotations of a Namespace. Without `raw` it allows nothing, and `error` may say why."""
 
     raw: Raw | None
@@ -79,13 +79,13 @@ class TenancyCheck(NamedTuple):
 
 async def read_namespaces(
     kind: Kind, call: SyncCall, settings: EngineSettings, kube: KubePort, deadline: Deadline
-) -> Mapping[str, NamespaceGrants] | KubeFailure:
+) -> Mapping[str, Grants] | KubeFailure:
     """Reads the Namespaces whose annotations the settings ask for. Returns a KubeFailure only if a retry may help."""
     names = _relevant_namespaces(kind, call.parent, settings)
     orphaned = call.finalizing and call.parent.metadata.annotations.get(DELETE_POLICY) == "orphan"
     if orphaned or not names:  # orphaning must work despite any failure, so it reads nothing
         return {}
-    unread = NamespaceGrants(None, f"but one object can use at most {MAX_NAMESPACES} Namespaces: refer to fewer first")
+    unread = Grants(None, f"but one object can use at most {MAX_NAMESPACES} Namespaces: refer to fewer first")
     found = dict.fromkeys(names, unread)
     reads = await kube.gather(_read_namespace(name, call, kube, deadline) for name in names[:MAX_NAMESPACES])
     for name, read in zip(names, reads, strict=False):
@@ -95,16 +95,14 @@ async def read_namespaces(
     return found
 
 
-async def _read_namespace(
-    name: str, call: SyncCall, kube: KubePort, deadline: Deadline
-) -> NamespaceGrants | KubeFailure:
+async def _read_namespace(name: str, call: SyncCall, kube: KubePort, deadline: Deadline) -> Grants | KubeFailure:
     # A deletion needs a new read. Other writes get theirs in `act.stale_calls`.
     bypass_cache = call.finalizing or is_reconcile_requested(call.parent)
     cached = {} if bypass_cache else call.related.get("Namespace.v1", {}).get(name, {})
     raw = await kube.get_namespace(name, deadline, str(cached.get("metadata", {}).get("resourceVersion", "")))
     if not isinstance(raw, KubeFailure):
-        return NamespaceGrants(raw)
-    return NamespaceGrants(None, f"it cannot be read: {raw.text}") if raw.permanent else raw
+        return Grants(raw)
+    return Grants(None, f"it cannot be read: {raw.text}") if raw.permanent else raw
 
 
 def _relevant_namespaces(kind: Kind, parent: Parent, settings: EngineSettings) -> list[str]:
@@ -120,29 +118,25 @@ def _split_annotation(raw: Raw | None, annotation: str) -> list[str]:
     return [name for part in listed.split(",") if (name := part.strip())]
 
 
-def adoptable_projects(
-    meta: ObjectMeta, settings: EngineSettings, namespaces: Mapping[str, NamespaceGrants]
-) -> WildcardSet:
+def adoptable_projects(meta: ObjectMeta, settings: EngineSettings, namespaces: Mapping[str, Grants]) -> WildcardSet:
     """Returns the IDs of the projects in which this object may adopt, in lower case."""
     if settings.adoption != "namespace":
         return WildcardSet(["*"] if settings.adoption == "any" else [])
-    return namespaces.get(meta.namespace or "", NamespaceGrants(None)).adoptable
+    return namespaces.get(meta.namespace or "", Grants(None)).adoptable
 
 
-def named_tenant(parent: Parent, references: ResolvedReferences) -> str:
+def named_tenant(parent: Parent, references: ResolvedRefs) -> str:
     """Returns the tenant in the spec, else that of the Project, else an empty string."""
     project = _project_reference(references)
     own = spec_tenant(references.spec, parent.spec)
     return own or (str(project.spec.get("tenant") or "") if project is not None else "")
 
 
-def _project_reference(references: ResolvedReferences) -> OtherObject | None:
+def _project_reference(references: ResolvedRefs) -> OtherObject | None:
     return next((reference for reference in references.objects if reference.kind.owner is None), None)
 
 
-def permitted_objects(
-    kind: Kind, parent: Parent, related: Related, namespaces: Mapping[str, NamespaceGrants]
-) -> Related:
+def permitted_objects(kind: Kind, parent: Parent, related: Related, namespaces: Mapping[str, Grants]) -> Related:
     """Returns the related objects without those that this object may not refer to."""
     if not namespaces:
         return related
@@ -156,10 +150,10 @@ def permitted_objects(
 def check_tenancy(
     kind: Kind,
     parent: Parent,
-    references: ResolvedReferences,
+    references: ResolvedRefs,
     used: str,
     settings: EngineSettings,
-    namespaces: Mapping[str, NamespaceGrants],
+    namespaces: Mapping[str, Grants],
 ) -> TenancyCheck:
     """Checks the tenant that the object names and the one `used` for calls, which may be an earlier one."""
     named, meta = named_tenant(parent, references), parent.metadata
@@ -174,7 +168,7 @@ def check_tenancy(
     return TenancyCheck(for_calls, tuple(for_changes))
 
 
-def _check_tenant(tenant: str, meta: ObjectMeta, own_namespace: NamespaceGrants | None) -> tuple[Violation, ...]:
+def _check_tenant(tenant: str, meta: ObjectMeta, own_namespace: Grants | None) -> tuple[Violation, ...]:
     """Checks the name of a tenant, and the list of the object's Namespace if the settings ask for it."""
     if not is_valid_tenant(tenant):
         return (_invalid_name_violation(tenant),)
@@ -195,18 +189,16 @@ def _check_tenant_required(kind: Kind, tenant: str, settings: EngineSettings) ->
         )
 
 
-def _not_allowed_violation(tenant: str, meta: ObjectMeta, own_namespace: NamespaceGrants) -> Violation:
+def _not_allowed_violation(tenant: str, meta: ObjectMeta, grants: Grants) -> Violation:
     cause = f"the tenant {tenant!r} is not allowed" if tenant else "an object without a tenant is not allowed"
     text = (
-        f"{cause} in Namespace {meta.namespace}{own_namespace.remark}: a cluster administrator must add it to the annotation "
+        f"{cause} in Namespace {meta.namespace}{grants.remark}: a cluster administrator must add it to the annotation "
         f"{ALLOWED_TENANTS} of the Namespace"
     )
     return Violation("TenantMustBeAllowed", text, NOT_ALLOWED)
 
 
-def denied_references(
-    kind: Kind, parent: Parent, namespaces: Mapping[str, NamespaceGrants]
-) -> Iterator[tuple[str, str, str]]:
+def denied_references(kind: Kind, parent: Parent, namespaces: Mapping[str, Grants]) -> Iterator[tuple[str, str, str]]:
     """Yields kind, namespace and name of each reference into a Namespace that does not permit it."""
     own = parent.metadata.namespace or ""
     for field, ref in named_references(kind, parent.spec, own) if namespaces else ():
@@ -215,21 +207,21 @@ def denied_references(
             yield field.to.kind, ref.namespace, ref.name
 
 
-def _check_grants(kind: Kind, parent: Parent, namespaces: Mapping[str, NamespaceGrants]) -> list[Violation]:
+def _check_grants(kind: Kind, parent: Parent, namespaces: Mapping[str, Grants]) -> list[Violation]:
     """Returns a violation for each denied reference. The text does not reveal whether the object exists."""
     own = parent.metadata.namespace
     return [
         Violation(
             "ReferenceMustBeGranted",
-            f"the reference to {target_kind} {namespace}/{name} is not permitted: Namespace {namespace} must list {own} in "
+            f"the reference to {target} {namespace}/{name} is not permitted: Namespace {namespace} must list {own} in "
             f"the annotation {REFERENCE_GRANTS}{namespaces[namespace].remark}",
             NOT_PERMITTED,
         )
-        for target_kind, namespace, name in dict.fromkeys(denied_references(kind, parent, namespaces))
+        for target, namespace, name in dict.fromkeys(denied_references(kind, parent, namespaces))
     ]
 
 
-def _check_same_tenant(parent: Parent, references: ResolvedReferences, tenant: str) -> list[Violation]:
+def _check_same_tenant(parent: Parent, references: ResolvedRefs, tenant: str) -> list[Violation]:
     found = []
     for reference in references.objects:
         other = _tenant_of(reference, parent, tenant)

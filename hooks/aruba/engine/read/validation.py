@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.references import ResolvedReferences
+from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.model.annotations import MOVED_FROM, is_owner_tag, resource_name
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind, rule
@@ -37,9 +37,7 @@ def validation_message(violations: tuple[Violation, ...]) -> str:
     return "validation failed: " + "; ".join(f"[{v.rule}] {v.text}" for v in violations)
 
 
-def validate(
-    kind: Kind, parent: Parent, references: ResolvedReferences, shared: Collection[str]
-) -> tuple[Violation, ...]:
+def validate(kind: Kind, parent: Parent, references: ResolvedRefs, shared: Collection[str]) -> tuple[Violation, ...]:
     """Returns the broken rules among those that hold for every object, whether its resource exists or not.
 
     `shared`: the fields that must have the same value in this object and in its references.
@@ -67,7 +65,7 @@ def _rule_stem(field: FieldSpec) -> str:
     return {"vpc": "VPC", "elasticIP": "ElasticIP"}.get(stem, stem[:1].upper() + stem[1:])
 
 
-def _check_reference_names(kind: Kind, spec: Raw, references: ResolvedReferences) -> Iterator[Violation]:
+def _check_reference_names(kind: Kind, spec: Raw, references: ResolvedRefs) -> Iterator[Violation]:
     """Finds references without a name: the schema accepts empty ones."""
     for field in kind.references:
         value = spec.get(field.name)
@@ -87,9 +85,7 @@ def _check_reference_names(kind: Kind, spec: Raw, references: ResolvedReferences
             yield Violation(f"{_rule_stem(field)}ReferenceRequired", f"spec.{field.name} needs a name")
 
 
-def _check_consistency(
-    kind: Kind, spec: Raw, references: ResolvedReferences, shared: Collection[str]
-) -> Iterator[Violation]:
+def _check_consistency(kind: Kind, spec: Raw, references: ResolvedRefs, shared: Collection[str]) -> Iterator[Violation]:
     """Compares the parents and values that this object shares with its references. One mistake is reported once.
 
     A reference to an object with another parent is wrong, so that object's other values are not compared.
@@ -128,7 +124,7 @@ def _leads_to(other: OtherObject, field: FieldSpec, named: OtherObject) -> bool:
     return named.id.lower() in other.recorded_ids(field) or any(other.refers_to(field.name, *name) for name in names)
 
 
-def _check_within(kind: Kind, references: ResolvedReferences) -> Iterator[Violation]:
+def _check_within(kind: Kind, references: ResolvedRefs) -> Iterator[Violation]:
     for ref in references.objects:
         field, owner = kind.by_name[ref.field], ref.kind.owner
         if field.within is None or owner is None:
@@ -169,7 +165,7 @@ def _ref_key(ref: Raw) -> str:
     return f"{ref.get('namespace')}/{ref.get('name')}"
 
 
-def check_create(kind: Kind, parent: Parent, references: ResolvedReferences) -> tuple[Violation, ...]:
+def check_create(kind: Kind, parent: Parent, references: ResolvedRefs) -> tuple[Violation, ...]:
     """Returns the rules that only a creation would break. They never make an existing resource fail."""
     if references.spec is None:
         return ()
@@ -177,14 +173,14 @@ def check_create(kind: Kind, parent: Parent, references: ResolvedReferences) -> 
     return (*named, *check_values(kind, references, [field.name for field in kind.fields]))
 
 
-def check_expiry(kind: Kind, references: ResolvedReferences, now: datetime) -> tuple[Violation, ...]:
+def check_expiry(kind: Kind, references: ResolvedRefs, now: datetime) -> tuple[Violation, ...]:
     """Returns a violation for each end time in the past, after which the resource would do nothing."""
     times = {name: parse_time(references.spec and value_at(references.spec, name)) for name in kind.ends}
     over = (name for name, time in times.items() if time and time <= now)
     return tuple(Violation("TimeAhead", f"spec.{name} has passed: set a later time") for name in over)
 
 
-def check_values(kind: Kind, references: ResolvedReferences, fields: Collection[str]) -> tuple[Violation, ...]:
+def check_values(kind: Kind, references: ResolvedRefs, fields: Collection[str]) -> tuple[Violation, ...]:
     """Returns the rules that a request with these fields would break."""
     if references.spec is None:
         return ()
@@ -215,7 +211,7 @@ def _check_tags(tags: Collection[str]) -> Iterator[tuple[str, Violation]]:
         yield "tags", Violation("TagsReserved", text)
 
 
-def _check_duplicates(kind: Kind, references: ResolvedReferences) -> Iterator[tuple[str, Violation]]:
+def _check_duplicates(kind: Kind, references: ResolvedRefs) -> Iterator[tuple[str, Violation]]:
     for field in kind.references:
         named = value_at(references.spec, field.name) if references.spec is not None and field.many else ()
         texts = list(map(str, named or ()))
@@ -224,7 +220,7 @@ def _check_duplicates(kind: Kind, references: ResolvedReferences) -> Iterator[tu
             yield field.name, Violation("NoDuplicates", f"spec.{field.name} names {repeated[0]} more than once")
 
 
-def _check_referenced_specs(kind: Kind, references: ResolvedReferences, fields: Collection[str]) -> Iterator[Violation]:
+def _check_referenced_specs(kind: Kind, references: ResolvedRefs, fields: Collection[str]) -> Iterator[Violation]:
     """Checks what the kind demands of the objects that it refers to."""
     for check in kind.reference_checks:
         for reference in references.for_field(check.reference) if check.reference in fields else ():

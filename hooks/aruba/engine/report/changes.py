@@ -32,7 +32,7 @@ def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
     """Reports a change that the cloud accepted. It is sent again only after it has had time to become visible."""
     fields = ", ".join(f"spec.{name}" for name in assessment.diff.changes[0].fields)
     start = assessment.previous.phase_start or assessment.now
-    elapsed = (assessment.now - (start)).total_seconds() if assessment.is_resend else 0.0
+    elapsed = (assessment.now - start).total_seconds() if assessment.is_resend else 0.0
     phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING
     return PassReport(
         phase,
@@ -59,7 +59,7 @@ def report_lost_with_reference(assessment: Assessment) -> PassReport | None:
     lost = lost_references(assessment.kind, assessment.references, assessment.previous)
     missing = assessment.situation.resource in (ResourceState.GONE, ResourceState.NOT_FOUND)
     just_lost = missing and assessment.previous.phase == Phase.ACTIVE and lost
-    if not (just_lost) or assessment.kind.overwrites or assessment.expiry_violations:
+    if not just_lost or assessment.kind.overwrites or assessment.expiry_violations:
         return None
     text = (
         f"The cloud no longer shows the resource {assessment.previous.resource_id}, and {lost[0]} has lost its resource too. "

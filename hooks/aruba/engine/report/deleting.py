@@ -117,7 +117,7 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
     if assessment.situation.resource is ResourceState.DELETING:
         state_class = classify_state(assessment.kind.states, state)
         retrying = assessment.previous.next_attempt is not None and state_class is not StateClass.DELETING
-        if state_class is StateClass.FAILED or (retrying):
+        if state_class is StateClass.FAILED or retrying:
             return report_unchanged(assessment)  # the result of the last DELETE is not visible yet
         return _progress(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting")
     if assessment.situation.resource is ResourceState.IN_PROGRESS:

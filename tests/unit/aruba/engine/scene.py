@@ -16,7 +16,7 @@ from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context, build_context
 from hooks.aruba.engine.read.policies import EngineSettings
-from hooks.aruba.engine.read.references import ResolvedReferences, resolve_references
+from hooks.aruba.engine.read.references import ResolvedRefs, resolve_references
 from hooks.aruba.engine.read.status import PreviousStatus, read_status
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.failure import Failure
@@ -103,7 +103,7 @@ class Scene:
         return groups
 
     @property
-    def references(self) -> ResolvedReferences:
+    def references(self) -> ResolvedRefs:
         return resolve_references(self.kind, CATALOG, self.parent, self.related, Installation())
 
     @property

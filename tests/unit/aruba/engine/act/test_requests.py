@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks.aruba.engine.act.requests import PutSubject, put_body
-from hooks.aruba.engine.read.references import ResolvedReferences
+from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.kinds.dbaas import DBAAS
 from hooks.aruba.model.kind import Put
 from hooks.aruba.model.live import Live
@@ -15,7 +15,7 @@ from hooks.common.kube_types.objects import ObjectMeta
 @pytest.mark.parametrize(("changed", "storage"), [("tags", None), ("sizeGB", {"sizeGb": 60})])
 def test_a_field_in_if_changed_is_only_in_the_request_that_changes_it(changed: str, storage: object) -> None:
     put = Put(("tags", "sizeGB"), body=("dataCenter",), if_changed=("sizeGB",))
-    references = ResolvedReferences(DBAAS.spec.model_validate({**DBAAS.sample, "sizeGB": 60}), "", (), (), ())
+    references = ResolvedRefs(DBAAS.spec.model_validate({**DBAAS.sample, "sizeGB": 60}), "", (), (), ())
     subject = PutSubject(DBAAS, ObjectMeta(name="shop", uid="1"), references, created_by_us=False)
     live = Live({"properties": {"dataCenter": "ITBG-1", "storage": {"sizeGb": 40}}})
     assert put_body(subject, put, [changed], live)["properties"].get("storage") == storage
