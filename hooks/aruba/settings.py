@@ -8,7 +8,8 @@ from datetime import timedelta
 from typing import ClassVar
 
 from hooks.aruba.model.groups import parse_groups
-from hooks.aruba.model.phases import GROUP
+from hooks.aruba.model.phases import DEFAULT_PHASE_TIMEOUT, GROUP
+from hooks.aruba.model.wire import DEFAULT_LISTING_AGE
 from hooks.common.settings import CommonSettings
 from hooks.common.settings.base import parsed_by
 from hooks.common.settings.parsers import count, duration, file, flag, one_of, path, rate, text, url
@@ -53,9 +54,9 @@ class Settings(CommonSettings):
     suspend: str = field(default="", metadata=parsed_by(one_of("false", "true")))
     deletion_protection: str = field(default="", metadata=parsed_by(one_of("false", "true")))
     deletion_delay: timedelta = field(default=timedelta(seconds=5), metadata=parsed_by(duration(0)))
-    phase_timeout: timedelta = field(default=timedelta(minutes=10), metadata=parsed_by(duration(1)))
+    phase_timeout: timedelta = field(default=DEFAULT_PHASE_TIMEOUT, metadata=parsed_by(duration(1)))
     propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=parsed_by(duration(1)))
-    listing_age: timedelta = field(default=timedelta(minutes=5), metadata=parsed_by(duration(1)))
+    listing_age: timedelta = field(default=DEFAULT_LISTING_AGE, metadata=parsed_by(duration(1)))
     events: str = field(default="changes", metadata=parsed_by(one_of("all", "changes")))
     rate_limit: float = field(default=50.0, metadata=parsed_by(rate))
     replicas: int = field(default=1, metadata=parsed_by(count(1000)))

@@ -32,11 +32,15 @@ class OperatorManifests(NamedTuple):
     metacontroller_rbac: list[Raw]
     pages: Mapping[str, str]
     """Text of the reference pages by file name."""
+    title: str
 
 
 def operator_files(banner: str, folders: OutputFolders, operator: OperatorManifests) -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
+    name = f"the {operator.title} (`{operator.names.group}`)"
     return {
+        f"{folders.crds}/README.md": _readme(banner, f"The CRDs of {name}."),
+        f"{folders.metacontroller}/README.md": _readme(banner, f"The CompositeControllers and RBAC objects of {name}."),
         **_in_folder(folders.crds, _crd_files(banner, operator)),
         **_in_folder(
             folders.metacontroller,
@@ -45,6 +49,10 @@ def operator_files(banner: str, folders: OutputFolders, operator: OperatorManife
         **_in_folder(folders.pages, operator.pages),
         **sample_files(banner, folders, operator.kinds),
     }
+
+
+def _readme(banner: str, contents: str) -> str:
+    return f"<!-- {banner} -->\n{contents}\n\n{banner} Run `make generate` after a change there.\n"
 
 
 def _crd_files(banner: str, operator: OperatorManifests) -> dict[str, str]:

@@ -7,7 +7,7 @@ import re
 
 import yaml
 
-from hooks.component.monitoring.state_metrics import LISTING_TTL
+from hooks.component.monitoring.collectors import LISTING_TTL
 from tests.support.alerts import check_names, queries
 from tests.support.component.app import deployment
 from tests.support.component.monitoring import scrape, values

@@ -28,6 +28,7 @@ from tests.support.component.running import BEHIND, running_components, running_
 from tests.support.component.runs import Runs, annotate, counted, hook_job
 from tests.support.component.scenarios_secrets import nothing_shows
 from tests.support.component.user import Object, blueprint, component, config_map, definition, secret
+from tests.support.daily import entry_point
 from tests.support.rendering import chart
 
 BACK = {"rollback": {"history": 3}, "timeout": "20s"}
@@ -360,7 +361,7 @@ async def command(user: AppUser, line: str) -> int:
     name, *words = line.split()
     module, parser = {"history": history, "rollback": rollback}[name], ArgumentParser()
     module.add_arguments(parser)
-    return await module.work(
+    return await entry_point(name)(
         SimpleNamespace(cluster=ApiClient(user.client, user.clock)), "default", parser.parse_args(words)
     )
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from hooks.cli.demo import platform
-from hooks.cli.demo.harness import Kubectl, fetch_statistics, run_local_stack, stop_process
+from hooks.cli.demo.harness import Kubectl, fetch_statistics, run_stack, stop_process
 from hooks.cli.demo.view import WAIT_TIMEOUT
 from hooks.common.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
@@ -64,7 +64,7 @@ async def test_the_demo(home: Cluster, kaas: Cluster, tmp_path: Path, capsys: py
         await Kubectl(str(home.admin))("apply", "--server-side", "-f", DEFINITIONS)
         options.append("--metacontroller=external")
     async with (
-        run_local_stack(tmp_path, clock, *options) as endpoints,
+        run_stack(tmp_path, clock, *options) as endpoints,
         real_metacontroller(home, tmp_path),
         kubelet(kaas),
     ):
@@ -82,7 +82,7 @@ async def test_the_samples_of_all_kinds(home: Cluster, tmp_path: Path) -> None:
         await kubectl("apply", "--server-side", "-f", DEFINITIONS)
         options.append("--metacontroller=external")
     (secrets := tmp_path / "secrets.json").write_text("\n".join(map(json.dumps, samples.their_secrets())))
-    async with run_local_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
+    async with run_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
         await kubectl("apply", "-f", str(samples.FOLDER), "-f", str(secrets))
         await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={WAIT_TIMEOUT}s")
         await kubectl("delete", "projects.arubacloud.com", "--all", f"--timeout={WAIT_TIMEOUT}s")

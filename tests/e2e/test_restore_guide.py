@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.cli.demo.harness import Kubectl, fetch_statistics, run_local_stack
+from hooks.cli.demo.harness import Kubectl, fetch_statistics, run_stack
 from hooks.cli.demo.view import WAIT_TIMEOUT
 from hooks.common.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
@@ -47,7 +47,7 @@ async def test_a_project_with_a_database_a_cluster_and_a_key(home: Cluster, tmp_
         await kubectl("apply", "--server-side", "-f", DEFINITIONS)
         options.append("--metacontroller=external")
     (secrets := tmp_path / "secrets.json").write_text("\n".join(map(json.dumps, samples.their_secrets())))
-    async with run_local_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
+    async with run_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
         await kubectl("apply", "-f", str(samples.FOLDER), "-f", str(secrets))
         await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={WAIT_TIMEOUT}s")
         before, made = await state(), (await fetch_statistics(endpoints)).created

@@ -16,11 +16,11 @@ def listed(tmp_path, text):
 def test_a_pin_has_its_name_version_marker_and_hashes(tmp_path):
     text = f"# why\nBig_Name==2!1.0.post1 ; sys_platform == 'win32' \\\n    --hash=sha256:{'c' * 64}\n{GOOD}"
     found = listed(tmp_path, text)
-    assert found.faults == ()
+    assert found.problems == ()
     first, second = found.pins
     assert (first.name, first.version, first.hashes) == ("big-name", "2!1.0.post1", ("sha256:" + "c" * 64,))
-    assert not first.wanted(IMAGE_ENVIRONMENT)
-    assert second.wanted(IMAGE_ENVIRONMENT)
+    assert not first.applies_to(IMAGE_ENVIRONMENT)
+    assert second.applies_to(IMAGE_ENVIRONMENT)
     assert len(second.hashes) == 2
 
 
@@ -45,11 +45,11 @@ def test_a_pin_has_its_name_version_marker_and_hashes(tmp_path):
     ],
 )
 def test_errors_are_reported_with_their_line(tmp_path, text, fault):
-    found = listed(tmp_path, text).faults
+    found = listed(tmp_path, text).problems
     assert any(fault in line for line in found), found
 
 
 def test_a_package_can_have_two_lines_with_different_markers(tmp_path):
     hashed = f"--hash=sha256:{'e' * 64}"
     text = f"a==1 ; sys_platform == 'win32' {hashed}\na==2 ; sys_platform != 'win32' {hashed}\n"
-    assert listed(tmp_path, text).faults == ()
+    assert listed(tmp_path, text).problems == ()

@@ -16,6 +16,18 @@ from tests.support.system import System
 
 Before = Callable[[str, dict[str, Any]], Awaitable[Response | None]]
 
+ENTRY_POINTS = {
+    "graph": "print_graph",
+    "history": "print_history",
+    "reconcile": "request_reconcile",
+    "resume": "resume_objects",
+    "rollback": "roll_back",
+    "suspend": "suspend_objects",
+    "tree": "print_tree",
+    "undelete": "undelete_objects",
+    "why": "explain",
+}
+
 
 async def command(system: System, line: str, before: Before | None = None) -> int:
     """Returns the exit code. `before` sees method and arguments of each write, and may answer in the server's place."""
@@ -31,8 +43,13 @@ async def command(system: System, line: str, before: Before | None = None) -> in
     args = parser.parse_args(words)
     await system.clock.sleep(0.01)
     objects = ObjectClient(Disturbed(system.kube, system.clock), discover(), getattr(args, "timeout", 0.0))
-    return await module.work(objects, "" if args.all_namespaces else args.namespace or "default", args)
+    return await entry_point(name)(objects, "" if args.all_namespaces else args.namespace or "default", args)
 
 
 async def annotate(system: System, kind: str, name: str, key: str, value: str | None) -> None:
     await system.patch(kind, name, {"metadata": {"annotations": {f"arubacloud.com/{key}": value}}})
+
+
+def entry_point(name: str):
+    """Returns the coroutine function that a command runs once it has its client and its Namespace."""
+    return getattr(import_module(f"hooks.cli.{name}"), ENTRY_POINTS[name])

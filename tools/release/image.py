@@ -63,6 +63,8 @@ def build_command(engine: str, root: Path, tag: str, base: str | None, operator:
     build_args = {"VERSION": version, "REVISION": _revision(root), **({"BASE": base} if base else {})}
     if operator == "component":
         build_args["REQUIREMENTS"] = "runtime-component"
+        build_args["TITLE"] = "component-operator"
+        build_args["DESCRIPTION"] = "The Kubernetes operator for Helm charts, kustomizations and YAML"
     arguments = [word for name, value in build_args.items() for word in ("--build-arg", f"{name}={value}")]
     return [engine, "build", "--file", str(root / "Containerfile"), *arguments, "--tag", tag, str(root)]
 

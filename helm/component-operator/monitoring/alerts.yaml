@@ -37,4 +37,4 @@ groups:
           summary: Nothing reconciles the Components, so their states may be out of date.
           description: >-
             No replica of the hooks runs and can read Components, or Metacontroller does not call them.
-            Run: aruba-hooks doctor --operator component
+            Run: kubectl component doctor

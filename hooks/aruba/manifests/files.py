@@ -37,6 +37,7 @@ def generate_files() -> dict[str, str]:
         webhooks_rbac(installed),
         metacontroller_rbac(installed),
         kind_pages(catalog),
+        "Aruba Cloud operator",
     )
     with_samples = [describe_kind(kind)._replace(samples=stack_samples(catalog, kind)) for kind in catalog]
     return {

@@ -302,10 +302,7 @@ class Kind:
     precious: bool = False
     """Requires an annotation on the object itself before a lost resource is created again. No default suffices."""
     patience: timedelta = timedelta()
-    """How long after the start of a phase a cloud job that is still running counts as progress.
-
-    A kind with such long jobs also reads its resource again before each PUT, because the cloud changes it meanwhile.
-    """
+    """How long after the start of a phase a cloud job that is still running counts as progress. See `changes_by_itself`."""
     cel: tuple[tuple[str, str, str], ...] = ()
     """Additional CEL rules for `spec`: rule, message, field path."""
     replace: Replace = Replace(())  # noqa: RUF009 - a tuple cannot change
@@ -415,6 +412,11 @@ class Kind:
         if not self.collection.placeholders:
             return None
         return self.parent_field(self.collection.placeholders[-1])
+
+    @property
+    def changes_by_itself(self) -> bool:
+        """Whether long jobs of the cloud change the resource, so that a PUT must be built from a fresh read."""
+        return bool(self.patience)
 
     @property
     def holds_data(self) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from enum import StrEnum
 
 GROUP = "arubacloud.com"
@@ -25,6 +26,7 @@ class Phase(StrEnum):
 
 TIMED = frozenset({Phase.CREATING, Phase.PROVISIONING, Phase.WAITING, Phase.UPDATING, Phase.DELETING})
 """Phases with a timeout: without progress, the object shows Failed."""
+DEFAULT_PHASE_TIMEOUT = timedelta(minutes=10)
 
 
 class Reason(StrEnum):

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import Enum, auto
 from types import MappingProxyType
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
 from hooks.aruba.model.live import Live
+
+DEFAULT_LISTING_AGE = timedelta(minutes=5)
 
 
 class Call(NamedTuple):

@@ -14,7 +14,7 @@ from collections.abc import AsyncIterator
 from pathlib import Path
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests import crds
+from hooks.aruba.manifests import crds as aruba_crds
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.names import operator_names
@@ -116,7 +116,7 @@ async def _check_operator_downgrade(
     operator: str, operators: list[str], cluster: ApiClient, older_crds: list[Raw]
 ) -> AsyncIterator[Finding]:
     """Checks the downgrade of one operator. It is no failure if the path has only the other operator's CRDs."""
-    current = {name: crds(discover()) if name == "aruba" else component_crds() for name in operators}
+    current = {name: aruba_crds(discover()) if name == "aruba" else component_crds() for name in operators}
     if not has_crd(current[operator], older_crds) and any(has_crd(others, older_crds) for others in current.values()):
         fix = "if it goes back too, name the whole checkout of the older version"
         yield warn(f"--operator {operator} not checked: --back-to has only the CRDs of the other operator", fix)
@@ -143,28 +143,26 @@ async def check_aruba(
     """Runs all checks of the Aruba operator. `direct` sends requests to URLs outside the cluster's API."""
     all_kinds, catalog = catalog, await find_enabled_kinds(cluster, catalog)
     names = operator_names(catalog)
-    expected = ExpectedManifests(names, crds(catalog), groups=catalog.groups)
-    findings, installed = await check_installation(cluster, direct, expected, namespace)
+    expected = ExpectedManifests(names, aruba_crds(catalog), groups=catalog.groups)
+    findings, operator = await check_installation(cluster, direct, expected, namespace)
     for finding in findings:
         yield finding
-    if installed is None:
+    if operator is None:
         return
-    for finding in await installed.check_rbac(
+    for finding in await operator.check_rbac(
         cluster, permissions_in(webhooks_rbac(names)), permissions_in(metacontroller_rbac(names))
     ):
         yield finding
-    async for finding in check_kind_groups(cluster, all_kinds, catalog.groups, installed):
+    async for finding in check_kind_groups(cluster, all_kinds, catalog.groups, operator):
         yield finding
-    if installed.local and installed.workload is None:
+    if operator.local and operator.workload is None:
         yield skip("settings not checked: local mode has its own")
     else:
         for finding in await check_aruba_settings(
-            cluster, direct, installed.namespace, installed.workload, installed.peers
+            cluster, direct, operator.namespace, operator.workload, operator.peers
         ):
             yield finding
-    object_report = await check_objects(cluster, catalog)
-    go_findings = check_go_operator(
-        installed.workloads, object_report.with_go_finalizer, installed.controllers.base_urls
-    )
-    for finding in (*go_findings, *object_report.findings, *installed.check_rate_limits(object_report.counts)):
+    objects = await check_objects(cluster, catalog)
+    go_findings = check_go_operator(operator.workloads, objects.with_go_finalizer, operator.controllers.base_urls)
+    for finding in (*go_findings, *objects.findings, *operator.check_rate_limits(objects.counts)):
         yield finding

@@ -28,7 +28,7 @@ class Victim:
         self.kills = 0
         self.replica = Replica(kube, http)
         self._chance = Random(seed)  # noqa: S311 - repeatable test data
-        self._ask, kube.cluster.ask = kube.cluster.ask, self._ask_and_die
+        self._ask, kube.cluster.send = kube.cluster.send, self._ask_and_die
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         reply = []

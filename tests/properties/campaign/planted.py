@@ -43,23 +43,23 @@ PLANTED = {
         "lost_call lag",
     ),
     "a lost mark is not restored": Planted(
-        "engine.decide.step:_mark_lost", lambda *_: False, "not all", "replace bad_answer"
+        "engine.decide.step:_is_mark_lost", lambda *_: False, "not all", "replace bad_answer"
     ),
     "a refusal counts before listings can disagree": Planted(
         "model.annotations:listing_delay", lambda *_: timedelta(0), HARM, "done_but_refused lag"
     ),
     "a request without a response counts as not sent": Planted(
-        "cloud.errors:unanswered", lambda failure, *_: failure._replace(sent=False), HARM, "lost_call lag"
+        "cloud.errors:connection_failure", lambda failure, *_: failure._replace(sent=False), HARM, "lost_call lag"
     ),
     "the error of a gateway counts as a refusal": Planted(
-        "cloud.errors:classify", lambda failure, *_: failure._replace(sent=False), HARM, "done_but_refused lag"
+        "cloud.errors:classify_response", lambda failure, *_: failure._replace(sent=False), HARM, "done_but_refused lag"
     ),
     "the client repeats any failed write": Planted(
-        "cloud.retry:not_connected", lambda *_: True, HARM, "done_but_refused"
+        "cloud.retry:is_connect_error", lambda *_: True, HARM, "done_but_refused"
     ),
-    "a rejected token is kept": Planted("cloud.retry:unauthorized", lambda *_: False, "not all", "revoked"),
+    "a rejected token is kept": Planted("cloud.retry:is_unauthorized", lambda *_: False, "not all", "revoked"),
     "nobody looks for the owner tag": Planted(
-        "engine.observe.resource:_from_tagged", lambda *_: None, HARM, "done_but_refused"
+        "engine.observe.resource:_match_by_tag", lambda *_: None, HARM, "done_but_refused"
     ),
     "an old listing proves absence": Planted(
         "engine.observe.freshness:fresh_since_by_tag",
@@ -68,20 +68,20 @@ PLANTED = {
         "lost_call lag project",
     ),
     "a new resource that is not shown yet counts as gone": Planted(
-        "engine.decide.step:_absence_counts", lambda *_: True, HARM, "lag delete"
+        "engine.decide.step:_is_absence_trusted", lambda *_: True, HARM, "lag delete"
     ),
     "every 404 is believed": Planted("engine.observe.not_found:confirm_not_found", lambda *_: None, HARM, "wrong_key"),
     "the account of a resource is forgotten": Planted(
         "engine.observe.not_found:_recorded_account", lambda *_: "", HARM, "wrong_key project"
     ),
     "the owner tag alone proves ownership": Planted(
-        "engine.observe.resource_owner:whose",
+        "engine.observe.ownership:ownership_of",
         lambda whose, ctx, live: Ownership.OURS if ctx.owner_tag in live.tags else whose,
         "a copy|not all Active",
         "copied_in_console address",
     ),
     "a resource without tags is given up": Planted(
-        "engine.observe.resource_owner:_recorded",
+        "engine.observe.ownership:_ownership_of_recorded",
         lambda whose, _, live: whose if live.tags else Ownership.OTHERS,
         "not all|left over",
         "tags_removed",
@@ -90,19 +90,19 @@ PLANTED = {
         "engine.decide.step:apply_mode", lambda _, step, *__: step, "a restored copy", "second_cluster"
     ),
     "a deletion does not wait for a create in flight": Planted(
-        "engine.decide.step:_delete",
+        "engine.decide.step:_decide_delete",
         lambda step, s: Step.DONE if s.resource.name == "NOT_FOUND" else step,
         HARM,
         "delete lag project",
     ),
     "a write trusts the hook call": Planted(
-        "engine.act.stale:before_write", lambda *_: None, "deleted although protected", "regret project"
+        "engine.act.stale_calls:check_before_write", lambda *_: None, "deleted although protected", "regret project"
     ),
     "children are not deleted": Planted(
         "engine.observe.dependents:list_dependents", lambda *_: Dependents(), "not all gone", "key"
     ),
     "users do not hold a deletion": Planted(
-        "engine.observe.dependents:_confirmed",
+        "engine.observe.dependents:_verify_dependents",
         lambda found, *_: found._replace(users=(), outside_users=()),
         "taken from its server",
         "deleted_in_use server",

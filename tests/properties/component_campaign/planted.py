@@ -7,7 +7,7 @@ import sys
 from typing import Any
 
 from hooks.component.controllers.stores.cascade import Propagation
-from hooks.component.engine.decide.protection import DeleteVerdict
+from hooks.component.engine.decide.protection import Verdict
 from hooks.component.model.faults import Fault
 from tests.properties.campaign.planted import Planted, planted
 from tests.properties.campaign.run import prepare, run
@@ -23,61 +23,69 @@ def _without_moved(found: Any, *_: Any) -> Any:
 PLANTED = {
     "every object may be deleted": Planted(
         "engine.decide.protection:may_delete",
-        lambda *_: DeleteVerdict.YES,
+        lambda *_: Verdict.YES,
         "deleted .*, which .*(is kept|keeps)",
         "keep",
     ),
     "only the stored policy counts, not the live spec": Planted(
-        "engine.decide.protection:wishes_of",
+        "engine.decide.protection:delete_policies",
         lambda wishes, *_: wishes._replace(orphan=False),
         "spec.deletePolicy keeps",
         "policy",
     ),
     "nobody looks into a Namespace": Planted(
-        "engine.act.containers:check_namespace", lambda *_: None, "deleted Namespace .* and with it", "guest"
+        "engine.act.deletion_guards:check_namespace", lambda *_: None, "deleted Namespace .* and with it", "guest"
     ),
     "the Lease of the cascade is not read": Planted(
-        "controllers.cascade:Cascade.propagation",
-        lambda _, __, component, *___: Propagation.ORPHAN if "orphan" in component.finalizers else Propagation.DELETE,
+        "controllers.stores.cascade:CascadeDetector.read_propagation",
+        lambda _, __, component, *___: (
+            Propagation.ORPHAN if "orphan" in component.foreign_finalizers else Propagation.DELETE
+        ),
         "--cascade=orphan keeps",
         "move",
     ),
     "an empty source is believed": Planted(
-        "controllers.doubts:incomplete",
+        "controllers.desired.render_guards:check_complete",
         lambda fault, _, rendered, *__: None if rendered.blank else fault,
         WANTED,
         "damage",
     ),
     "two objects in one document count as one": Planted(
-        "hooks.common.parsing.missing_separator:run_together", lambda *_: None, WANTED, "separator"
+        "hooks.common.parsing.missing_separator:find_missing_separator", lambda *_: None, WANTED, "separator"
     ),
     "an API group that is down counts as absent": Planted(
-        "render.helm.functions:unavailable", lambda *_: [], "-optional, which is still wanted", "api"
+        "render.helm.functions:unavailable_groups", lambda *_: [], "-optional, which is still wanted", "api"
     ),
     "the fingerprint fits every key": Planted(
-        "controllers.seed:Seed._signed", lambda _, seed, key, uid: f"{uid}.0", "the password .* has changed", "key"
+        "controllers.desired.random_seed:RandomSeed._sign",
+        lambda _, seed, key, uid: f"{uid}.0",
+        "the password .* has changed",
+        "key",
     ),
-    "a move is ignored": Planted("engine.read.release:read_objects", _without_moved, "which has moved", "move"),
+    "a move is ignored": Planted("engine.read.helm_hooks:read_objects", _without_moved, "which has moved", "move"),
 }
 
 TRANSITION_FAULTS = {
     "the data rule allows every deletion": Planted(
-        "engine.decide.protection:_is_requested", lambda *_: True, "still in the source|only asked for a rollback", "27"
+        "engine.decide.protection:_passes_data_rule",
+        lambda *_: True,
+        "still in the source|only asked for a rollback",
+        "27",
     ),
     "a take-over is not checked": Planted(
-        "controllers.takeover_check:check_takeover",
+        "controllers.takeover.check:check_takeover",
         lambda _, component, *__: component,
         "the take-over has changed",
         "39",
     ),
     "an object that its own lookup finds is pruned": Planted(
-        "controllers.created_once:with_created_once",
+        "controllers.desired.created_once:with_created_once",
         lambda _, __, rendered, *___: rendered,
         "only a lookup has removed it",
         "105",
     ),
     "a missing Lease counts as an ordinary deletion": Planted(
-        "controllers.deletion:_await_confirmation", lambda *_: None, "--cascade=orphan keeps it", "24"
+        "controllers.deletion.finalize:_await_confirmation", lambda *_: None, "--cascade=orphan keeps it", "24"
     ),
     "every manifest may scale a StatefulSet down": Planted(
         "engine.decide.protection:with_protected_replicas",
@@ -87,7 +95,7 @@ TRANSITION_FAULTS = {
     ),
     "data is pruned before the upgrade has succeeded": Planted(
         "engine.decide.protection:may_delete",
-        lambda verdict, *_: DeleteVerdict.YES if verdict is DeleteVerdict.AFTER_UPGRADE else verdict,
+        lambda verdict, *_: Verdict.YES if verdict is Verdict.AFTER_UPGRADE else verdict,
         "the upgrade has not succeeded",
         "21",
     ),

@@ -29,21 +29,21 @@ WITH_OWNER = "destroyed .* it was deleted together with"
 HALF_DONE = "destroyed .* the deletion of .* has to wait"
 WITNESSES = {
     # Without this rule, the operator still has no credentials for the DELETE. Only the explanation is lost.
-    "tenant_not_allowed": Witness(736, "not explained"),
-    "own_protection": Witness(341, "destroyed .* it is protected"),
-    "rest_of_the_commit": Witness(592, STILL_WANTED),
-    "contents_of_a_kept_owner": Witness(60, CONTENT),
-    "contents_of_an_unknown_owner": Witness(602, CONTENT),
-    "deleted_with_a_kept_owner": Witness(19, WITH_OWNER),
-    "kept_owner_may_follow": Witness(19, WITH_OWNER),
-    "being_moved": Witness(145, STILL_WANTED),
-    "asked_for_by_another": Witness(177, STILL_WANTED),
-    "protected_descendant": Witness(146, HALF_DONE),
-    "kept_descendant": Witness(64, HALF_DONE),
-    "copy_of_another_team": Witness(16, "destroyed .*their-copy"),
-    "descendant_would_wait": Witness(618, HALF_DONE),
-    "unmanaged_data": Witness(295, "destroyed DBaaSDatabase"),
-    "cloud_would_refuse": Witness(3, HALF_DONE),
+    "check_tenant": Witness(736, "not explained"),
+    "check_own_protection": Witness(341, "destroyed .* it is protected"),
+    "check_deletion_delay": Witness(592, STILL_WANTED),
+    "check_data_of_kept_owner": Witness(60, CONTENT),
+    "check_data_of_unknown_owner": Witness(602, CONTENT),
+    "check_deleted_with_kept_owner": Witness(19, WITH_OWNER),
+    "check_kept_owner_delay": Witness(19, WITH_OWNER),
+    "check_pending_move": Witness(145, STILL_WANTED),
+    "check_other_claimants": Witness(177, STILL_WANTED),
+    "check_protected_descendants": Witness(146, HALF_DONE),
+    "check_kept_descendants": Witness(64, HALF_DONE),
+    "check_foreign_copies": Witness(16, "destroyed .*their-copy"),
+    "check_blocked_descendants": Witness(618, HALF_DONE),
+    "check_unmanaged_data": Witness(295, "destroyed DBaaSDatabase"),
+    "check_unmanaged_contents": Witness(3, HALF_DONE),
 }
 
 

@@ -14,6 +14,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.common.http import Response
 from tests.support.component.user import User
+from tests.support.daily import entry_point
 
 
 class Commands:
@@ -44,7 +45,7 @@ class Commands:
         await self._user.clock.sleep(0.01)
         objects = ObjectClient(Watched(self._user.client, self._user.clock), discover(), getattr(args, "timeout", 0.0))
         with redirect_stdout(io.StringIO()) as said, redirect_stderr(said):
-            ended = await module.work(objects, "" if args.all_namespaces else args.namespace or "default", args)
+            ended = await entry_point(name)(objects, "" if args.all_namespaces else args.namespace or "default", args)
         assert ended == code, said.getvalue()
         return said.getvalue()
 

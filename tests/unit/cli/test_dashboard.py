@@ -55,21 +55,21 @@ async def install(user):
 
 async def test_the_board_follows_an_installation_changes_and_an_outage():
     async with followed() as (board, net, user):
-        assert board.state()["problems"] == [NO_CRDS_MESSAGE]
+        assert board.build_state()["problems"] == [NO_CRDS_MESSAGE]
         await install(user)
         await user.post(PROJECTS, json=project("shop") | {"spec": {"tenant": "t-100", "description": "private\u0085"}})
         await asyncio.sleep(0.1)
         assert board.rows() == [BoardRow(0, "Project", "default", "shop", "Pending", False, "")]
-        assert "private" not in str(board.state())
+        assert "private" not in str(board.build_state())
 
         server = net.hosts.pop("k8s")
         await asyncio.sleep(2 * WATCH_TIMEOUT)
         await user.delete(f"{PROJECTS}/shop")
-        assert board.state()["problems"] == ["the request to the Kubernetes API failed: nobody listens at k8s"]
+        assert board.build_state()["problems"] == ["the request to the Kubernetes API failed: nobody listens at k8s"]
         assert board.rows()
         net.hosts["k8s"] = server
         await asyncio.sleep(5)
-        assert board.rows() == board.state()["problems"] == []
+        assert board.rows() == board.build_state()["problems"] == []
 
 
 async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_what_it_shows(monkeypatch):
@@ -117,7 +117,7 @@ async def test_a_watch_that_has_expired_is_followed_by_a_list():
 async def test_missing_rights_are_reported_unless_they_are_for_the_other_operator(forbidden, reported):
     async with followed(forbidden) as (board, _, user):
         await install(user)
-        assert board.state()["problems"] == ["the Kubernetes API answered 403: no"] * reported
+        assert board.build_state()["problems"] == ["the Kubernetes API answered 403: no"] * reported
 
 
 async def test_the_page_answers_only_reads_under_the_names_of_this_machine():
@@ -197,4 +197,4 @@ async def test_refused_credentials_are_renewed_but_not_with_those_of_another_clu
 async def test_missing_rights_for_a_group_without_crds_are_not_reported():
     async with followed("dbaas") as (board, _, user):
         await install(user)
-        assert board.state()["problems"] == []
+        assert board.build_state()["problems"] == []

@@ -98,14 +98,14 @@ async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
         item["metadata"]["namespace"] = "default"
     api, first = Api(chain), component_key("default", "app-0")
     read = reading(api)
-    await read.listed(first._replace(name=""))
+    await read.list_collection(first._replace(name=""))
     findings = await find_root_causes(SearchContext(read), [Candidate(first, chain[0])])
     assert "Component default/app-1100 does not exist" in "\n".join(output.as_text([first], findings))
     assert len(api.asked) == 2
 
 
 class EmptyCloud:
-    async def listing(self, path):
+    async def list_resources(self, path):
         return Listing((), True, LoopClock().now())
 
 

@@ -74,7 +74,7 @@ async def test_plans_for_the_life_of_a_stack():
         assert {"sizeGB": {"old": size, "new": 500}} in [change["fields"] for change in changes]
 
         made = await plan(system, by_kind["BlockStorage"], delete=True)
-        assert (codes(made), made.changes) == ((1, 1), False)
+        assert (codes(made), made.has_changes) == ((1, 1), False)
         assert "CloudServer" in made.data["problems"][0]["message"]
 
         made = await plan(system, by_kind["Project"], delete=True)

@@ -64,7 +64,7 @@ async def _send_change(
         return await send_attachment(assessment, pending, live, ports, deadline)
     if isinstance(pending.change, Rotate) or sends_secret_in_every_put(assessment):
         return await _send_with_secret(assessment, pending, live, ports, deadline)
-    if isinstance(pending.change, Put) and assessment.kind.patience:
+    if isinstance(pending.change, Put) and assessment.kind.changes_by_itself:
         return await _rediff_and_put(assessment, pending, live, ports, deadline)
     response = await ports.cloud.write(assessment.tenant, requests.change_request(assessment, pending, live), deadline)
     return response if isinstance(response, Failure) else Done(response)

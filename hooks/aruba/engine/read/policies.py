@@ -24,15 +24,17 @@ from hooks.aruba.model.annotations import (
     read_duration,
 )
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import DEFAULT_PHASE_TIMEOUT
+from hooks.aruba.model.wire import DEFAULT_LISTING_AGE
 from hooks.common.kube_types.objects import ObjectMeta
 
 
 class EngineSettings(NamedTuple):
     """The settings of the installation that the engine needs; the defaults are those of the operator's settings."""
 
-    phase_timeout: timedelta = timedelta(minutes=10)
+    phase_timeout: timedelta = DEFAULT_PHASE_TIMEOUT
     create_window: timedelta = timedelta(seconds=60)
-    listing_age: timedelta = timedelta(seconds=300)
+    listing_age: timedelta = DEFAULT_LISTING_AGE
     default_policies: Mapping[str, str] = MappingProxyType({})
     """Default values of policies, by annotation."""
     vault: bool = False

@@ -10,7 +10,7 @@ from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_files
 from hooks.component.render import parser as of_worker
 from hooks.component.render.fault import BadInput
-from hooks.component.render.values import combine_values
+from hooks.component.render.pipeline import combine_values
 from tests.support.forms import HEAD
 from tests.support.rendering import job_of
 

@@ -26,7 +26,7 @@ JOB = job_of({"a.yaml": str(THING)})
 
 
 def ask(worker, job=JOB, seconds=PATIENCE):
-    return worker.ask(marshal.dumps(tuple(job)), seconds)
+    return worker.send(marshal.dumps(tuple(job)), seconds)
 
 
 async def test_one_process_answers_many_requests_and_leaves_nothing_behind():

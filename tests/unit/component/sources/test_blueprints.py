@@ -125,7 +125,7 @@ async def test_wrong_binary_files_are_refused(binary, said):
     cluster = await Cluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": binary})
     fault = await look(cluster)
-    assert fault.reason is FaultCause.REFUSED
+    assert fault.cause is FaultCause.REFUSED
     assert said in fault.text
 
 
@@ -142,7 +142,7 @@ async def test_a_blueprint_in_another_namespace():
 async def test_a_missing_blueprint_is_waited_for():
     cluster = await Cluster().prepare()
     missing = await look(cluster)
-    assert missing.reason is FaultCause.MISSING
+    assert missing.cause is FaultCause.MISSING
     assert "Blueprint default/web does not exist" in missing.text
     await cluster.blueprint("web", a="1")
     assert isinstance(await look(cluster), FetchedSource)
@@ -154,7 +154,7 @@ async def test_a_blueprint_that_is_being_deleted_is_no_source():
     await cluster.objects.patch(BLUEPRINT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.soon())
     await cluster.delete(BLUEPRINT, "web")
     missing = await look(cluster)
-    assert missing.reason is FaultCause.MISSING
+    assert missing.cause is FaultCause.MISSING
     assert "being deleted" in missing.text
     assert await cluster.versions() == []
 
@@ -164,7 +164,7 @@ async def test_cs_15_and_16_a_pin_waits_for_its_version_and_names_both(field, fo
     cluster = await Cluster().prepare()
     await cluster.blueprint("web", a="1")
     missing = await look(cluster, spec(**{field: "another"}))
-    assert missing.reason is FaultCause.MISSING
+    assert missing.cause is FaultCause.MISSING
     assert f"spec.{field} is another, but the source has {found}" in missing.text
     assert await cluster.versions() == []
     artifact = (await look(cluster)).status.artifact
@@ -180,7 +180,7 @@ async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_i
     assert await look(cluster, keep=keep) == first
     await cluster.delete(BLUEPRINT, "web")
     assert await look(cluster, keep=keep) == first
-    assert (await look(cluster)).reason is FaultCause.MISSING
+    assert (await look(cluster)).cause is FaultCause.MISSING
 
 
 async def test_a_kept_version_yields_to_another_source_another_pin_and_its_own_deletion():
@@ -202,7 +202,7 @@ async def test_a_path_outside_of_the_source_is_refused(path):
     cluster = await Cluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"good/a.yaml": "1", path: "2"}})
     refused = await look(cluster)
-    assert refused.reason is FaultCause.REFUSED
+    assert refused.cause is FaultCause.REFUSED
     assert f"Blueprint default/web: {path!r} in spec.files" in refused.text
 
 
@@ -210,7 +210,7 @@ async def test_a_file_cannot_be_a_folder():
     cluster = await Cluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a": "1", "a/b/c": "2"}})
     refused = await look(cluster)
-    assert refused.reason is FaultCause.REFUSED
+    assert refused.cause is FaultCause.REFUSED
     assert "'a' in spec.files is a file and the folder of 'a/b/c'" in refused.text
 
 
@@ -241,7 +241,7 @@ async def test_without_a_stored_version_no_files_are_handed_out(code, message, r
     await cluster.blueprint("web", a="1")
     cluster.net.hosts[KUBE] = refusing(cluster.api.app, code, message)
     answer = await look(cluster)
-    assert getattr(answer, "reason", type(answer)) is result
+    assert getattr(answer, "cause", type(answer)) is result
     assert told in answer.text
     assert message in answer.text
     if isinstance(answer, KubeFailure):

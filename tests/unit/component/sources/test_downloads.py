@@ -78,7 +78,7 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
     server.put("/large", DATA)
     server.put("/small", small)
     await server.files()
-    assert (await server.files("/large")).reason is FaultCause.MISSING
+    assert (await server.files("/large")).cause is FaultCause.MISSING
     assert await server.files("/small", digest_of(small)) == {"b": b""}
     server.put("/other", DATA)
     assert await server.files("/other", namespace="blue") == FILES
@@ -104,7 +104,7 @@ async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
     server = Server()
     server.put("/a", pack({"b": ""}))
     refused = await server.files()
-    assert refused.reason is FaultCause.REFUSED
+    assert refused.cause is FaultCause.REFUSED
     assert f"not {DIGEST}" in refused.text
     server.put("/a", DATA)
     assert await server.files() == refused
@@ -119,8 +119,8 @@ async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
     server.put("/a", DATA, etag=DIGEST)
     assert await server.files("/evil", header="ETag") == {"evil": b""}
     assert await server.files("/a", header="ETag") == FILES
-    assert (await server.files("/evil")).reason is FaultCause.REFUSED
-    assert (await server.files("/a", "an older one", "ETag")).reason is FaultCause.VERSION_GONE
+    assert (await server.files("/evil")).cause is FaultCause.REFUSED
+    assert (await server.files("/a", "an older one", "ETag")).cause is FaultCause.VERSION_GONE
 
 
 @pytest.mark.parametrize("target", ["/a", "file:///etc/passwd", "http://artifacts.test:99999/b", "http://[", "//xn--"])

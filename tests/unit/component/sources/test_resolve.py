@@ -77,7 +77,7 @@ async def test_a_kept_version_yields_to_another_source_and_its_removal_but_not_t
         assert (await world.look(other, first.status)).files == {"a": b"2"}
     await world.restart()
     world.server.answers[world.server.downloads[0]] = Response(status_code=503)
-    assert (await world.look(ref, first.status)).reason is FaultCause.MISSING
+    assert (await world.look(ref, first.status)).cause is FaultCause.MISSING
     del world.server.answers[world.server.downloads[0]]
     assert (await world.look(ref, first.status)).files == {"a": b"2"}
 
@@ -120,7 +120,7 @@ async def test_faults_of_a_url(ref, result, text):
     world.server.put("/a", ONE, etag="1", long="a" * 513)
     world.server.answers["/a/silent"] = silent
     fault = await world.look(ref)
-    assert fault.reason is result
+    assert fault.cause is result
     assert text in fault.text
 
 
@@ -184,4 +184,4 @@ async def test_a_server_that_cannot_be_reached_leaves_the_version_in_memory():
     del world.net.hosts["artifacts.test"]
     assert await world.look(at(), last=first.status) == first._replace(stale=Staleness(ANY, "1", outdated=False))
     await world.restart()
-    assert (await world.look(at(), last=first.status)).reason is FaultCause.SOURCE_UNREACHABLE
+    assert (await world.look(at(), last=first.status)).cause is FaultCause.SOURCE_UNREACHABLE

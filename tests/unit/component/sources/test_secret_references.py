@@ -62,5 +62,5 @@ async def test_digests_follow_what_is_used(fields):
 )
 async def test_faults(fields, result, text):
     fault = await read({"a": {"values": b"\xff"}}, **fields)
-    assert fault.reason is result
+    assert fault.cause is result
     assert text in fault.text
