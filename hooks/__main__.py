@@ -13,6 +13,7 @@ import sys
 from argparse import SUPPRESS, ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Container, Sequence
 from importlib import import_module
+from io import TextIOWrapper
 from keyword import iskeyword
 from pathlib import Path
 from shutil import get_terminal_size
@@ -21,7 +22,6 @@ from types import MappingProxyType, ModuleType
 
 from hooks import __version__
 from hooks.cli.completion import complete
-from hooks.cli.shared.utf8 import use_utf8
 
 COMMAND_GROUPS = MappingProxyType(
     {
@@ -77,7 +77,7 @@ _OPTIONS_WITH_VALUE = ("-n", "--namespace", "--context", "--kubeconfig", "-o", "
 def main(argv: Sequence[str] | None = None) -> int:
     """Runs one command and returns its exit code. Invalid arguments exit with 2, or the module's `USAGE_ERROR`."""
     if argv is None:
-        use_utf8()
+        _use_utf8()
     arguments = list(sys.argv[1:] if argv is None else argv)
     plugin = _PLUGIN_NAME.fullmatch(Path(sys.argv[0]).name)
     program = f"kubectl {plugin['name']}" if plugin else "aruba-hooks"
@@ -121,6 +121,16 @@ def main(argv: Sequence[str] | None = None) -> int:
             print(f"{args.command}: {error_message}", file=sys.stderr)
             return int(getattr(module, "USAGE_ERROR", 2))
     return int(module.run(args))
+
+
+def _use_utf8() -> None:
+    """Uses UTF-8 in every locale, as kubectl does. May restart Python, which has chosen the file name encoding."""
+    if sys.getfilesystemencoding() == "ascii" and sys.orig_argv[1:3] != ["-X", "utf8"]:
+        os.execv(sys.executable, [sys.executable, "-X", "utf8", *sys.orig_argv[1:]])  # noqa: S606 - this program
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, TextIOWrapper):
+            # Only a terminal needs its own encoding. Other output is for programs, and may become a manifest.
+            stream.reconfigure(encoding=stream.encoding if stream.isatty() else "utf-8", errors="backslashreplace")
 
 
 def _format_overview(offered: Container[str]) -> str:

@@ -35,9 +35,8 @@ SCRIPTS = MappingProxyType({"bash": _BASH, "zsh": _ZSH, "fish": _FISH})
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "shell", choices=tuple(SCRIPTS), help="the plugins of kubectl need only kubectl's own completion"
-    )
+    help_text = "the plugins of kubectl need only kubectl's own completion"
+    parser.add_argument("shell", choices=tuple(SCRIPTS), help=help_text)
 
 
 def run(args: Namespace) -> int:

@@ -33,25 +33,13 @@ def add_arguments(parser: ArgumentParser) -> None:
     add_kind_groups(parser)
     parser.add_argument("--base-url", help="URL of the hooks (default: that of their Service in the cluster)")
     parser.add_argument("--ca-file", type=Path, help="CA certificate, in PEM, that signed the hooks' certificate")
-    parser.add_argument(
-        "--bearer-secret",
-        type=_parse_secret_key,
-        metavar="NAMESPACE/NAME[:KEY]",
-        help=f"Secret with the token that Metacontroller sends (default key: {TOKEN_KEY})",
-    )
-    parser.add_argument(
-        "--client-secret",
-        type=_parse_secret_key,
-        metavar="NAMESPACE/NAME",
-        help="Secret with Metacontroller's client certificate (tls.crt and tls.key)",
-    )
+    help_text = f"Secret with the token that Metacontroller sends (default key: {TOKEN_KEY})"
+    parser.add_argument("--bearer-secret", type=_parse_secret_key, metavar="NAMESPACE/NAME[:KEY]", help=help_text)
+    help_text = "Secret with Metacontroller's client certificate (tls.crt and tls.key)"
+    parser.add_argument("--client-secret", type=_parse_secret_key, metavar="NAMESPACE/NAME", help=help_text)
     parser.add_argument("--edition", default="", help="any text; change it to make Metacontroller read changed Secrets")
-    parser.add_argument(
-        "--resync-period",
-        type=whole_number(1, 86_400),
-        default=RESYNC_PERIOD,
-        help="seconds between resyncs (default: 300)",
-    )
+    help_text = "seconds between resyncs (default: 300)"
+    parser.add_argument("--resync-period", type=whole_number(1, 86_400), default=RESYNC_PERIOD, help=help_text)
 
 
 def run(args: Namespace) -> int:

@@ -81,9 +81,8 @@ async def process_finalizers(cluster: ApiClient, *, remove: bool, hand_back: boo
     if isinstance(finalized, str):
         problem = finalized
     elif remove or hand_back:
-        problem = await _check_uninstalled(cluster) or await (_remove_finalizers if remove else _hand_back)(
-            cluster, finalized
-        )
+        release = _remove_finalizers if remove else _hand_back
+        problem = await _check_uninstalled(cluster) or await (release)(cluster, finalized)
     else:
         names = list_first([str(obj) for obj in finalized])
         problem = f"These objects have the Component operator's finalizer: {names}. {_ADVICE}" if finalized else ""
@@ -98,11 +97,8 @@ async def _list_finalized(cluster: ApiClient, finalizers: Mapping[tuple[str, str
         items = await cluster.list_items(path_of(api, plural, ""))
         if isinstance(items, KubeFailure):
             return f"Cannot list {plural}: {items.text}"
-        finalized += [
-            FinalizedObject(api, plural, obj, finalizer)
-            for obj in items or ()
-            if finalizer in meta(obj).get("finalizers", ())
-        ]
+        matching = [obj for obj in items or () if finalizer in meta(obj).get("finalizers", ())]
+        finalized += [FinalizedObject(api, plural, obj, finalizer) for obj in matching]
     return finalized
 
 

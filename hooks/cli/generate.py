@@ -16,7 +16,7 @@ from hooks.cli.shared.operators import OPERATORS, import_operator_module
 from hooks.manifests.yaml_writer import is_generated
 
 MANIFEST_PACKAGES = tuple(import_operator_module(operator, "manifests") for operator in OPERATORS)
-"""Each package offers `generate_files()`, the text of its files by path, and `FOLDERS`, which contain no other files."""
+"""Each package offers `generate_files()`, the text of its files by path, and `FOLDERS`, which have no other files."""
 
 
 class OutdatedFile(NamedTuple):

@@ -51,17 +51,12 @@ _IMAGE_FILES = (
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "part",
-        nargs="?",
-        choices=(*WRITTEN_FILES, IMAGE_PART),
-        help="controllers come with their RBAC; image is what builds the images (default with --to: all of these)",
-    )
+    help_text = "controllers come with their RBAC; image is what builds the images (default with --to: all of these)"
+    parser.add_argument("part", nargs="?", choices=(*WRITTEN_FILES, IMAGE_PART), help=help_text)
     parser.add_argument("--operator", choices=(*OPERATORS, BOTH), default=BOTH, help="default: %(default)s")
     add_kind_groups(parser)
-    parser.add_argument(
-        "--to", type=Path, metavar="DIR", help="write files, with the paths that they have in a checkout"
-    )
+    help_text = "write files, with the paths that they have in a checkout"
+    parser.add_argument("--to", type=Path, metavar="DIR", help=help_text)
     parser.add_argument("--force", action="store_true", help="overwrite files that differ")
 
 
@@ -71,10 +66,8 @@ def run(args: Namespace) -> int:
     if args.to:
         return _write_files(dict(find_packaged_files(_part_patterns(args.part, operators))), args.to, args.force)
     if args.part not in PRINTED_FILES:
-        print(
-            f"manifests: name a part to print ({', '.join(PRINTED_FILES)}), or write files with --to DIR",
-            file=sys.stderr,
-        )
+        parts = ", ".join(PRINTED_FILES)
+        print(f"manifests: name a part to print ({parts}), or write files with --to DIR", file=sys.stderr)
         return 2
     grouped = _group_patterns(args.part, args.kind_groups) if "aruba" in operators else []
     for _, file in find_packaged_files((*(PRINTED_FILES[args.part][operator] for operator in operators), *grouped)):

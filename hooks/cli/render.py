@@ -36,14 +36,8 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "-f",
-        "--filename",
-        action="append",
-        required=True,
-        metavar="FILE",
-        help="YAML with the Component, its Secrets, its Blueprint, and objects for lookup; - is stdin; repeatable",
-    )
+    help_text = "YAML with the Component, its Secrets, its Blueprint, and objects for lookup; - is stdin; repeatable"
+    parser.add_argument("-f", "--filename", action="append", required=True, metavar="FILE", help=help_text)
     parser.add_argument("--files", type=Path, metavar="DIR", help="top folder of the source; default: the Blueprint")
     parser.add_argument(
         "--kube-version", type=_parse_kube_version, default=KUBE_VERSION, metavar="VERSION", help="default: %(default)s"

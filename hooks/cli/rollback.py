@@ -75,9 +75,8 @@ def _select_revision(component: Component, requested: int | None) -> Revision:
         found = [entry for entry in component.status.history if not current or entry.revision != current.revision]
     if not found:
         missing = "no earlier revision" if requested is None else f"no revision {requested}"
-        raise CommandError(
-            f"the history has {missing}, only: {', '.join(str(entry.revision) for entry in entries) or 'none'}"
-        )
+        available = ", ".join(str(entry.revision) for entry in entries) or "none"
+        raise CommandError(f"the history has {missing}, only: {available}")
     if not found[-1].secret:
         raise CommandError(f"revision {found[-1].revision} was not stored: {found[-1].message}")
     return found[-1]
@@ -102,16 +101,11 @@ async def _annotate(cluster: ApiClient, component: Component, request: str | Non
         raise CommandError(f"cannot annotate the Component: {result.text}")
 
 
-async def _wait_until(
-    cluster: ApiClient, component: Component, is_done: Callable[[Component], bool], seconds: float
-) -> int:
+async def _wait_until(cluster: ApiClient, obj: Component, is_done: Callable[[Component], bool], wait: float) -> int:
     """Prints each new message of the Component until `is_done` is true. Raises `CommandError` after the timeout."""
-    deadline, printed = (
-        cluster.clock.monotonic() + seconds,
-        [condition.message for condition in component.status.conditions],
-    )
+    deadline, printed = (cluster.clock.monotonic() + wait, [condition.message for condition in obj.status.conditions])
     while True:
-        raw = await cluster.get(component_path(component.namespace, component.name))
+        raw = await cluster.get(component_path(obj.namespace, obj.name))
         if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
             raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it is gone'}")
         if isinstance(raw, dict) and isinstance(live := read_component(raw), Component):
@@ -122,5 +116,5 @@ async def _wait_until(
                 return 0
             printed = messages
         if cluster.clock.monotonic() >= deadline:
-            raise CommandError(f"not finished within {seconds:g} s. The operator goes on; the command why says more")
+            raise CommandError(f"not finished within {wait:g} s. The operator goes on; the command why says more")
         await cluster.clock.sleep(POLL_INTERVAL)

@@ -29,12 +29,10 @@ EXAMPLES = """
 def add_arguments(parser: ArgumentParser) -> None:
     add_operator(parser)
     parser.add_argument("--host", default="127.0.0.1", help="address to listen on (default: 127.0.0.1)")
-    parser.add_argument(
-        "--port", type=parse_port, default=8080, help="port of the hooks (default: 8080; 0: any free port)"
-    )
-    parser.add_argument(
-        "--metrics-port", type=parse_port, help="additional port with only /metrics and the health endpoints"
-    )
+    help_text = "port of the hooks (default: 8080; 0: any free port)"
+    parser.add_argument("--port", type=parse_port, default=8080, help=help_text)
+    help_text = "additional port with only /metrics and the health endpoints"
+    parser.add_argument("--metrics-port", type=parse_port, help=help_text)
     parser.add_argument("--tls-dir", type=Path, help="directory with tls.crt and tls.key; serves the hooks with TLS")
     parser.add_argument("--client-ca-file", type=Path, help="accept only callers with a certificate of this CA")
     parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")

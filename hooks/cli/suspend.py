@@ -23,9 +23,8 @@ def run(args: Namespace) -> int:
 
 async def suspend_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     selected = await operator_requests.select_objects(objects, namespace, args)
-    return await operator_requests.patch_and_wait(
-        objects, selected, None if args.no_wait else _is_stopped, suspend=True
-    )
+    is_done = None if args.no_wait else _is_stopped
+    return await operator_requests.patch_and_wait(objects, selected, is_done, suspend=True)
 
 
 def _is_stopped(obj: ObjectView) -> bool:

@@ -59,11 +59,8 @@ async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> 
     # The inventory of a Component tells enough about the objects that cannot be read.
     problems = [] if roots is not None and all(obj.key.is_component for obj in roots) else listing.problems
     if args.output == "json":
-        print(
-            json.dumps(
-                {"objects": list(map(_node_as_json, nodes)), "elsewhere": elsewhere, "unread": problems}, indent=2
-            )
-        )
+        report = {"objects": list(map(_node_as_json, nodes)), "elsewhere": elsewhere, "unread": problems}
+        print(json.dumps(report, indent=2))
     elif nodes:
         print(*_format_text(nodes, namespace, elsewhere), sep="\n")
     elif not (problems and listing.incomplete):
@@ -82,9 +79,8 @@ async def _add_inventory_objects(
     todo = [obj for obj in (views.values() if roots is None else roots) if obj.key.is_component]
     visited = {obj.key for obj in todo}
     while todo:
-        for key in (
-            obj.key for obj in inventory_of(todo.pop()) if reader.objects.supports(obj.key) and obj.key not in visited
-        ):
+        entries = inventory_of(todo.pop())
+        for key in (obj.key for obj in entries if reader.objects.supports(obj.key) and obj.key not in visited):
             visited.add(key)
             if isinstance(found := views.get(key) or await reader.get_view(key), ObjectView):
                 views[key] = found
@@ -107,20 +103,15 @@ async def _count_in_other_namespaces(
     objects: ObjectClient, nodes: list[TreeNode], namespace: str
 ) -> dict[str, int] | None:
     """Counts by namespace the cloud objects that would be deleted with the shown ones. None if that is unknown."""
-    visible = {
-        node.item.key: node.item
-        for node in nodes
-        if isinstance(node.item, ObjectView) and not node.item.key.is_component
-    }
+    items = (node.item for node in nodes)
+    visible = {item.key: item for item in items if isinstance(item, ObjectView) and not item.key.is_component}
     if not (namespace and visible):
         return {}
     try:
-        descendants = ObjectTree((await objects.list_cloud_objects("", slim=True)).by_key.values()).walk(
-            visible.values()
-        )
+        below = ObjectTree((await objects.list_cloud_objects("", slim=True)).by_key.values()).walk(visible.values())
     except CommandError:
         return None
-    others = {node.item.key for node in descendants} - visible.keys()
+    others = {node.item.key for node in below} - visible.keys()
     return dict(sorted(Counter(key.namespace for key in others if key.namespace != namespace).items()))
 
 

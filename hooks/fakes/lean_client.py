@@ -39,9 +39,8 @@ class LeanClient(AsyncClient):
         headers |= {name.lower().encode(): value.encode() for name, value in (options.get("headers") or {}).items()}
         headers.pop(b"accept-encoding", None)
         timeout = Timeout(options["timeout"]) if "timeout" in options else self.timeout
-        request = Request(
-            method, target, headers=headers, stream=ByteStream(body), extensions={"timeout": timeout.as_dict()}
-        )
+        extensions = {"timeout": timeout.as_dict()}
+        request = Request(method, target, headers=headers, stream=ByteStream(body), extensions=extensions)
         request.read()
         response = await self._transport.handle_async_request(request)
         response.request = request

@@ -1,7 +1,7 @@
 """An HTTP transport that sends requests to ASGI apps in the same process, with the behaviour of a network.
 
 If a caller hangs up (timeout, cancellation), the handler continues, as on a real server; only its `receive` reports the
-disconnect. Bodies are streamed, so a watch arrives line by line. After `cut`, a host no longer answers: its running
+disconnect. Bodies are streamed, so a watch arrives line by line. After `cut`, a host no longer responds: its running
 calls are dropped and cancelled, as if the process was killed.
 """
 

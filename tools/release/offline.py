@@ -54,17 +54,18 @@ def _unmet_requirements(project: dict[str, Any], pin_lists: list[PinList]) -> It
     """Yields requirements of pyproject.toml that are missing in their list, or have a wrong version there."""
     extras = project["optional-dependencies"]
     for pinned in pin_lists:
-        name = pinned.file.removesuffix(".txt").removeprefix("runtime-")
+        file = pinned.file
+        name = file.removesuffix(".txt").removeprefix("runtime-")
         versions = {pin.name: pin.version for pin in pinned.pins}
         requirements = project["dependencies"] if name in ("runtime", "local") else extras.get(name, [])
-        for requirement in map(Requirement, requirements):
-            if name == "runtime" and requirement.name in NOT_IN_IMAGE:
+        for needed in map(Requirement, requirements):
+            if name == "runtime" and needed.name in NOT_IN_IMAGE:
                 continue
-            version = versions.get(canonicalize_name(requirement.name))
+            version = versions.get(canonicalize_name(needed.name))
             if version is None:
-                yield f"{pinned.file}: {requirement.name} is wanted by pyproject.toml and not listed: run `make requirements`"
-            elif not requirement.specifier.contains(version, prereleases=True):
-                yield f"{pinned.file}: {requirement.name} {version} is not {requirement.specifier}, as pyproject.toml has it"
+                yield f"{file}: {needed.name} is wanted by pyproject.toml and not listed: run `make requirements`"
+            elif not needed.specifier.contains(version, prereleases=True):
+                yield f"{file}: {needed.name} {version} is not {needed.specifier}, as pyproject.toml has it"
 
 
 def _python_versions(project: dict[str, Any]) -> list[str]:

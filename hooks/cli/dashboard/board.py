@@ -96,11 +96,8 @@ class Board:
             )
             for version in (API_VERSION, COMPONENT_API_VERSION)
         ]
-        self._informers: list[Informer[Any]] = [
-            *self._cloud_informers,
-            self._component_informer,
-            *self._event_informers,
-        ]
+        self._informers: list[Informer[Any]] = [*self._cloud_informers, self._component_informer]
+        self._informers += self._event_informers
         self.source = kube.base_url.netloc.decode() + (f", namespace {namespace}" if namespace else "")
 
     async def run(self) -> None:

@@ -20,7 +20,7 @@ class CallLogReader:
         self._calls: list[Raw] = []
 
     async def fetch_newest(self) -> list[Raw] | None:
-        """Returns the calls, the newest first; None if the simulator does not answer."""
+        """Returns the calls, the newest first; None if the simulator does not respond."""
         since = self._since
         try:
             response = await self._http.get(f"{self._admin_url}/calls", params={"since": since})

@@ -74,11 +74,8 @@ class Informer(Generic[T]):
         return await self._check_response(response)
 
     async def _watch(self) -> None:
-        query = self._query | {
-            "watch": "true",
-            "resourceVersion": self._resource_version,
-            "timeoutSeconds": str(WATCH_TIMEOUT),
-        }
+        query = self._query | {"watch": "true", "resourceVersion": self._resource_version}
+        query["timeoutSeconds"] = str(WATCH_TIMEOUT)
         query["allowWatchBookmarks"] = "true"
         async with self._kube.stream("GET", self._path, params=query, timeout=WATCH_TIMEOUT + 30) as watch:
             if await self._check_response(watch):

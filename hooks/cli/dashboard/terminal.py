@@ -29,9 +29,9 @@ async def show_phases(rows: Callable[[], list[BoardRow]], clock: Clock, console:
             await clock.sleep(REFRESH_INTERVAL)
 
 
-def _changed_rows(previous: list[BoardRow], current: list[BoardRow]) -> list[BoardRow]:
+def _changed_rows(before: list[BoardRow], after: list[BoardRow]) -> list[BoardRow]:
     old, new = (
-        {(row.kind, row.namespace, row.name): row._replace(depth=0) for row in rows} for rows in (previous, current)
+        {(row.kind, row.namespace, row.name): row._replace(depth=0) for row in rows} for rows in (before, after)
     )
     deleted = [row._replace(phase=GONE, message="") for key, row in old.items() if key not in new]
     return deleted + [row for key, row in new.items() if row != old.get(key)]
@@ -44,6 +44,5 @@ def _format_tree(rows: list[BoardRow]) -> Text:
 
 def _format_line(name: str, row: BoardRow) -> Text:
     message = "".join(letter if letter.isprintable() else " " for letter in row.message)
-    return Text.assemble(
-        f"  {name:<{NAME_WIDTH}} ", (f"{row.phase:<17}", COLOURS.get(row.phase, "cyan")), (message, "dim")
-    )
+    phase = (f"{row.phase:<17}", COLOURS.get(row.phase, "cyan"))
+    return Text.assemble(f"  {name:<{NAME_WIDTH}} ", phase, (message, "dim"))

@@ -28,16 +28,10 @@ EXAMPLES = """
 def add_arguments(parser: ArgumentParser) -> None:
     add_operator(parser, BOTH)
     scenario = parser.add_mutually_exclusive_group()
-    scenario.add_argument(
-        "--platform",
-        action="store_true",
-        help="both operators: a cluster, a database, and the application in that cluster",
-    )
-    parser.add_argument(
-        "--timings",
-        default="fast",
-        help="speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)",
-    )
+    help_text = "both operators: a cluster, a database, and the application in that cluster"
+    scenario.add_argument("--platform", action="store_true", help=help_text)
+    help_text = "speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)"
+    parser.add_argument("--timings", default="fast", help=help_text)
     scenario.add_argument("--tenants", choices=("vault",), help="use two tenants with API keys in a real OpenBao")
     parser.add_argument("--seed", type=int, help="seed for the order of manifests and the IDs (default: random)")
 

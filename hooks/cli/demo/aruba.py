@@ -6,7 +6,7 @@ from pathlib import Path
 
 import yaml
 
-from hooks.cli.demo.harness import DemoFailed, Kubectl, RunStatistics, StackEndpoints, fetch_statistics, run_local_stack
+from hooks.cli.demo.harness import DemoFailed, Kubectl, RunStatistics, StackEndpoints, fetch_statistics, run_stack
 from hooks.cli.demo.view import DemoRow, DemoView, Predicate
 from hooks.common.clock import Clock, seeded_random
 from hooks.common.http import AsyncClient
@@ -18,27 +18,27 @@ MANIFESTS = Path(__file__).parent / "shop.yaml"
 async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
     """Returns 0. Raises `DemoFailed` at the first unexpected result."""
     view = DemoView(clock, to_rows)
-    view.print_heading(f"Starting a small Kubernetes API, the webhooks and a simulated Aruba Cloud (seed {seed})")
-    async with run_local_stack(folder, clock, "--timings", timings, "--seed", str(seed)) as endpoints:
+    view.announce(f"Starting a small Kubernetes API, the webhooks and a simulated Aruba Cloud (seed {seed})")
+    async with run_stack(folder, clock, "--timings", timings, "--seed", str(seed)) as endpoints:
         kubectl = Kubectl(endpoints.kubeconfig)
         file = write_shuffled(folder, seed)
-        view.print_heading(f"kubectl apply -f {MANIFESTS} (one apply, random order)")
+        view.announce(f"kubectl apply -f {MANIFESTS} (one apply, random order)")
         start = clock.monotonic()
         view.print_output(await kubectl("apply", "-f", str(file)))
         active = await view.wait_until(kubectl, all_active(_count_manifests()), start, "not all objects became Active")
         view.print_values(resource_ids(active))
         to_active = clock.monotonic() - start
 
-        view.print_heading("kubectl delete projects.arubacloud.com shop (deletes everything that belongs to it)")
+        view.announce("kubectl delete projects.arubacloud.com shop (deletes everything that belongs to it)")
         start = clock.monotonic()
         view.print_output(await kubectl("delete", "projects.arubacloud.com", "shop", "--wait=false"))
         await view.wait_until(kubectl, all_deleted(endpoints), start, "not everything was deleted")
         to_deleted = clock.monotonic() - start
         stats = await fetch_statistics(endpoints)
-        view.print_heading("Summary")
+        view.announce("Summary")
         view.print_values(format_summary(to_active, to_deleted, stats), width=18)
     check_statistics(stats, _count_manifests())
-    view.print_heading("demo: everything went as expected, and no process is left running")
+    view.announce("demo: everything went as expected, and no process is left running")
     return 0
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from hooks.cli.demo import aruba, component
-from hooks.cli.demo.harness import DemoFailed, Kubectl, fetch_statistics, run_local_stack
+from hooks.cli.demo.harness import DemoFailed, Kubectl, fetch_statistics, run_stack
 from hooks.cli.demo.view import DemoRow, DemoView
 from hooks.cli.shared.operators import BOTH
 from hooks.common.clock import Clock
@@ -19,33 +19,27 @@ RESOURCE_COUNT = 9
 async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
     """Returns 0. Raises `DemoFailed` at the first unexpected result."""
     view = DemoView(clock, _to_rows, lambda objects: component.status_message(_of_kind("Component", objects)))
-    view.print_heading("Starting a small Kubernetes API, both operators and a simulated Aruba Cloud")
-    async with run_local_stack(
-        folder, clock, "--operator", BOTH, "--timings", timings, "--seed", str(seed)
-    ) as endpoints:
+    view.announce("Starting a small Kubernetes API, both operators and a simulated Aruba Cloud")
+    async with run_stack(folder, clock, "--operator", BOTH, "--timings", timings, "--seed", str(seed)) as endpoints:
         # kubectl reads in this order, so the other objects are at least as new as the status of the Component.
         kubectl = Kubectl(endpoints.kubeconfig, "components,aruba,deployments")
-        view.print_heading(
-            "kubectl apply -f environment.yaml (one Component; its chart has the cloud and the application)"
-        )
+        view.announce("kubectl apply -f environment.yaml (one Component; its chart has the cloud and the application)")
         start = clock.monotonic()
         view.print_output(await kubectl("apply", "-f", str(MANIFESTS)))
         objects = await view.wait_until(kubectl, _is_ready, start, "the Component did not become Ready")
         to_ready = clock.monotonic() - start
         view.print_output(await _check_ready(objects))
 
-        view.print_heading(
-            "kubectl delete component shop (first the application, then the server, and the Project last)"
-        )
+        view.announce("kubectl delete component shop (first the application, then the server, and the Project last)")
         start = clock.monotonic()
         view.print_output(await kubectl("delete", "component", "shop", "--wait=false"))
         await view.wait_until(kubectl, aruba.all_deleted(endpoints), start, "not everything was deleted")
         to_deleted = clock.monotonic() - start
         stats = await fetch_statistics(endpoints)
-        view.print_heading("Summary")
+        view.announce("Summary")
         view.print_values(aruba.format_summary(to_ready, to_deleted, stats), width=18)
     aruba.check_statistics(stats, RESOURCE_COUNT)
-    view.print_heading("demo: everything went as expected, and no process is left running")
+    view.announce("demo: everything went as expected, and no process is left running")
     return 0
 
 

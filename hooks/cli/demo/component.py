@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterable
 from pathlib import Path
 
-from hooks.cli.demo.harness import DemoFailed, Kubectl, run_local_stack, sum_metrics
+from hooks.cli.demo.harness import DemoFailed, Kubectl, run_stack, sum_metrics
 from hooks.cli.demo.view import DemoRow, DemoView, Predicate
 from hooks.common.clock import Clock
 from hooks.common.kube_types.objects import Raw
@@ -24,13 +24,13 @@ PHASE_LABELS = {"ScheduledForApplication": "waiting", "ScheduledForDeletion": "w
 async def run_demo(folder: Path, _timings: str, _seed: int, clock: Clock) -> int:
     """Returns 0. Raises `DemoFailed` at the first unexpected result."""
     view = DemoView(clock, to_rows, status_message)
-    view.print_heading("Starting a small Kubernetes API, a small Metacontroller and the webhooks")
-    async with run_local_stack(folder, clock, "--operator", "component") as endpoints:
+    view.announce("Starting a small Kubernetes API, a small Metacontroller and the webhooks")
+    async with run_stack(folder, clock, "--operator", "component") as endpoints:
         kubectl = Kubectl(endpoints.kubeconfig, "components")
         before = await _list_all_objects(kubectl)
         seconds = {}
 
-        view.print_heading(
+        view.announce(
             "kubectl apply -f blueprint.json -f component.yaml (a Helm chart, a Secret with values, a Component)"
         )
         start = clock.monotonic()
@@ -39,14 +39,14 @@ async def run_demo(folder: Path, _timings: str, _seed: int, clock: Clock) -> int
         seconds["ready after"] = clock.monotonic() - start
         view.print_output(await _check_cluster(kubectl, 1))
 
-        view.print_heading("kubectl apply -f blueprint.json (now with appVersion 2 in Chart.yaml)")
+        view.announce("kubectl apply -f blueprint.json (now with appVersion 2 in Chart.yaml)")
         start = clock.monotonic()
         view.print_output(await kubectl("apply", "-f", _write_blueprint(folder, 2)))
         await view.wait_until(kubectl, _ready_at_revision(2), start, "the new version did not become Ready")
         seconds["new version ready after"] = clock.monotonic() - start
         view.print_output(await _check_cluster(kubectl, 2))
 
-        view.print_heading("kubectl delete component shop (and then the Blueprint and the Secret)")
+        view.announce("kubectl delete component shop (and then the Blueprint and the Secret)")
         start = clock.monotonic()
         view.print_output(await kubectl("delete", "component", "shop", "--wait=false"))
         await view.wait_until(kubectl, _is_deleted, start, "the Component was not deleted")
@@ -56,14 +56,14 @@ async def run_demo(folder: Path, _timings: str, _seed: int, clock: Clock) -> int
         writes = await sum_metrics(endpoints, f'{WRITES_METRIC}resource="(?!events)')
         events = await sum_metrics(endpoints, f'{WRITES_METRIC}resource="events')
         leftovers = sorted(await _list_all_objects(kubectl) - before)
-        view.print_heading("Summary")
+        view.announce("Summary")
         times = {name: f"{value:.1f} s" for name, value in seconds.items()}
         view.print_values(
             {**times, "writes to the cluster": f"{writes}, and {events} Events", "leftovers": str(len(leftovers))}, 24
         )
     if leftovers:
         raise DemoFailed(f"these objects are left in the cluster: {', '.join(leftovers)}")
-    view.print_heading("demo: everything went as expected, and no process is left running")
+    view.announce("demo: everything went as expected, and no process is left running")
     return 0
 
 
@@ -73,9 +73,8 @@ def _write_blueprint(folder: Path, version: int) -> str:
     files["Chart.yaml"] = files["Chart.yaml"].replace('appVersion: "1"', f'appVersion: "{version}"')
     head = {"apiVersion": "core.cs.sap.com/v1alpha1", "kind": "Blueprint"}
     file = folder / "blueprint.json"
-    file.write_text(
-        json.dumps({**head, "metadata": {"name": "shop", "namespace": "default"}, "spec": {"files": files}})
-    )
+    metadata = {"name": "shop", "namespace": "default"}
+    file.write_text(json.dumps({**head, "metadata": metadata, "spec": {"files": files}}))
     return str(file)
 
 
@@ -131,9 +130,8 @@ async def _check_cluster(kubectl: Kubectl, version: int) -> str:
         raise DemoFailed(f"the Deployment has the image {found} instead of {image}")
     if jobs := await kubectl("get", "jobs", "--all-namespaces", "-o", "name"):
         raise DemoFailed(f"{jobs.strip()} still exists")
-    dishes = await kubectl(
-        "get", "menus.shop.example.com/lunch", "--namespace=shop", "-o", "jsonpath={.spec.dishes[*]}"
-    )
+    menu = "menus.shop.example.com/lunch"
+    dishes = await kubectl("get", menu, "--namespace=shop", "-o", "jsonpath={.spec.dishes[*]}")
     if dishes != DISHES:
         raise DemoFailed(f"the Menu has the dishes {dishes} instead of {DISHES}")
     phase = await kubectl("get", "component/shop", "-o", 'jsonpath={.status.inventory[?(@.kind=="Job")].phase}')

@@ -48,19 +48,15 @@ class StackEndpoints(NamedTuple):
 
 
 @asynccontextmanager
-async def run_local_stack(
+async def run_stack(
     folder: Path, clock: Clock, *options: str, environ: Mapping[str, str] | None = None
 ) -> AsyncIterator[StackEndpoints]:
-    """Runs `hooks local` with these options while the block runs, and yields its addresses once they answer."""
+    """Runs `hooks local` with these options while the block runs, and yields its addresses once they respond."""
     ready_file, log = folder / "ready.json", folder / "local.log"
     args = ["local", "--state-dir", str(folder / "state"), "--ready-file", str(ready_file), *options]
     with log.open("wb") as errors:
         process = await asyncio.create_subprocess_exec(
-            *PROGRAM,
-            *args,
-            stdout=asyncio.subprocess.DEVNULL,
-            stderr=errors,
-            env={**os.environ, **(environ or {})},
+            *PROGRAM, *args, stdout=asyncio.subprocess.DEVNULL, stderr=errors, env={**os.environ, **(environ or {})}
         )
     try:
         yield await _wait_until_ready(process, ready_file, clock)
@@ -117,11 +113,7 @@ class Kubectl:
     async def __call__(self, *args: str) -> str:
         """Runs a command and returns its output. Raises `DemoFailed` with kubectl's error if it fails."""
         process = await asyncio.create_subprocess_exec(
-            self._path,
-            *args,
-            env=self._environ,
-            stdout=asyncio.subprocess.PIPE,
-            stderr=asyncio.subprocess.PIPE,
+            self._path, *args, env=self._environ, stdout=asyncio.subprocess.PIPE, stderr=asyncio.subprocess.PIPE
         )
         out, errors = await process.communicate()
         if process.returncode != 0:

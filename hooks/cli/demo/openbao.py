@@ -32,9 +32,8 @@ async def run_openbao(folder: Path, keys: TenantKeys, clock: Clock, rng: Random)
     address, root = f"127.0.0.1:{_find_free_port()}", f"root-{rng.getrandbits(128):032x}"
     args = ["server", "-dev", f"-dev-listen-address={address}", f"-dev-root-token-id={root}", "-dev-no-store-token"]
     with (folder / "bao.log").open("wb") as log:
-        process = await asyncio.create_subprocess_exec(
-            _find_binary(), *args, stdout=log, stderr=log, env={"HOME": str(folder)}
-        )
+        environ = {"HOME": str(folder)}
+        process = await asyncio.create_subprocess_exec(_find_binary(), *args, stdout=log, stderr=log, env=environ)
     try:
         headers = {"X-Vault-Token": root}
         async with AsyncClient(base_url=f"http://{address}/v1/", headers=headers, timeout=10, trust_env=False) as http:
@@ -81,12 +80,8 @@ async def _configure(http: AsyncClient, keys: TenantKeys) -> dict[str, str]:
     await _post(http, role, {"token_policies": ["aruba"], "token_ttl": "20m", "token_max_ttl": "1h"})
     role_id = (await http.get(f"{role}/role-id")).json()["data"]["role_id"]
     secret_id = (await _post(http, f"{role}/secret-id", {}))["data"]["secret_id"]
-    return {
-        "ARUBA_VAULT_ENABLED": "true",
-        "ARUBA_KV_PREFIX": PREFIX,
-        "ARUBA_ROLE_ID": role_id,
-        "ARUBA_ROLE_SECRET": secret_id,
-    }
+    login = {"ARUBA_ROLE_ID": role_id, "ARUBA_ROLE_SECRET": secret_id}
+    return {"ARUBA_VAULT_ENABLED": "true", "ARUBA_KV_PREFIX": PREFIX, **login}
 
 
 async def _post(http: AsyncClient, path: str, body: dict[str, Any]) -> dict[str, Any]:

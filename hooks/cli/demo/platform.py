@@ -8,7 +8,7 @@ from base64 import b64decode
 from pathlib import Path
 
 from hooks.cli.demo import aruba, component
-from hooks.cli.demo.harness import DemoFailed, Kubectl, StackEndpoints, fetch_statistics, run_local_stack
+from hooks.cli.demo.harness import DemoFailed, Kubectl, StackEndpoints, fetch_statistics, run_stack
 from hooks.cli.demo.view import WAIT_TIMEOUT, DemoRow, DemoView
 from hooks.cli.shared.operators import BOTH
 from hooks.common.clock import Clock
@@ -30,12 +30,10 @@ WRITTEN_SECRETS = ("secret/shop-password", "secret/shop-database", "secret/shop-
 async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
     """Returns 0. Raises `DemoFailed` at the first unexpected result."""
     view = new_view(clock, WAIT_TIMEOUT if timings == "fast" else SLOW_TIMEOUT)
-    view.print_heading("Starting two small Kubernetes APIs, both operators and a simulated Aruba Cloud")
-    async with run_local_stack(
-        folder, clock, "--operator", BOTH, "--timings", timings, "--seed", str(seed)
-    ) as endpoints:
+    view.announce("Starting two small Kubernetes APIs, both operators and a simulated Aruba Cloud")
+    async with run_stack(folder, clock, "--operator", BOTH, "--timings", timings, "--seed", str(seed)) as endpoints:
         await run_scenario(endpoints, folder, view, clock)
-    view.print_heading("demo: everything went as expected, and no process is left running")
+    view.announce("demo: everything went as expected, and no process is left running")
     return 0
 
 
@@ -49,7 +47,7 @@ async def run_scenario(
     """Creates the platform, changes the password, and deletes it all. Raises `DemoFailed`."""
     # kubectl reads in this order, so the other objects are at least as new as the status of the Component.
     kubectl = Kubectl(endpoints.kubeconfig, "components,aruba")
-    view.print_heading(
+    view.announce(
         "kubectl apply -f platform.yaml (one Component: network, cluster, database, and then the application)"
     )
     start = clock.monotonic()
@@ -59,14 +57,14 @@ async def run_scenario(
     remote = await _connect_to_new_cluster(kubectl, folder)
     view.print_output(await _check_ready(objects, kubectl, remote, endpoints))
 
-    view.print_heading(
+    view.announce(
         "kubectl patch secret shop-password (the new password goes to the cloud, and then to the new cluster)"
     )
     to_arrive = await _change_password(kubectl, remote, folder, clock, timeout)
     await _check_password(kubectl, remote, endpoints)
     view.print_output(f"checked: after {to_arrive:.1f} s, the database and the application have the new password")
 
-    view.print_heading("kubectl delete component shop (first the application, then the cloud, and the Project last)")
+    view.announce("kubectl delete component shop (first the application, then the cloud, and the Project last)")
     start = clock.monotonic()
     view.print_output(await kubectl("delete", "component", "shop", "--wait=false"))
     await view.wait_until(kubectl, aruba.all_deleted(endpoints), start, "not everything was deleted")
@@ -74,10 +72,9 @@ async def run_scenario(
     await _wait_until_deleted(remote, APP_OBJECTS, clock)
     await _wait_until_deleted(kubectl, WRITTEN_SECRETS, clock)
     stats = await fetch_statistics(endpoints)
-    view.print_heading("Summary")
-    view.print_values(
-        {"password after": f"{to_arrive:.1f} s"} | aruba.format_summary(to_ready, to_deleted, stats), width=18
-    )
+    view.announce("Summary")
+    summary = aruba.format_summary(to_ready, to_deleted, stats)
+    view.print_values({"password after": f"{to_arrive:.1f} s"} | summary, width=18)
     aruba.check_statistics(stats, RESOURCE_COUNT)
 
 

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from hooks.cli.demo.aruba import MANIFESTS, all_active, all_deleted, resource_ids, to_rows
-from hooks.cli.demo.harness import DemoFailed, Kubectl, StackEndpoints, run_local_stack
+from hooks.cli.demo.harness import DemoFailed, Kubectl, StackEndpoints, run_stack
 from hooks.cli.demo.openbao import run_openbao
 from hooks.cli.demo.view import DemoView
 from hooks.common.clock import Clock, Random, seeded_random
@@ -35,15 +35,15 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock, rng: Ran
     """Returns 0. Raises `DemoFailed` at the first unexpected result."""
     view = DemoView(clock, to_rows)
     keys = {tenant: (client, f"secret-{rng.getrandbits(64):016x}") for tenant, client in CLIENTS.items()}
-    view.print_heading("Starting a real OpenBao with the API keys of two tenants, and a role that may read them")
+    view.announce("Starting a real OpenBao with the API keys of two tenants, and a role that may read them")
     async with run_openbao(folder, keys, clock, rng) as settings:
-        view.print_heading(f"Starting the local stack in Vault mode (seed {seed}), without an API key in its settings")
+        view.announce(f"Starting the local stack in Vault mode (seed {seed}), without an API key in its settings")
         options = ("--timings", timings, "--seed", str(seed))
         environ = {**settings, "ARUBA_TENANT_POLICY": "namespace"}
-        async with run_local_stack(folder, clock, *options, environ=environ) as endpoints:
+        async with run_stack(folder, clock, *options, environ=environ) as endpoints:
             await _register_clients(endpoints, dict(keys.values()))
             await _run_scenario(folder, view, Kubectl(endpoints.kubeconfig), endpoints, clock, seed)
-    view.print_heading("demo: neither tenant could read the other's resources, and no process is left running")
+    view.announce("demo: neither tenant could read the other's resources, and no process is left running")
     return 0
 
 
@@ -56,7 +56,7 @@ async def _register_clients(endpoints: StackEndpoints, clients: dict[str, str]) 
 async def _run_scenario(
     folder: Path, view: DemoView, kubectl: Kubectl, endpoints: StackEndpoints, clock: Clock, seed: int
 ) -> None:
-    view.print_heading("kubectl apply: the same manifests in two namespaces, each for its own tenant")
+    view.announce("kubectl apply: the same manifests in two namespaces, each for its own tenant")
     start = clock.monotonic()
     documents = [*_namespaces(), *tenant_manifests(seed)]
     await kubectl("apply", "-f", _write_manifests(folder / "shops.yaml", documents))
@@ -64,18 +64,18 @@ async def _run_scenario(
     view.print_values(resource_ids(objects))
     owners = {_project_id(objects, namespace): CLIENTS[tenant] for namespace, tenant in TENANTS.items()}
 
-    view.print_heading("Calls with each API key, as the cloud recorded them")
+    view.announce("Calls with each API key, as the cloud recorded them")
     _check_isolation(view, await _fetch_calls(endpoints), owners)
-    view.print_heading("team-green uses the tenant of team-blue")
+    view.announce("team-green uses the tenant of team-blue")
     await kubectl("apply", "-f", _write_manifests(folder / "tenant.yaml", [_foreign_tenant()]))
     view.print_output(await _wait_for_refusal(kubectl, clock, FOREIGN_TENANT, "TenantNotAllowed"))
-    view.print_heading("team-green tries to adopt the project of team-blue by its ID")
+    view.announce("team-green tries to adopt the project of team-blue by its ID")
     blue_project = _project_id(objects, "team-blue")
     await kubectl("apply", "-f", _write_manifests(folder / "project.yaml", [_foreign_project(blue_project)]))
     view.print_output(await _wait_for_refusal(kubectl, clock, FOREIGN_PROJECT, "Forbidden"))
     _check_isolation(view, await _fetch_calls(endpoints), owners)
 
-    view.print_heading("kubectl delete: both projects with everything that belongs to them")
+    view.announce("kubectl delete: both projects with everything that belongs to them")
     start = clock.monotonic()
     for namespace, tenant in TENANTS.items():
         await kubectl("delete", "projects.arubacloud.com", "--all", "-n", namespace, "--wait=false")
@@ -86,9 +86,7 @@ async def _run_scenario(
 
 def tenant_manifests(seed: int) -> list[Raw]:
     """Returns the manifests of the default demo for each namespace, in an order that depends on the seed."""
-    found = [
-        _with_tenant(item, namespace, tenant) for namespace, tenant in TENANTS.items() for item in _load_manifests()
-    ]
+    found = [_with_tenant(doc, namespace, owner) for namespace, owner in TENANTS.items() for doc in _load_manifests()]
     seeded_random(seed).shuffle(found)
     return found
 
@@ -97,17 +95,14 @@ def _load_manifests() -> Iterator[Raw]:
     return iter(yaml.safe_load_all(MANIFESTS.read_text()))
 
 
-def _with_tenant(item: Any, namespace: str, tenant: str) -> Any:
+def _with_tenant(node: Any, namespace: str, tenant: str) -> Any:
     """Returns a copy with another namespace and tenant, at every depth."""
-    if isinstance(item, list):
-        return [_with_tenant(child, namespace, tenant) for child in item]
-    if not isinstance(item, dict):
-        return item
-    overrides = {"namespace": namespace, "tenant": tenant}
-    return {
-        key: overrides[key] if key in overrides else _with_tenant(value, namespace, tenant)
-        for key, value in item.items()
-    }
+    if isinstance(node, list):
+        return [_with_tenant(child, namespace, tenant) for child in node]
+    if not isinstance(node, dict):
+        return node
+    new = {"namespace": namespace, "tenant": tenant}
+    return {key: new[key] if key in new else _with_tenant(value, namespace, tenant) for key, value in node.items()}
 
 
 def _namespaces() -> list[Raw]:
@@ -164,10 +159,10 @@ async def _read_status(kubectl: Kubectl, name: str) -> Raw:
 async def _fetch_calls(endpoints: StackEndpoints) -> list[CloudCall]:
     async with AsyncClient(timeout=30, trust_env=False) as http:
         rows = (await http.get(f"{endpoints.admin}/calls")).json()
-    found = [row for row in rows if "/openid-connect/" not in row["path"]]
+    calls = [row for row in rows if "/openid-connect/" not in row["path"]]
     return [
         CloudCall(str(row["clientId"]), _project_in_path(row["path"]), row["method"], row["status"] or 0)
-        for row in found
+        for row in calls
     ]
 
 

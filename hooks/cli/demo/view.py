@@ -66,7 +66,7 @@ class DemoView:
         self._phases: dict[str, str] = {}
         self._live: Live | None = None
 
-    def print_heading(self, text: str) -> None:
+    def announce(self, text: str) -> None:
         self._console.print(Text(f"\n{text}", style="bold"))
 
     def print_output(self, text: str) -> None:

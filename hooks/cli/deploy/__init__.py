@@ -42,12 +42,10 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "name", type=_parse_name, metavar="NAME", help="of the Component, its Blueprint and the release"
-    )
-    parser.add_argument(
-        "folder", type=Path, metavar="FOLDER", help="a chart, also as .tgz, a kustomization, or plain manifests"
-    )
+    help_text = "of the Component, its Blueprint and the release"
+    parser.add_argument("name", type=_parse_name, metavar="NAME", help=help_text)
+    help_text = "a chart, also as .tgz, a kustomization, or plain manifests"
+    parser.add_argument("folder", type=Path, metavar="FOLDER", help=help_text)
     for flags, metavar, text in (
         (("-f", "--values"), "FILE", "values as YAML; - is stdin"),
         (("--set",), "KEY=VALUE", "values as in Helm: a.b=1,c[0]=x,d={y,z}"),
@@ -55,38 +53,20 @@ def add_arguments(parser: ArgumentParser) -> None:
         (("--set-file",), "KEY=FILE", "as --set, but each value is the content of a file"),
     ):
         parser.add_argument(*flags, action="append", default=[], metavar=metavar, help=f"{text}; repeatable")
-    parser.add_argument(
-        "--templates",
-        action=BooleanOptionalAction,
-        help="the files of a folder that is no chart are Go templates (default: only with a .component-config.yaml)",
-    )
-    parser.add_argument(
-        "--secret-files",
-        action=BooleanOptionalAction,
-        help="keep the files that contain secrets in a Secret instead of the Blueprint; later runs keep this",
-    )
+    help_text = "the files of a folder that is no chart are Go templates (default: only with a .component-config.yaml)"
+    parser.add_argument("--templates", action=BooleanOptionalAction, help=help_text)
+    help_text = "keep the files that contain secrets in a Secret instead of the Blueprint; later runs keep this"
+    parser.add_argument("--secret-files", action=BooleanOptionalAction, help=help_text)
     parser.add_argument("--service-account", metavar="NAME", help="the objects are applied with its rights")
-    parser.add_argument(
-        "--history",
-        type=int,
-        choices=range(1, 11),
-        metavar="N",
-        help="keep N revisions (1 to 10), and roll a failed upgrade back; later runs keep this",
-    )
-    parser.add_argument(
-        "--ready-within",
-        type=parse_duration,
-        metavar="DURATION",
-        help="objects that are not ready by then have failed (spec.timeout, at first 10m); later runs keep this",
-    )
+    help_text = "keep N revisions (1 to 10), and roll a failed upgrade back; later runs keep this"
+    parser.add_argument("--history", type=int, choices=range(1, 11), metavar="N", help=help_text)
+    help_text = "objects that are not ready by then have failed (spec.timeout, at first 10m); later runs keep this"
+    parser.add_argument("--ready-within", type=parse_duration, metavar="DURATION", help=help_text)
     parser.add_argument("-o", "--output", choices=("yaml",), help="print the objects, and use no cluster")
     parser.add_argument("-n", "--namespace", type=_parse_name, help="namespace (default: that of the context)")
     add_kubeconfig(parser)
-    parser.add_argument(
-        "--timeout",
-        type=parse_duration,
-        help="longest wait; 0s: do not wait (default: 5m, or until a rollback has ended)",
-    )
+    help_text = "longest wait; 0s: do not wait (default: 5m, or until a rollback has ended)"
+    parser.add_argument("--timeout", type=parse_duration, help=help_text)
 
 
 def run(args: Namespace) -> int:
@@ -182,9 +162,8 @@ def _spec_fields(args: Namespace) -> Raw:
 def _connection_flags(args: Namespace) -> str:
     """Returns the options with which another command reaches the same cluster."""
     options = {"--kubeconfig": args.kubeconfig, "--context": args.context}
-    return " --local" * bool(args.local) + "".join(
-        f" {flag} {quote(str(value))}" for flag, value in options.items() if value
-    )
+    flags = "".join(f" {flag} {quote(str(value))}" for flag, value in options.items() if value)
+    return " --local" * bool(args.local) + flags
 
 
 def _print_stderr(*lines: str) -> None:

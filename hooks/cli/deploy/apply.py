@@ -41,9 +41,8 @@ class WriteRequest(NamedTuple):
 
 async def has_secret_files(name: str, namespace: str, cluster: ApiClient) -> bool:
     """Whether the last run has kept files in a Secret. Raises `DeployError`."""
-    return bool(
-        dig(await _get_object(cluster, f"{_collection_paths(namespace)[0]}/{name}"), "spec", "secretFilesDigest")
-    )
+    path = f"{_collection_paths(namespace)[0]}/{name}"
+    return bool(dig(await _get_object(cluster, path), "spec", "secretFilesDigest"))
 
 
 async def apply_bundle(
@@ -53,8 +52,8 @@ async def apply_bundle(
 
     `templates_chosen` is true if the user has passed --templates or --no-templates.
     """
-    collections = _collection_paths(namespace)
-    blueprint, component = [await _get_object(cluster, f"{collection}/{bundle.name}") for collection in collections]
+    paths = _collection_paths(namespace)
+    blueprint, component = [await _get_object(cluster, f"{collection}/{bundle.name}") for collection in paths]
     _check_ownership(bundle.name, namespace, blueprint, component)
     if not templates_chosen and component and _loses_templates(bundle, component):
         raise DeployError(
@@ -63,43 +62,34 @@ async def apply_bundle(
     new_blueprint, new_component = bundle.objects(namespace)
     if history := bundle.component.get("rollback"):  # the other fields of spec.rollback are kept
         new_component["spec"] = bundle.component | {"rollback": (dig(component, "spec", "rollback") or {}) | history}
-    blueprint_write = _build_write(
-        collections[0], new_blueprint, blueprint, ("files", "binaryFiles", "secretFilesDigest")
-    )
-    if (
-        bundle.secret_files
-        and isinstance(blueprint_write.content, list)
-        and dig(blueprint, "metadata", "annotations", _LAST_APPLIED)
-    ):
+    files_write = _build_write(paths[0], new_blueprint, blueprint, ("files", "binaryFiles", "secretFilesDigest"))
+    last_applied = dig(blueprint, "metadata", "annotations", _LAST_APPLIED)
+    if bundle.secret_files and isinstance(files_write.content, list) and last_applied:
         # kubectl apply has left a copy of the earlier files there.
-        blueprint_write.content.append(
+        files_write.content.append(
             {"op": "remove", "path": f"/metadata/annotations/{_LAST_APPLIED.replace('/', '~1')}"}
         )
-    component_write = _build_write(collections[1], new_component, component, MANAGED_FIELDS)
-    for write in (blueprint_write, component_write):
+    component_write = _build_write(paths[1], new_component, component, MANAGED_FIELDS)
+    for write in (files_write, component_write):
         await _send_write(cluster, write, dryRun="All")
     secret = _FilesSecretWriter(bundle, namespace, cluster)
     await secret.dry_run()
     if component is None:
-        await secret.update(await _send_write(cluster, blueprint_write), blueprint, notify)
+        await secret.update(await _send_write(cluster, files_write), blueprint, notify)
         return await _send_write(cluster, component_write)
     # With its new digest, the Component waits for the new files. It may have had no digest, so it is written first.
     stored = await _send_write(cluster, component_write)
     try:
-        owner = await _send_write(cluster, blueprint_write)
+        owner = await _send_write(cluster, files_write)
     except DeployError as error:
         try:
-            await _send_write(
-                cluster, _build_write(collections[1], component, stored, (*MANAGED_FIELDS, *bundle.component))
-            )
+            await _send_write(cluster, _build_write(paths[1], component, stored, (*MANAGED_FIELDS, *bundle.component)))
         except DeployError:
             raise DeployError(f"{error}. The Component now waits for these files: run the command again") from None
         raise
     await secret.update(owner, blueprint, notify)
-    old_values = dig(component, "spec", "values")
-    if removed := sorted(
-        set(old_values if isinstance(old_values, dict) else ()) - set(bundle.component.get("values", ()))
-    ):
+    before = dig(component, "spec", "values")
+    if removed := sorted(set(before if isinstance(before, dict) else ()) - set(bundle.component.get("values", ()))):
         notify(f"note: these values of the last run are no longer set: {list_first(removed)}")
     return stored
 

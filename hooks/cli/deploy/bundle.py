@@ -102,9 +102,10 @@ def build_bundle(
 
 def too_large_message(size: str, largest_files: str) -> str:
     return (
-        f"the files have {size}, and a Blueprint holds {MAX_BLUEPRINT_BYTES / MIB:.1f} MiB. Leave out what is not needed with "
-        f".helmignore or .component-ignore; look at {largest_files}. Or write a Component with another spec.sourceRef: "
-        "httpRepository for a .tgz on a web server, or fluxHelmChart, fluxGitRepository or fluxOciRepository"
+        f"the files have {size}, and a Blueprint holds {MAX_BLUEPRINT_BYTES / MIB:.1f} MiB. Leave out what is not "
+        f"needed with .helmignore or .component-ignore; look at {largest_files}. Or write a Component with another "
+        "spec.sourceRef: httpRepository for a .tgz on a web server, or "
+        "fluxHelmChart, fluxGitRepository or fluxOciRepository"
     )
 
 
@@ -123,9 +124,8 @@ def _without_secret_files(files: Mapping[str, bytes], hidden: Mapping[str, bytes
             f"move the secrets of {largest} into a file of their own, or encrypt them with SOPS"
         )
     public = {path: content for path, content in files.items() if path not in hidden}
-    return _build_blueprint_spec(public | {secret_files.GUARD_PATH: b""}).model_copy(
-        update={"secretFilesDigest": digest}
-    )
+    spec = _build_blueprint_spec(public | {secret_files.GUARD_PATH: b""})
+    return spec.model_copy(update={"secretFilesDigest": digest})
 
 
 def _stored_size(path: str, text: str) -> int:

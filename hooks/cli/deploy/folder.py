@@ -22,7 +22,7 @@ class FolderReader:
         self._bytes_left = MAX_READ_BYTES
 
     def walk(self, folder: str = "", parents: tuple[str, ...] = ()) -> Iterator[str]:
-        """Yields all file names, and unlistable folders with a final slash. These are an error only if they are read."""
+        """Yields all file names, and unlistable folders with a final slash. Reading such a folder is an error."""
         real = os.path.realpath(self.path(folder))
         try:
             entries = None if real in parents else sorted(self.path(folder).iterdir())
@@ -34,7 +34,7 @@ class FolderReader:
             name = f"{folder}/{as_text(os.fsencode(entry.name))}".removeprefix("/")
             if self.is_in_git(name):
                 continue
-            if os.path.isdir(entry):  # noqa: PTH112 - Path.is_dir raises without the right to look
+            if os.path.isdir(entry):  # noqa: PTH112 - Path.is_dir raises without read permission
                 yield from self.walk(name, (*parents, real))
             else:
                 yield name

@@ -24,8 +24,8 @@ from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
 
 
 def pack_files(location: Path, templates: bool | None, values_files: Collection[Path] = ()) -> PackedFiles:
-    """Returns the files, and notes on those that are left out. Raises BadInput or `Unreadable`."""
-    if not os.path.isdir(location):  # noqa: PTH112 - Path.is_dir raises without the right to look
+    """Returns the files, and notes on those that are left out. Raises BadInput or `InvalidFileError`."""
+    if not os.path.isdir(location):  # noqa: PTH112 - Path.is_dir raises without read permission
         return _pack_single_file(location, bool(templates))
     reader = FolderReader(location.resolve())
     names = list(reader.walk())
@@ -45,15 +45,13 @@ def pack_files(location: Path, templates: bool | None, values_files: Collection[
         notes = _note_omitted(f"by {IGNORE_FILE} or as values", names, files_below(source.files, source.path))
     else:
         is_kustomization = any(name in kept for name in KUSTOMIZATION_FILES)
-        source = (
-            _pack_with_bases(reader.root, kept)
-            if is_kustomization
-            else _pack_manifests(location, reader.read(_manifest_candidates(kept)))
-        )
+        if is_kustomization:
+            source = _pack_with_bases(reader.root, kept)
+        else:
+            source = _pack_manifests(location, reader.read(_manifest_candidates(kept)))
         reason = "because no kustomization names them" if is_kustomization else "because they are no manifests"
-        notes += _note_omitted(
-            reason, [name for name in kept if name != IGNORE_FILE], files_below(source.files, source.path)
-        )
+        candidates = [name for name in kept if name != IGNORE_FILE]
+        notes += _note_omitted(reason, candidates, files_below(source.files, source.path))
     return source._replace(notes=notes + _note_outside_files(reader, source))
 
 
@@ -83,10 +81,9 @@ def _filter_ignored(reader: FolderReader, names: Sequence[str]) -> list[str]:
 
 def _manifest_candidates(names: Iterable[str]) -> list[str]:
     """Returns the files that may be manifests, and the unlistable folders, which may contain some."""
+    suffixes = (*MANIFEST_SUFFIXES, "/")
     return [
-        name
-        for name in names
-        if name.lower().endswith((*MANIFEST_SUFFIXES, "/")) or posixpath.basename(name) in KUSTOMIZATION_FILES
+        name for name in names if name.lower().endswith(suffixes) or posixpath.basename(name) in KUSTOMIZATION_FILES
     ]
 
 
@@ -94,40 +91,33 @@ def _pack_manifests(location: Path, files: Mapping[str, bytes]) -> PackedFiles:
     if advice := suggest_folder(files, str(location)):
         raise BadInput(advice.replace("set spec.path to", "deploy"))
     selected = {name: files[name] for name in find_manifests(files)}
-    by_display_path = {
-        str(location / name if location.is_dir() else location): content for name, content in selected.items()
-    }
-    objects, errors = find_objects(by_display_path)
+    by_path = {str(location / name if location.is_dir() else location): content for name, content in selected.items()}
+    objects, errors = find_objects(by_path)
     if errors:
         hint = ["if these files are templates, add --templates"] * any(b"{{" in data for data in selected.values())
         if hint and (location.absolute().parent / CHART_FILE).is_file():
             raise BadInput(f"{location} is a part of a chart: deploy {location.absolute().parent}")
         raise BadInput(*errors, *hint)
     if not objects:
-        raise BadInput(
-            f"{location} has no {CHART_FILE}, no {KUSTOMIZATION_FILES[0]} and no Kubernetes objects: name another folder"
-        )
+        missing = f"no {CHART_FILE}, no {KUSTOMIZATION_FILES[0]} and no Kubernetes objects"
+        raise BadInput(f"{location} has {missing}: name another folder")
     return PackedFiles("plain manifests", selected, literal=True)
 
 
 def _read_templates(reader: FolderReader, names: Sequence[str], used: Sequence[str]) -> dict[str, bytes]:
-    """Reads the templates, and the ignored files that they name. Those are ignored so that only `readFile` uses them."""
+    """Reads the templates, and the ignored files that they name. Only `readFile` is to use those."""
     files = reader.read(used)
-    calling_read_file = b"\n".join(content for content in files.values() if b"readFile" in content)
-    needed = (
-        name for name in names if name in (CONFIG_FILE, IGNORE_FILE) or b'"%b"' % as_bytes(name) in calling_read_file
-    )
+    callers = b"\n".join(content for content in files.values() if b"readFile" in content)
+    needed = (name for name in names if name in (CONFIG_FILE, IGNORE_FILE) or b'"%b"' % as_bytes(name) in callers)
     return files | reader.read(name for name in needed if name not in files)
 
 
 def _pack_with_bases(folder: Path, kept: Sequence[str], templates: Mapping[str, bytes] | None = None) -> PackedFiles:
     """Packs from the nearest ancestor folder that contains all bases. They must be in the same git repository."""
-    ancestors = [folder, *folder.parents]
-    last = max(
-        (level for level, root in enumerate(ancestors) if os.path.lexists(root / ".git")), default=len(ancestors)
-    )
+    parents = [folder, *folder.parents]
+    last = max((level for level, root in enumerate(parents) if os.path.lexists(root / ".git")), default=len(parents))
     errors = []
-    for root in ancestors[: last + 1]:
+    for root in parents[: last + 1]:
         reader, path = FolderReader(root), resolve_path("", as_text(os.fsencode(folder.relative_to(root)))) or ""
         try:
             if templates is None:
@@ -137,7 +127,7 @@ def _pack_with_bases(folder: Path, kept: Sequence[str], templates: Mapping[str, 
             return PackedFiles("templates", _add_includes(reader, path, kept, templates), path=path)
         except OutsideSourceError as error:
             errors.append(error)
-    cause = str(errors[min(last, len(errors) - 1) if last < len(ancestors) else 0]).partition(" is outside")[0]
+    cause = str(errors[min(last, len(errors) - 1) if last < len(parents) else 0]).partition(" is outside")[0]
     raise BadInput(f"{cause} is an absolute path, or outside the git repository: use a relative path inside it")
 
 

@@ -30,7 +30,7 @@ KeyPath = list[str | int]
 def merge_values(
     files: Sequence[str], set_args: Sequence[str], set_string_args: Sequence[str], set_file_args: Sequence[str]
 ) -> Raw:
-    """Merges the values in Helm's order: files, --set, --set-string, --set-file. Raises `Unreadable`."""
+    """Merges the values in Helm's order: files, --set, --set-string, --set-file. Raises `InvalidFileError`."""
     names = [part for name in files for part in ([name] if Path(name).exists() else name.split(","))]
     values = read_values(read_files(names))
     for flag, lines, convert in (
@@ -50,10 +50,10 @@ def merge_values(
 def note_large_numbers(lines: Sequence[str]) -> Iterator[str]:
     """Yields a note for each large integer. Unlike in Helm, such values reach templates as floats."""
     for steps, value in (item for line in lines for item in _parse_assignments(_decode_argument(line), _parse_scalar)):
-        if any(
-            isinstance(item, int) and abs(item) >= 10**6 for item in (value if isinstance(value, list) else [value])
-        ):
-            yield f"a template may print the number in {_format_path(steps)} like 1e+06. For a tag or an ID, use --set-string"
+        items = value if isinstance(value, list) else [value]
+        if any(isinstance(item, int) and abs(item) >= 10**6 for item in (items)):
+            key = _format_path(steps)
+            yield f"a template may print the number in {key} like 1e+06. For a tag or an ID, use --set-string"
 
 
 def _parse_assignments(line: str, convert: Callable[[str], Any]) -> Iterator[tuple[KeyPath, Any]]:
@@ -71,19 +71,17 @@ def _parse_assignments(line: str, convert: Callable[[str], Any]) -> Iterator[tup
             position = found.end()
 
 
-def _parse_key(line: str, position: int) -> tuple[KeyPath, int]:
+def _parse_key(line: str, offset: int) -> tuple[KeyPath, int]:
     steps: KeyPath = []
-    while found := _KEY.match(line, position):
+    while found := _KEY.match(line, offset):
         steps += [_unescape(found[1]), *map(_parse_index, re.findall(r"\[([^\]]*)\]", found[2]))]
         if sum(isinstance(step, str) for step in steps) > MAX_DEPTH + 1:
             raise ValueError(f"a key has more than {MAX_DEPTH} levels: use --values")
-        position = found.end()
+        offset = found.end()
         if found[3] == "=":
-            return steps, position
+            return steps, offset
     # The rest is not quoted: after a comma, it is often a part of a password.
-    raise ValueError(
-        f"there is no KEY=VALUE at character {position + 1}: write a.b[0]=c, and \\, for a comma in a value"
-    )
+    raise ValueError(f"there is no KEY=VALUE at character {offset + 1}: write a.b[0]=c, and \\, for a comma in a value")
 
 
 def _parse_index(text: str) -> int:
@@ -118,9 +116,8 @@ def _assign(values: Raw, steps: KeyPath, value: Any) -> None:
         container = container[step]
         if not isinstance(container, needed):
             expected = "a list" if needed is list else "an object"
-            raise ValueError(
-                f"{_format_path(steps[:number])} already has a value that is not {expected}: remove one of the two"
-            )
+            key = _format_path(steps[:number])
+            raise ValueError(f"{key} already has a value that is not {expected}: remove one of the two")
 
 
 def _format_path(steps: KeyPath) -> str:

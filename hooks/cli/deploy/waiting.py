@@ -31,12 +31,10 @@ class _ProgressPrinter:
     """Prints the changes of a Component. Times are those of the monotonic clock."""
 
     def __init__(self, applied: Raw, now: float) -> None:
-        self._rows, self._remediation, self._in_error, self._last_message = (
-            _inventory_rows(applied),
-            _describe_remediation(applied),
-            False,
-            "",
-        )
+        self._rows = _inventory_rows(applied)
+        self._remediation = _describe_remediation(applied)
+        self._in_error = False
+        self._last_message = ""
         self._printed_at = self.changed_at = now
 
     def print_changes(self, live: Raw, now: float) -> None:
@@ -120,16 +118,15 @@ def _inventory_rows(live: Raw) -> InventoryRows:
                 hook.get("result") or ("" if phase in _PENDING_PHASES else "Running"),
             )
             rank = (0 if wave.startswith("pre-") else 3, rank[1])
-        rows.append(
-            (rank, key, (wave, "" if phase in _PENDING_PHASES else phase, dig(hook, "id") or item.get("digest", "")))
-        )
+        version = dig(hook, "id") or item.get("digest", "")
+        rows.append((rank, key, (wave, "" if phase in _PENDING_PHASES else phase, version)))
     return {key: row for _, key, row in sorted(rows)}
 
 
-def _describe_changes(previous: InventoryRows, current: InventoryRows) -> Iterator[str]:
-    changed = [(*row[:2], key) for key, row in current.items() if row[1] and row != previous.get(key)]
-    removed = [
-        (row[0], "Removed", key) for key, row in previous.items() if key not in current and row[0].startswith("wave")
+def _describe_changes(before: InventoryRows, after: InventoryRows) -> Iterator[str]:
+    changed = [(*row[:2], key) for key, row in after.items() if row[1] and row != before.get(key)]
+    dropped = [
+        (row[0], "Removed", key) for key, row in before.items() if key not in after and row[0].startswith("wave")
     ]
-    for wave, phase, key in (*changed, *removed):
+    for wave, phase, key in (*changed, *dropped):
         yield f"{one_line(wave):<13} {one_line(phase):<10} {one_line(str(key))}"

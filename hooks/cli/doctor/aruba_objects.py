@@ -52,9 +52,8 @@ def _summarize(count: int, stalled: list[str], refused: list[str]) -> list[Findi
         fix = "check client-id, client-secret and realm-api; the objects' status.message quotes the response"
         findings.append(fail(f"credentials are refused or missing for {_format_names(refused)}", fix))
     if stalled:
-        findings.append(
-            warn(f"stalled: {_format_names(stalled)}", "kubectl aruba why NAME shows what each object needs")
-        )
+        fix = "kubectl aruba why NAME shows what each object needs"
+        findings.append(warn(f"stalled: {_format_names(stalled)}", fix))
     return findings or [ok(f"objects: {count}, none stalled")]
 
 
@@ -63,11 +62,7 @@ def check_go_operator(
 ) -> list[Finding]:
     """Reports a running Go operator. With two active operators, both create and delete resources."""
     findings = []
-    running = (
-        [candidate for candidate in find_go_operators(workloads) if candidate.replicas]
-        if isinstance(workloads, list)
-        else []
-    )
+    running = [item for item in find_go_operators(workloads) if item.replicas] if isinstance(workloads, list) else []
     for workload in running:
         message = f"the Go operator runs ({workload})"
         if any(base_urls):

@@ -35,7 +35,7 @@ def _check_keys(sources: SettingsSources) -> Iterator[Finding]:
         fail(f"settings of {sources.origin}: {error}", "correct it, then restart the hooks") for error in errors
     )
     yield from (
-        warn(f"settings of {sources.origin}: {text}", "remove it or correct its name") for text in loaded.warnings
+        warn(f"settings of {sources.origin}: {note}", "remove it or correct its name") for note in loaded.warnings
     )
     for key in REQUIRED_KEYS:
         if not sources.value(key) and key not in sources.unreadable:
@@ -63,11 +63,8 @@ async def _check_addresses(direct: AsyncClient, sources: SettingsSources, peers:
     addresses = [("keycloak-url", issuer, "token endpoint"), ("api-gateway", gateway, "cloud")]
     if sources.value("vault-enabled") == "true" and sources.value("vault-address"):
         addresses.append(("vault-address", f"{sources.value('vault-address').rstrip('/')}/v1/sys/health", "vault"))
-    return [
-        await _check_address(direct, key, url, peers.get(peer, ""))
-        for key, url, peer in addresses
-        if key not in sources.unreadable
-    ]
+    readable = [(key, url, peer) for key, url, peer in addresses if key not in sources.unreadable]
+    return [await _check_address(direct, key, url, peers.get(peer, "")) for key, url, peer in readable]
 
 
 async def _check_address(direct: AsyncClient, key: str, url: str, peer_state: str) -> Finding:

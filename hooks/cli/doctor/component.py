@@ -42,20 +42,16 @@ async def check_component_operator(
     findings += await _check_own_permissions(cluster, installed, settings)
     if installed.account:
         findings += await _check_impersonation(cluster, installed.account, items, settings.default_service_account)
-        findings += (
-            await _check_without_default_account(cluster, installed.account, items)
-            if loaded and not loaded.default_service_account
-            else ()
-        )
+        if loaded and not loaded.default_service_account:
+            findings += await _check_without_default_account(cluster, installed.account, items)
     findings.append(await _check_random_key(cluster, settings.namespace))
     findings += check_sap_operator(
         installed.workloads, items, bool(installed.controllers.base_urls) and settings.mode == "manage"
     )
-    findings += (
-        [not_checked("Components", listed)]
-        if isinstance(listed, KubeFailure)
-        else check_components(items, cluster.now())
-    )
+    if isinstance(listed, KubeFailure):
+        findings.append(not_checked("Components", listed))
+    else:
+        findings += check_components(items, cluster.now())
     for finding in (*findings, *installed.check_rate_limits({"Component": len(items)})):
         yield finding
 
@@ -64,16 +60,12 @@ async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperato
     """Checks the minimal permissions of the webhooks, and that Metacontroller may watch what they ask for."""
     names = installed.expected.names
     rules = narrow_rules(names)
-    roles: list[Raw] = [
-        {"rules": rules["cluster"]},
-        {"rules": rules["key"], "metadata": {"namespace": settings.namespace}},
-    ]
+    key_role = {"rules": rules["key"], "metadata": {"namespace": settings.namespace}}
+    roles: list[Raw] = [{"rules": rules["cluster"]}, key_role]
     findings = await installed.check_rbac(cluster, permissions_in(roles), permissions_in(watch_rbac(names)))
     if installed.metacontroller and settings.watched:
-        account, subject = (
-            (installed.metacontroller.namespace, installed.metacontroller.account),
-            "Metacontroller, for the setting watched,",
-        )
+        account = (installed.metacontroller.namespace, installed.metacontroller.account)
+        subject = "Metacontroller, for the setting watched,"
         fix = "add them to its ClusterRole, or shorten the setting: until then, no Component is reconciled"
         findings += await check_permissions(cluster, subject, account, list(_watch_permissions(settings)), fix)
     return findings
@@ -97,9 +89,8 @@ async def _check_impersonation(
     required = [Permission("", "serviceaccounts", "impersonate", name, namespace) for namespace, name in accounts]
     fix = "add these Namespaces to rbac.namespaces of the chart (docs/how-to/component-rights.md)"
     findings = await check_permissions(cluster, "the hooks, to act for Components,", account, required, fix)
-    live = await run_concurrently(
-        cluster.get("/api/v1/namespaces/{}/serviceaccounts/{}".format(*item)) for item in accounts
-    )
+    path = "/api/v1/namespaces/{}/serviceaccounts/{}"
+    live = await run_concurrently(cluster.get(path.format(*item)) for item in accounts)
     if absent := ["/".join(item) for item, raw in zip(accounts, live, strict=True) if raw is None]:
         message = f"Components use ServiceAccounts that do not exist: {list_first(absent)}"
         findings.append(warn(message, "create them with their roles, or correct spec.serviceAccountName"))
@@ -114,15 +105,10 @@ async def _check_without_default_account(
     is_admin = await review_access(cluster, account, Permission("*", "*", "*"))
     if is_admin is True:
         return [warn("everybody who may create a Component has all rights in the cluster", fix)]
-    without_account = [
-        path_name(item)
-        for item in items
-        if not any(dig(item, "spec", field) for field in ("serviceAccountName", "kubeConfig"))
-    ]
-    message = (
-        f"Components without a ServiceAccount have only the limited rights of the hooks: {list_first(without_account)}"
-    )
-    return [warn(message, fix)] if without_account and is_admin is False else []
+    identity_fields = ("serviceAccountName", "kubeConfig")
+    unbound = [path_name(item) for item in items if not any(dig(item, "spec", field) for field in identity_fields)]
+    message = f"Components without a ServiceAccount have only the limited rights of the hooks: {list_first(unbound)}"
+    return [warn(message, fix)] if unbound and is_admin is False else []
 
 
 async def _check_random_key(cluster: ApiClient, namespace: str) -> Finding:

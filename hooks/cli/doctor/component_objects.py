@@ -26,10 +26,8 @@ def check_components(items: list[Raw], now: datetime) -> list[Finding]:
     """Reports the first stuck Components one by one, and counts the rest."""
     stuck = [finding for item in items if (finding := _check_stuck(item, now))]
     if len(stuck) > MAX_LISTED:
-        return [
-            *stuck[:MAX_LISTED],
-            warn(f"{len(stuck) - MAX_LISTED} more Components are stuck", "kubectl get components -A"),
-        ]
+        summary = warn(f"{len(stuck) - MAX_LISTED} more Components are stuck", "kubectl get components -A")
+        return [*stuck[:MAX_LISTED], summary]
     return stuck or [ok(f"Components: {len(items)}, none stuck")]
 
 
@@ -45,12 +43,10 @@ def _check_stuck(item: Raw, now: datetime) -> Finding | None:
         return warn(message, "see the logs of Metacontroller and of the hooks") if late else None
     if state == State.READY or ready.get("reason") == Reason.SUSPENDED:
         return None
-    duration = now - (deleted or parse_time(ready.get("lastTransitionTime")) or now)
-    if state != State.ERROR and duration < STUCK_AFTER:
+    age = now - (deleted or parse_time(ready.get("lastTransitionTime")) or now)
+    if state != State.ERROR and age < STUCK_AFTER:
         return None
-    message = (
-        f"{name} is {state} for {duration // timedelta(minutes=1)} min: {one_line(ready.get('message') or '', 200)}"
-    )
+    message = f"{name} is {state} for {age // timedelta(minutes=1)} min: {one_line(ready.get('message') or '', 200)}"
     return warn(message, f"kubectl -n {meta(item).get('namespace')} describe component {meta(item).get('name')}")
 
 

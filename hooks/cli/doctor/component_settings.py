@@ -18,9 +18,7 @@ async def check_settings(cluster: ApiClient, workload: Workload | None) -> tuple
     sources, findings = await read_sources(cluster, workload.namespace, workload, Settings.PREFIX, ())
     assert sources is not None, "a workload without settings has the defaults"
     # A mounted file such as ca.crt is no setting.
-    config, secret = (
-        {key: values[key] for key in values if "." not in key} for values in (sources.config, sources.secret)
-    )
+    config, secret = ({key: data[key] for key in data if "." not in key} for data in (sources.config, sources.secret))
     loaded = Settings.load(config, secret, sources.environ)
     findings += [fail(f"settings of {workload}: {text}", "correct it") for text in loaded.faults]
     findings += [warn(f"settings of {workload}: {text}", "remove it or correct its name") for text in loaded.warnings]
@@ -43,20 +41,12 @@ async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], l
     assert sources is not None, "a workload without settings has the defaults"
     files = {Settings.variable(key.removeprefix(Settings.PREFIX)): text for key, text in sources.config.items() if text}
     unread = [finding.what for finding in findings if finding.what.startswith("ConfigMap")]
-    unread += [
-        field.name
-        for field in Settings.all_fields()
-        if field.repr and field.name.replace("_", "-") in sources.unreadable
-    ]
+    public = [field.name for field in Settings.all_fields() if field.repr]
+    unread += [name for name in public if name.replace("_", "-") in sources.unreadable]
     notes = [f"some settings of the operator are unknown: {list_first(unread)}. {advice}"] if unread else []
     return {**sources.environ, **files}, notes
 
 
 def _serves_components(workload: Workload) -> bool:
-    args = (
-        str(arg)
-        for container in workload.containers
-        for part in ("command", "args")
-        for arg in container.get(part) or ()
-    )
+    args = (str(arg) for spec in workload.containers for part in ("command", "args") for arg in spec.get(part) or ())
     return "--operator component" in " ".join(args).replace("=", " ")

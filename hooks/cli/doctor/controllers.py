@@ -42,11 +42,8 @@ async def check_controllers(cluster: ApiClient, expected: ExpectedManifests, loc
         bases += [base] if base else []
         problems += [finding] if finding is not None else []
         matching += finding is None
-    summary = [
-        ok(
-            f"CompositeControllers: {matching} of {len(expected.kinds)} match this version and call {_format_urls(bases)}"
-        )
-    ]
+    urls = _format_urls(bases)
+    summary = [ok(f"CompositeControllers: {matching} of {len(expected.kinds)} match this version and call {urls}")]
     findings = [*(summary if matching else []), *problems, *_check_duplicates(expected, found)]
     return ControllerReport(findings, tuple(dict.fromkeys(bases)), _resync_periods(expected, found))
 
@@ -69,9 +66,8 @@ def _check_controller(expected: ExpectedManifests, plural: str, found: list[Raw]
     hooks = {hook: dig(live, "spec", "hooks", hook) for hook in WEBHOOKS}
     base, ending, _ = webhook_url(hooks["sync"]).rpartition(f"/v2/{plural}/sync")
     if not ending:
-        return "", fail(
-            f"CompositeController {name} calls {webhook_url(hooks['sync'])!r} instead of this operator", fix
-        )
+        url = webhook_url(hooks["sync"])
+        return "", fail(f"CompositeController {name} calls {url!r} instead of this operator", fix)
     (desired,) = composite_controllers(expected.names._replace(plurals=(plural,), base_url=base))
     difference = _first_difference(_comparable_spec(desired["spec"]), _comparable_spec(dig(live, "spec")), "spec")
     if difference:

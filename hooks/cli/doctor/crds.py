@@ -33,9 +33,7 @@ async def check_crds(cluster: ApiClient, expected: ExpectedManifests) -> CrdRepo
         for crd, live in zip(desired, found, strict=True)
     ]
     problems = [finding for finding in checked if finding is not None]
-    local = any(
-        isinstance(live, dict) and SESSION_ANNOTATION in (meta(live).get("annotations") or {}) for live in found
-    )
+    local = any(isinstance(crd, dict) and SESSION_ANNOTATION in (meta(crd).get("annotations") or {}) for crd in found)
     matching = len(desired) - len(problems)
     count = f"{matching} of {len(desired)}" if problems else f"all {len(desired)}"
     summary = [ok(f"CRDs: {count} are established and match this version")] if matching else []
@@ -62,13 +60,11 @@ def _compare_version(name: str, desired: Raw, live: Raw, fix: str) -> Finding | 
     if not live.get("served"):
         return fail(f"CRD {name} does not serve {desired['name']}", fix)
     for part in ("schema", "subresources"):
-        differing = find_difference(desired.get(part), live.get(part), part)
-        if differing:
-            return fail(f"CRD {name} differs from this version's at {differing}", fix)
-    differing = find_difference(
-        desired.get("additionalPrinterColumns"), live.get("additionalPrinterColumns"), "columns"
-    )
-    return warn(f"CRD {name} has other kubectl columns than this version, at {differing}", fix) if differing else None
+        field = find_difference(desired.get(part), live.get(part), part)
+        if field:
+            return fail(f"CRD {name} differs from this version's at {field}", fix)
+    field = find_difference(desired.get("additionalPrinterColumns"), live.get("additionalPrinterColumns"), "columns")
+    return warn(f"CRD {name} has other kubectl columns than this version, at {field}", fix) if field else None
 
 
 def _find_version(crd: Raw, name: str) -> Raw:

@@ -38,12 +38,10 @@ async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequen
             if old is None:
                 fix = "release or delete it first: the older version neither manages nor protects it"
                 findings.append(fail(f"the older version does not know {name}", fix))
-            elif problems := list(
+            elif errors := list(
                 _find_incompatibilities(item.get("spec"), _spec_schema(crd), _spec_schema(old), "spec")
             ):
-                findings.append(
-                    fail(f"{name}: in the older version, {'; '.join(problems)}", "rewrite the object first")
-                )
+                findings.append(fail(f"{name}: in the older version, {'; '.join(errors)}", "rewrite the object first"))
         if old and runs_hooks_as_waves(old):
             findings += [finding async for finding in check_repeated_hooks(cluster, items or ())]
     for finding in findings or [ok("the older version can read all objects")]:
@@ -61,22 +59,19 @@ def _spec_schema(crd: Raw) -> Any:
 def _find_incompatibilities(value: Any, schema: Any, old: Any, path: str) -> Iterator[str]:
     """Yields what the old schema rejects or ignores. A new field is accepted while it has its default value."""
     if isinstance(value, list):
-        for index, child in enumerate(value):
-            yield from _find_incompatibilities(child, dig(schema, "items"), dig(old, "items"), f"{path}[{index}]")
+        for index, item in enumerate(value):
+            yield from _find_incompatibilities(item, dig(schema, "items"), dig(old, "items"), f"{path}[{index}]")
     elif isinstance(value, dict):
-        old_fields = dig(old, "properties") or {}
-        missing = (
-            name
-            for name in dig(old, "required") or ()
-            if name not in value and dig(old_fields, name, "default") is None
-        )
+        fields = dig(old, "properties") or {}
+        required = dig(old, "required") or ()
+        missing = (name for name in required if name not in value and dig(fields, name, "default") is None)
         yield from (f"{path}.{name} is required" for name in missing)
-        for name, child in value.items() if old_fields else ():
-            if name in old_fields:
+        for name, item in value.items() if fields else ():
+            if name in fields:
                 yield from _find_incompatibilities(
-                    child, dig(schema, "properties", name), old_fields[name], f"{path}.{name}"
+                    item, dig(schema, "properties", name), fields[name], f"{path}.{name}"
                 )
-            elif child != dig(schema, "properties", name, "default"):
+            elif item != dig(schema, "properties", name, "default"):
                 yield f"{path}.{name} is unknown"
     elif dig(old, "type") == "string" and not isinstance(value, str):
         yield f"{path} must be a text"

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from hooks.cli.doctor.ambiguous_names import check_ambiguous_names
 from hooks.cli.doctor.controllers import ControllerReport, check_controllers
 from hooks.cli.doctor.crds import check_crds
 from hooks.cli.doctor.expected import ExpectedManifests
-from hooks.cli.doctor.finding import Finding, fail, ok, skip
+from hooks.cli.doctor.finding import Finding, fail, ok, skip, warn
 from hooks.cli.doctor.metacontroller import check_metacontroller
 from hooks.cli.doctor.permissions import Permission, check_permissions
 from hooks.cli.doctor.rate_limits import KindLoad, check_limits
 from hooks.cli.doctor.webhook_server import ServerReport, check_server
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.workloads import Workload, list_workloads
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.results import KubeFailure
@@ -45,25 +45,20 @@ class InstalledOperator(NamedTuple):
         if any(server.service is None for server in self.servers):
             return None
         workload = self.workload
-        return (
-            (workload.namespace, workload.account)
-            if workload
-            else (self.namespace, self.expected.names.service_account)
-        )
+        default = (self.namespace, self.expected.names.service_account)
+        return (workload.namespace, workload.account) if workload else default
 
     async def check_rbac(
-        self, cluster: ApiClient, for_webhooks: Sequence[Permission], for_metacontroller: Sequence[Permission]
+        self, cluster: ApiClient, webhooks: Sequence[Permission], metacontroller: Sequence[Permission]
     ) -> list[Finding]:
         """Checks the permissions of the webhooks, and those of Metacontroller if it was found."""
         if self.account is None:
             return [skip("rights of the hooks not checked: the hooks run outside the cluster")]
-        findings = await check_permissions(
-            cluster, "the hooks", self.account, for_webhooks, self.expected.apply_command()
-        )
+        findings = await check_permissions(cluster, "the hooks", self.account, webhooks, self.expected.apply_command())
         if self.metacontroller is not None:
             account = self.metacontroller.namespace, self.metacontroller.account
             fix = f"bind the ClusterRole in {self.expected.folder}metacontroller/ to it"
-            findings += await check_permissions(cluster, "Metacontroller", account, for_metacontroller, fix)
+            findings += await check_permissions(cluster, "Metacontroller", account, metacontroller, fix)
         return findings
 
     def check_rate_limits(self, counts: Mapping[str, int]) -> list[Finding]:
@@ -96,14 +91,30 @@ async def check_installation(
     operator_namespace = namespace or next(
         (server.service.namespace for server in servers if server.service), expected.names.namespace
     )
-    findings = [
-        api,
-        *crd_report.findings,
-        *await check_ambiguous_names(cluster, expected),
-        *controller_report.findings,
-        *controller_findings,
-        *server_findings,
-    ]
+    findings = [api, *crd_report.findings, *await _check_ambiguous_names(cluster, expected)]
+    findings += [*controller_report.findings, *controller_findings, *server_findings]
     return findings, InstalledOperator(
         expected, controller_report, running, controller, servers, operator_namespace, crd_report.local
     )
+
+
+async def _check_ambiguous_names(cluster: ApiClient, expected: ExpectedManifests) -> list[Finding]:
+    """Warns of each plural that another API group has too: for a bare name, kubectl silently picks one group.
+
+    A group that does not respond is skipped, as kubectl does.
+    """
+    own = expected.names.group
+    listed = dig(await cluster.get("/apis"), "groups") or ()
+    versions = [str(dig(group, "preferredVersion", "groupVersion")) for group in listed if dig(group, "name") != own]
+    served = await asyncio.gather(*(cluster.get(f"/apis/{version}") for version in versions))
+    findings = []
+    for plural in (crd["spec"]["names"]["plural"] for crd in expected.crds):
+        others = [
+            f"{plural}.{version.partition('/')[0]}"
+            for version, found in zip(versions, served, strict=True)
+            if any(dig(resource, "name") == plural for resource in dig(found, "resources") or ())
+        ]
+        if others:
+            message = f"`kubectl get {plural}` shows only one of {plural}.{own} and {', '.join(others)}"
+            findings.append(warn(message, f"write the full name in scripts, such as {others[0]}"))
+    return findings

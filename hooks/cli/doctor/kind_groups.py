@@ -37,10 +37,8 @@ async def check_kind_groups(
 ) -> AsyncIterator[Finding]:
     """Reports groups that are enabled in only some places. `enabled_groups` are those with CompositeControllers."""
     setting = await _read_groups_setting(cluster, installed)
-    disabled_kinds = [
-        kind for kind in await cluster.served_kinds(catalog) if kind.group and kind.group not in enabled_groups
-    ]
-    used = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled_kinds)).items() if dig(items, 0)}
+    disabled = [kind for kind in await cluster.served_kinds(catalog) if kind.group and kind.group not in enabled_groups]
+    used = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled)).items() if dig(items, 0)}
     for group in catalog.groups:
         if group in enabled_groups and setting is not None and group not in setting:
             text = f"the group {group} has CompositeControllers, but the hooks do not serve it"
@@ -57,9 +55,8 @@ async def check_kind_groups(
         if isinstance(live, KubeFailure):
             yield not_checked(f"{text} {name}", live)
         elif live is None:
-            yield warn(
-                f"the {text} {name} for connection Secrets is missing", "kubectl apply -k metacontroller/secrets"
-            )
+            fix = "kubectl apply -k metacontroller/secrets"
+            yield warn(f"the {text} {name} for connection Secrets is missing", fix)
 
 
 async def _read_groups_setting(cluster: ApiClient, installed: InstalledOperator) -> tuple[str, ...] | None:

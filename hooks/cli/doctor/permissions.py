@@ -50,9 +50,7 @@ async def check_permissions(
     if not isinstance(first, bool):  # without permission to create reviews, all others would fail too
         return [not_checked(f"rights of {label}", first)]
     rest = await asyncio.gather(*(review_access(cluster, account, permission) for permission in required[1:]))
-    missing = [
-        str(permission) for permission, allowed in zip(required, [first, *rest], strict=True) if allowed is False
-    ]
+    missing = [str(item) for item, allowed in zip(required, [first, *rest], strict=True) if allowed is False]
     if not missing:
         return [ok(f"{label} has the {len(required)} rights that it needs")]
     more = f" and {len(missing) - MAX_NAMED} more" if len(missing) > MAX_NAMED else ""

@@ -49,21 +49,17 @@ def check_limits(workload: Workload, loads: Mapping[str, KindLoad]) -> list[Find
     """Compares the flags with the requests and reconciles that the objects of each kind need."""
     flags = parse_flags(workload)
     if flags.invalid:
-        return [
-            fail(
-                f"Metacontroller ({workload}) has flags with invalid values: {', '.join(flags.invalid)}",
-                _INVALID_FLAGS_FIX,
-            )
-        ]
+        message = f"Metacontroller ({workload}) has flags with invalid values: {', '.join(flags.invalid)}"
+        return [fail(message, _INVALID_FLAGS_FIX)]
     checked = [_check_qps(flags, loads), _check_workers(flags, loads)]
     problems = [finding for finding in checked if finding is not None]
     if problems:
         return problems
-    count, need = sum(load.objects for load in loads.values()), _required_qps(flags, loads)
+    total, need = sum(load.objects for load in loads.values()), _required_qps(flags, loads)
     rate = f"{flags.qps:g}" if flags.qps > 0 else "any number of"
-    limits = f"{flags.workers} workers per kind and {rate} requests per second"
+    text = f"{flags.workers} workers per kind and {rate} requests per second"
     return [
-        ok(f"Metacontroller's limits suffice: {limits}, of which {count} objects need {PASSES_PER_RESYNC * need:.1f}")
+        ok(f"Metacontroller's limits suffice: {text}, of which {total} objects need {PASSES_PER_RESYNC * need:.1f}")
     ]
 
 
@@ -84,10 +80,8 @@ def parse_flags(workload: Workload) -> MetacontrollerFlags:
         return value or default
 
     qps, burst = read("client-go-qps", DEFAULT_QPS, _parse_finite), read("client-go-burst", DEFAULT_BURST, int)
-    workers, flush = (
-        read("workers", DEFAULT_WORKERS, int),
-        read("cache-flush-interval", DEFAULT_FLUSH_INTERVAL, _parse_seconds),
-    )
+    workers = read("workers", DEFAULT_WORKERS, int)
+    flush = read("cache-flush-interval", DEFAULT_FLUSH_INTERVAL, _parse_seconds)
     return MetacontrollerFlags(qps, burst, workers, flush, "client-go-qps" not in values, tuple(invalid))
 
 

@@ -127,9 +127,8 @@ def _referenced_objects(part: Any) -> Iterator[MountedObject]:
     for kind, *steps in _REFERENCE_PATHS:
         if dig(part, *steps):
             items = dig(part, steps[0], "items") or ()
-            yield MountedObject(
-                kind, str(dig(part, *steps)), tuple((str(dig(i, "key")), str(dig(i, "path"))) for i in items)
-            )
+            files = tuple((str(dig(i, "key")), str(dig(i, "path"))) for i in items)
+            yield MountedObject(kind, str(dig(part, *steps)), files)
 
 
 def _read_environment(workload: Workload | None, prefix: str) -> tuple[dict[str, str], frozenset[str]]:

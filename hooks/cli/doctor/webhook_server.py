@@ -63,26 +63,21 @@ def parse_service_url(base_url: str) -> ServiceAddress | None:
     return ServiceAddress(match[2], match[1], url.port or (443 if url.scheme == "https" else 80), url.scheme)
 
 
-async def check_server(
-    cluster: ApiClient, direct: AsyncClient, base_url: str, workloads: list[Workload]
-) -> ServerReport:
+async def check_server(cluster: ApiClient, direct: AsyncClient, url: str, workloads: list[Workload]) -> ServerReport:
     """Checks the Service behind a base URL, its workload, and `/readyz`."""
-    service = parse_service_url(base_url)
+    service = parse_service_url(url)
     if service is None:
-        response = await fetch_url(direct, f"{base_url}/readyz")
+        response = await fetch_url(direct, f"{url}/readyz")
         findings, peers = check_readyz(
-            base_url, response, "check that the URL in the CompositeControllers leads to the hooks"
+            url, response, "check that the URL in the CompositeControllers leads to the hooks"
         )
         return ServerReport(findings, peers=peers)
     raw = await cluster.get(f"/api/v1/namespaces/{service.namespace}/services/{service.name}")
     if not isinstance(raw, dict):
         return ServerReport([_report_missing_service(service, raw)], service=service)
     workload = _find_workload(raw, service, workloads)
-    findings = [
-        *_check_port(raw, service),
-        *await _check_endpoints(cluster, service),
-        *_check_replicas(workload, service),
-    ]
+    findings = [*_check_port(raw, service), *await _check_endpoints(cluster, service)]
+    findings += _check_replicas(workload, service)
     probed = await _find_metrics_service(cluster, service) or service
     response = await cluster.request("GET", f"{probed.proxy_path}/readyz")
     unreached = isinstance(response, KubeFailure) or (response.is_server_error and "ready" not in json_body(response))

@@ -29,9 +29,8 @@ EXAMPLES = """
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_scope(parser)
-    parser.add_argument(
-        "--format", choices=("mermaid", "dot"), default="mermaid", help="format of the source (default: mermaid)"
-    )
+    help_text = "format of the source (default: mermaid)"
+    parser.add_argument("--format", choices=("mermaid", "dot"), default="mermaid", help=help_text)
 
 
 def run(args: Namespace) -> int:

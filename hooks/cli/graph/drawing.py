@@ -68,9 +68,8 @@ def remove_transitive_edges(graph: ObjectGraph, attached: Container[str]) -> Obj
         GraphEdge(end, start, label) if label and end.kind not in attached else GraphEdge(start, end, label)
         for start, end, label in graph.edges
     }
-    incoming: dict[ObjectKey, dict[GraphEdge, None]] = {
-        key: {} for key in graph.nodes
-    }  # ordered, so that a search is repeatable
+    # Dicts instead of sets, so that a search is repeatable.
+    incoming: dict[ObjectKey, dict[GraphEdge, None]] = {key: {} for key in graph.nodes}
     for edge in sorted(edges):
         incoming[edge.end][edge] = None
     for edge in sorted(edges, key=lambda edge: (not edge.label, edge)):

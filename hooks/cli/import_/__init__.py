@@ -55,12 +55,10 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--tenant", default="", help="spec.tenant of the objects (default: the Project's, else none)")
     add_kubeconfig(parser)
     parser.add_argument("--no-cluster", action="store_true", help="do not look for objects that exist already")
-    parser.add_argument(
-        "--take-over", action="store_true", help="also adopt resources created by objects of a deleted cluster"
-    )
-    parser.add_argument(
-        "--output", default=STDOUT, metavar="DIR", help="directory for one file per object (default: stdout)"
-    )
+    help_text = "also adopt resources created by objects of a deleted cluster"
+    parser.add_argument("--take-over", action="store_true", help=help_text)
+    help_text = "directory for one file per object (default: stdout)"
+    parser.add_argument("--output", default=STDOUT, metavar="DIR", help=help_text)
     parser.add_argument("--force", action="store_true", help="overwrite existing files")
     parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
     parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
@@ -109,11 +107,9 @@ async def _read_cloud_and_import(
             return _print_projects(await cloud.list_resources(catalog["Project"].collection.path), objects)
         with (progress := ProgressLine()).display():
             found = await _read_project(catalog, cloud, args.project, progress)
-    return (
-        _fail(found)
-        if isinstance(found, str)
-        else await _write_manifests(catalog, settings, found, objects, place, args)
-    )
+    if isinstance(found, str):
+        return _fail(found)
+    return await _write_manifests(catalog, settings, found, objects, place, args)
 
 
 def _print_projects(projects: Listing | Failure, objects: list[Raw]) -> int:
@@ -121,9 +117,8 @@ def _print_projects(projects: Listing | Failure, objects: list[Raw]) -> int:
         return _fail(projects.text)
     managed, rows = objects_by_resource(objects), [("ID", "NAME", "OBJECT")]
     for project in sorted(projects.rows, key=lambda project: project.name):
-        rows.append(
-            (one_line(project.id), one_line(project.name), path_name(managed.get(("Project", project.id.lower()), {})))
-        )
+        obj = managed.get(("Project", project.id.lower()), {})
+        rows.append((one_line(project.id), one_line(project.name), path_name(obj)))
     width = max(len(name) for _, name, _ in rows)
     _write_stdout("".join(f"{key:<24}   {name:<{width}}   {item or '<none>'}\n" for key, name, item in rows))
     if not projects.complete:
@@ -172,11 +167,8 @@ async def _print_steps(
     if not (to_files or grants or notes):
         return
     namespaces = await read_namespaces({namespace, *(grant.namespace for grant in grants)}, args)
-    intro = (
-        f"{len(result.adopted)} manifests are in {args.output}"
-        if to_files
-        else f"Save the manifests as {SUGGESTED_FILE}"
-    )
+    count = len(result.adopted)
+    intro = f"{count} manifests are in {args.output}" if to_files else f"Save the manifests as {SUGGESTED_FILE}"
     lines = format_commands(result, namespace, grants, namespaces, args.output if to_files else SUGGESTED_FILE)
     print(f"{intro}. To adopt the resources, run:", *(f"  {line}" for line in lines), *notes, sep="\n", file=sys.stderr)
 
@@ -198,7 +190,7 @@ def _write_output(result: ImportResult, inventory: ProjectContents, args: Namesp
 
 
 def _write_stdout(text: str) -> None:
-    """Writes to stdout. Raises CannotWrite if the reader, such as `head`, has closed the pipe."""
+    """Writes to stdout. Raises OutputError if the reader, such as `head`, has closed the pipe."""
     try:
         sys.stdout.write(text)
         sys.stdout.flush()
@@ -226,9 +218,8 @@ async def _read_project(
         progress.count("Resources read", 0 if isinstance(listed, Failure) else len(listed.rows))
         return listed
 
-    found = await read_project(
-        catalog, FoundResource(kind, kind.collection.path, reading.live), listing, cloud.get_resource
-    )
+    root = FoundResource(kind, kind.collection.path, reading.live)
+    found = await read_project(catalog, root, listing, cloud.get_resource)
     return found.text if isinstance(found, Failure) else found
 
 

@@ -36,7 +36,7 @@ async def read_namespaces(names: Iterable[str], args: Namespace) -> dict[str, Ra
 
 
 async def read_existing(catalog: Catalog, args: Namespace) -> tuple[Catalog, list[Raw], str]:
-    """Returns the cluster's kinds, objects and default namespace; all kinds without a cluster. Raises `KubeconfigError`."""
+    """Returns the cluster's kinds (all without a cluster), objects and namespace. Raises `KubeconfigError`."""
     if not _has_cluster(args):
         return catalog, [], "default"
     client, namespace = open_client(args)

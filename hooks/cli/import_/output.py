@@ -27,7 +27,7 @@ def format_stream(result: ImportResult, found: ProjectContents, project: str) ->
 def write_files(result: ImportResult, found: ProjectContents, project: str, folder: Path, *, force: bool) -> None:
     """Writes a file for each object, and one that lists what is left out.
 
-    Raises CannotWrite, before the first write if a file already exists.
+    Raises OutputError, before the first write if a file already exists.
     """
     texts = {f"{_file_stem(adopted)}.yaml": _format_document(adopted) for adopted in result.adopted}
     left_out = [*_left_out_lines(result, found)]
@@ -54,11 +54,8 @@ def _file_stem(adopted: ImportedResource) -> str:
 def _format_document(adopted: ImportedResource) -> str:
     kind = adopted.found.kind
     grant = f"its Namespace needs the ID of the project in the annotation {ADOPTION_GRANTS}"
-    remarks = (
-        *([missing_group_hint(kind.group)] if kind.group else []),
-        *([grant] if kind.privileged else []),
-        *adopted.remarks,
-    )
+    group_hints = [missing_group_hint(kind.group)] if kind.group else []
+    remarks = (*(group_hints), *([grant] if kind.privileged else []), *adopted.remarks)
     return "".join(f"# {adopted.found}: {remark}\n" for remark in remarks) + to_yaml(adopted.manifest)
 
 

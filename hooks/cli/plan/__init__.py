@@ -64,24 +64,15 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "-f",
-        "--filename",
-        action="append",
-        default=[],
-        metavar="FILE",
-        help="a file or directory with manifests, or - for stdin",
-    )
+    help_text = "a file or directory with manifests, or - for stdin"
+    parser.add_argument("-f", "--filename", action="append", default=[], metavar="FILE", help=help_text)
     parser.add_argument("-R", "--recursive", action="store_true", help="also read the directories below those of -f")
     parser.add_argument("-k", "--kustomize", metavar="DIR", help="a directory with a kustomization")
     parser.add_argument("-n", "--namespace", default="", help="for objects without one (default: the context's)")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--delete", action="store_true", help="plan `kubectl delete` instead of `kubectl apply`")
-    mode.add_argument(
-        "--prune",
-        action="store_true",
-        help="also plan the deletion of cloud objects that are in the files' Namespaces, but not in the files",
-    )
+    help_text = "also plan the deletion of cloud objects that are in the files' Namespaces, but not in the files"
+    mode.add_argument("--prune", action="store_true", help=help_text)
     parser.add_argument("-l", "--selector", default="", metavar="KEY=VALUE", help="prune only objects with this label")
     parser.add_argument("-o", "--output", choices=("text", "json", "markdown"), default="text", help="default: text")
     parser.add_argument("--detailed-exitcode", action="store_true", help="exit with 2 if the plan has changes")
@@ -154,15 +145,8 @@ async def _run_aruba(documents: list[tuple[str, Raw]], notes: list[str], args: N
     ):
         cluster = ApiClient(client, clock, args.namespace or namespace)
         with cluster.progress.display():
-            return await plan_aruba(
-                documents,
-                cluster,
-                cloud,
-                settings.current,
-                notes,
-                delete=args.delete,
-                prune=args.selector if args.prune else None,
-            )
+            prune = args.selector if args.prune else None
+            return await plan_aruba(documents, cluster, cloud, settings.current, notes, delete=args.delete, prune=prune)
 
 
 async def plan_aruba(
@@ -190,9 +174,7 @@ async def plan_aruba(
     admissible = [item for item in manifests if item["kind"] not in unserved]
     notes = [*earlier_notes, *await check_admission(cluster, objects, admissible, namespaces, delete=delete)]
     notes += [f"the cluster has no kind {kind}: {missing_group_hint(all_kinds[kind].group)}" for kind in unserved]
-    if lookalikes := [
-        f"{other.get('apiVersion')} {other['kind']}" for other in others if catalog.get(str(other.get("kind")))
-    ]:
+    if lookalikes := [f"{obj.get('apiVersion')} {obj['kind']}" for obj in others if catalog.get(str(obj.get("kind")))]:
         notes.append(f"left out, because the apiVersion is not {API_VERSION}: {list_first(lookalikes)}")
     clock, absent = ShadowClock(cluster.now()), [] if delete else objects.prune_candidates(manifests, prune or "")
     if delete:
@@ -207,9 +189,8 @@ async def plan_aruba(
         keys += objects.delete_all(absent, ())
     resources = ShadowCloud(catalog, cloud.for_tenant, clock)
     count_pass = partial(cluster.progress.count, "Passes simulated")
-    planned, outcomes = await simulate(
-        catalog, objects, resources, clock, operator.engine_settings(settings), keys, count_pass
-    )
+    engine = operator.engine_settings(settings)
+    planned, outcomes = await simulate(catalog, objects, resources, clock, engine, keys, count_pass)
     if failures := resources.read_failures():
         raise CannotPlan(f"cannot read the cloud: {failures[0].text}")
     notes += [*_warn_of_rejections(manifests, planned, objects), *warn_of_renames(catalog, planned, manifests, absent)]

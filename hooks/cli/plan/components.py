@@ -41,35 +41,27 @@ from hooks.kube.config import untrusted_client
 _DIFF_INDENT = " " * 8
 
 
-async def plan_components(
-    documents: Sequence[tuple[str, Raw]], earlier_notes: Sequence[str], args: Namespace
-) -> PlanReport:
+async def plan_components(documents: Sequence[tuple[str, Raw]], warnings: Sequence[str], args: Namespace) -> PlanReport:
     """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`."""
     clock, files = SystemClock(), SourceFolder(args.files) if args.files else None
     kube, namespace = open_client(args, NAME, lean=True)
-    async with (
-        kube,
-        clients.outbound_client() as http,
-        aclosing(WorkerPool([WorkerProcess()])) as workers,
-    ):
+    async with kube, clients.outbound_client() as http, aclosing(WorkerPool([WorkerProcess()])) as workers:
         installed, notes = await read_installed_settings(ApiClient(kube, clock))
         settings = SettingsWatcher(Settings, args.config_dir, args.secret_dir, {**installed, **os.environ})
         if settings.current is None:
             raise CannotPlan(*settings.faults)
         if files is not None and files.skipped:
             notes.append(f"a source has only plain files, so these are left out: {list_first(files.skipped)}")
-        planner = ComponentPlanner(
-            settings.current, kube, http, partial(untrusted_client, user_agent=NAME), workers, clock
-        )
+        connect = partial(untrusted_client, user_agent=NAME)
+        planner = ComponentPlanner(settings.current, kube, http, connect, workers, clock)
         async with aclosing(planner):
             try:
                 with (progress := ProgressLine()).display():
-                    plans = await planner.plan(
-                        read_manifests(documents), args.namespace or namespace, files, progress.count
-                    )
+                    manifests = read_manifests(documents)
+                    plans = await planner.plan(manifests, args.namespace or namespace, files, progress.count)
             except (BadInput, NoPlanError) as error:
                 raise CannotPlan(planner.redactor.redact_message(str(error))) from None
-    return build_report(plans, [*earlier_notes, *notes, *planner.notes], planner.redactor)
+    return build_report(plans, [*warnings, *notes, *planner.notes], planner.redactor)
 
 
 def _warn_of_renames(planned: ComponentPlan) -> Iterator[str]:
@@ -92,11 +84,8 @@ def build_report(plans: Sequence[ComponentPlan], notes: Sequence[str], hider: Re
     lines = [line for plan in plans for line in _format_component(plan, hider)]
     lines += [f"Note: {note}" for note in notes]
     ready = sum(not plan.obstacles for plan in plans)
-    data = {
-        "components": [_to_json(plan, hider) for plan in plans],
-        "notes": list(notes),
-        "summary": {verb: counts[verb] for verb in ChangeVerb},
-    }
+    by_verb = {verb: counts[verb] for verb in ChangeVerb}
+    data = {"components": [_to_json(plan, hider) for plan in plans], "notes": list(notes), "summary": by_verb}
     summary = f"{totals}; {ready} of {len(plans)} Components would be Ready"
     return PlanReport(lines, summary, data, bool(counts), ready == len(plans))
 

@@ -28,11 +28,8 @@ def warn_of_renames(
         if added and destroyed:
             yield rename_warning(str(kind), destroyed, added, "this plan deletes")
         elif added:
-            new = [
-                _comparable_spec(kind, item)
-                for item in manifests
-                if item["kind"] == str(kind) and path_name(item) in added
-            ]
+            created = [item for item in manifests if item["kind"] == str(kind) and path_name(item) in added]
+            new = [_comparable_spec(kind, item) for item in created]
             same_spec = [
                 path_name(item) for item in absent if item["kind"] == str(kind) and _comparable_spec(kind, item) in new
             ]

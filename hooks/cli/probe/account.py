@@ -47,6 +47,5 @@ class AccountReader(NamedTuple):
 
     async def find_in_list(self, found: FoundResource) -> Live | None:
         """Returns the resource as the list of its collection shows it."""
-        return next(
-            (row for row in or_raise(await self.cloud.list_resources(found.path)).rows if row.id == found.live.id), None
-        )
+        listing = or_raise(await self.cloud.list_resources(found.path))
+        return next((row for row in listing.rows if row.id == found.live.id), None)

@@ -23,9 +23,7 @@ async def clean_up(account: AccountReader, journal: ProbeJournal, window: timede
     refusals: dict[str, str] = {}
     while projects := [item for item in await account.list_projects() if item.live.name == journal.project]:
         survey = await account.survey_project(projects[0])
-        remaining = (
-            projects if isinstance(survey, Failure) else [item for item in survey.found if _blocks_cleanup(item)]
-        )
+        remaining = projects if isinstance(survey, Failure) else [obj for obj in survey.found if _blocks_cleanup(obj)]
         if clock.now() >= deadline:
             return [f"{item} {refusals.get(item.item_path, '')}".strip() for item in remaining]
         if isinstance(survey, Failure):

@@ -31,7 +31,7 @@ MIN_LOGIN_LIFETIME = timedelta(days=2)
 WORKLOAD_TIMEOUT, DELETION_TIMEOUT = 600.0, 300.0
 NAMESPACE_PATH = "/api/v1/namespaces/default"
 EXIT_UNREACHABLE = 7
-"""The exit code of the Pod if nothing answers. Any other failure says nothing about the network."""
+"""The exit code of the Pod if nothing responds. Any other failure says nothing about the network."""
 
 
 async def probe_cluster(
@@ -39,12 +39,8 @@ async def probe_cluster(
 ) -> None:
     """Creates, probes and deletes a KaaS. `versions` are its Kubernetes version and the target of an upgrade."""
     version, later_version = versions
-    rule = {
-        "protocol": "TCP",
-        "port": DATABASE_PORT,
-        "direction": "Ingress",
-        "target": {"type": "Ip", "value": NODE_CIDR},
-    }
+    target = {"type": "Ip", "value": NODE_CIDR}
+    rule = {"protocol": "TCP", "port": DATABASE_PORT, "direction": "Ingress", "target": target}
     await session.create("SecurityRule", "probe-nodes", rule, *net)
     before = await _list_resources(session, net)
     pools = [{"name": name, **NODE_POOL} for name in ("first", "second")]
@@ -71,9 +67,8 @@ async def probe_cluster(
 async def _list_resources(session: ProbeSession, net: TrialNetwork) -> set[tuple[str, str]]:
     """Returns kind and ID of the project's resources, including load balancers, for which we have no kind."""
     found = or_raise(await session.account.survey_project(net.project.found)).found
-    balancers = await session.account.cloud.list_resources(
-        f"{net.project.found.item_path}/providers/Aruba.Network/loadBalancers"
-    )
+    path = f"{net.project.found.item_path}/providers/Aruba.Network/loadBalancers"
+    balancers = await session.account.cloud.list_resources(path)
     rows = [(str(item.kind), item.live) for item in found]
     rows += [] if isinstance(balancers, Failure) else [("LoadBalancer", row) for row in balancers.rows]
     return {(kind, live.id.lower()) for kind, live in rows if live.state.lower() not in DELETION_STATES}
@@ -111,9 +106,8 @@ async def _download_kubeconfig(session: ProbeSession, kaas: CreatedResource) -> 
         raise ProbeError(result.text)
     content = None if isinstance(result, Failure) else result.get("content")
     if not isinstance(content, str):
-        session.findings.record(
-            "kubeconfig-form", f"HTTP {result.status}" if isinstance(result, Failure) else "no content"
-        )
+        problem = f"HTTP {result.status}" if isinstance(result, Failure) else "no content"
+        session.findings.record("kubeconfig-form", problem)
         return ""
     try:
         text = b64decode("".join(content.split()), validate=True).decode()
@@ -137,9 +131,8 @@ def _probe_login(session: ProbeSession, kubeconfig: str) -> RestConfig | None:
     if (end := login_expiry(access)) is not None:
         life = end - session.account.clock.now()
         session.log(f"the login of the kubeconfig expires in {life / timedelta(days=1):.1f} days")
-        session.findings.record(
-            "kubeconfig-life", f"{life / timedelta(hours=1):.0f} hours" if life < MIN_LOGIN_LIFETIME else ""
-        )
+        problem = f"{life / timedelta(hours=1):.0f} hours" if life < MIN_LOGIN_LIFETIME else ""
+        session.findings.record("kubeconfig-life", problem)
     return access
 
 
@@ -169,9 +162,8 @@ async def _probe_from_inside(session: ProbeSession, kube: AsyncClient, address: 
             (await kube.get(f"{NAMESPACE_PATH}/{path}")).raise_for_status().json().get("status", {}) for path in objects
         ]
         pod, _, pvc, balancer = statuses
-        exit_codes = [
-            item.get("state", {}).get("terminated", {}).get("exitCode") for item in pod.get("containerStatuses", ())
-        ]
+        containers = pod.get("containerStatuses", ())
+        exit_codes = [item.get("state", {}).get("terminated", {}).get("exitCode") for item in containers]
         used = pvc.get("phase") == "Bound" and bool(balancer.get("loadBalancer", {}).get("ingress"))
         if (used and pod.get("phase") in ("Succeeded", "Failed")) or clock.monotonic() > deadline:
             break
@@ -183,10 +175,8 @@ async def _probe_from_inside(session: ProbeSession, kube: AsyncClient, address: 
 
 def _test_objects(address: str) -> dict[str, tuple[str, Raw]]:
     """Returns the test objects. A second Pod has the volume, so that the first Pod also runs without it."""
-    call = (
-        f'for try in 1 2 3 4 5 6; do nc -z -w 10 "$0" {DATABASE_PORT} && exit; sleep 5; done; exit {EXIT_UNREACHABLE}'
-    )
-    container = {"name": "probe", "image": "busybox:1.37", "command": ["sh", "-c", call, address]}
+    cmd = f'for try in 1 2 3 4 5 6; do nc -z -w 10 "$0" {DATABASE_PORT} && exit; sleep 5; done; exit {EXIT_UNREACHABLE}'
+    container = {"name": "probe", "image": "busybox:1.37", "command": ["sh", "-c", cmd, address]}
     idle = container | {"command": ["true"], "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
     volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "probe"}}]
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "20Gi"}}}

@@ -52,9 +52,8 @@ async def probe_dbaas(session: ProbeSession, net: TrialNetwork) -> CreatedResour
 async def probe_deletion(session: ProbeSession, dbaas: CreatedResource) -> None:
     """Tries to delete the database while it has a grant."""
     kind = session.account.catalog["DBaaSDatabase"]
-    result = await session.account.cloud.write(
-        delete_request(kind, f"{kind.collection.at(dbaas.found.ids)}/{PROBE_NAME}")
-    )
+    path = f"{kind.collection.at(dbaas.found.ids)}/{PROBE_NAME}"
+    result = await session.account.cloud.write(delete_request(kind, path))
     session.findings.record("grants-hold", "" if rejection_of(result) else "deleted")
 
 
@@ -75,9 +74,8 @@ async def _create_user(session: ProbeSession, dbaas: CreatedResource, project: C
         # This comes first: if the DBaaS gets ready between the two, the form that the operator uses must win.
         plain = await session.send(Call("POST", path, {"username": "plain", "password": _new_password()}))
         secret = {"password": _new_password().encode()}
-        user = await session.try_create(
-            "DBaaSUser", PROBE_NAME, {"username": PROBE_NAME}, dbaas, project, secret=secret
-        )
+        spec = {"username": PROBE_NAME}
+        user = await session.try_create("DBaaSUser", PROBE_NAME, spec, dbaas, project, secret=secret)
         if not rejection_of(user) or not rejection_of(plain):
             break
         if waited > USER_TIMEOUT and isinstance(user, Failure):
@@ -117,18 +115,14 @@ async def _probe_password_rules(session: ProbeSession, login: DatabaseLogin) -> 
         return not rejection_of(await session.send(Call("POST", login.user.found.path, body)))
 
     lengths = [
-        length
-        for length in PASSWORD_LENGTHS
-        if await is_accepted(f"long{length}", f"aA1!{secrets.token_hex(16)}"[:length])
+        size for size in PASSWORD_LENGTHS if await is_accepted(f"long{size}", f"aA1!{secrets.token_hex(16)}"[:size])
     ]
     longest = f"at most {max(lengths)} of the tried lengths" if lengths else "16 characters are refused"
-    session.log(
-        f"of passwords with {', '.join(map(str, PASSWORD_LENGTHS))} characters, the cloud accepts {lengths or 'none'}"
-    )
+    tried = ", ".join(map(str, PASSWORD_LENGTHS))
+    session.log(f"of passwords with {tried} characters, the cloud accepts {lengths or 'none'}")
     session.findings.record("password-length", "" if 16 in lengths and 24 not in lengths else longest)
-    session.findings.record(
-        "password-sign", "accepted" if await is_accepted("nosign", f"aA1{secrets.token_hex(6)}") else ""
-    )
+    accepted = await is_accepted("nosign", f"aA1{secrets.token_hex(6)}")
+    session.findings.record("password-sign", "accepted" if accepted else "")
 
 
 def _record_time_zone(session: ProbeSession, live: Live, start: datetime) -> None:

@@ -128,9 +128,8 @@ class ProbeFindings:
 
     def format_lines(self) -> Iterator[str]:
         for key, text in ASSUMPTIONS.items():
-            yield f"{self.verdict(key):<12}  {text}" + (
-                f"; seen: {self._observed[key]}" if self._observed.get(key) else ""
-            )
+            suffix = f"; seen: {self._observed[key]}" if self._observed.get(key) else ""
+            yield f"{self.verdict(key):<12}  {text}" + (suffix)
 
     def as_json(self) -> Raw:
         verdicts = {key: {"verdict": self.verdict(key), "seen": self._observed.get(key, "")} for key in ASSUMPTIONS}

@@ -31,7 +31,7 @@ class ProbeJournal(BaseModel):
 
     @classmethod
     def load(cls, file: Path) -> Self:
-        """Reads a journal file. Raises `Unreadable`."""
+        """Reads a journal file. Raises `InvalidFileError`."""
         try:
             return cls.model_validate(read_map(str(file), read_file(file)))
         except ValidationError as error:

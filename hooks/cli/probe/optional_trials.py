@@ -34,10 +34,8 @@ BACKUP_POLL = 60.0
 async def _probe_peering(session: ProbeSession, net: TrialNetwork) -> None:
     other = await session.create("VPC", "probe-other", {}, net.project)
     await session.create("Subnet", "probe-far", {"cidr": "10.30.1.0/24"}, other, net.project)
-    by_field = {"remoteVpcReference": other}
-    peering = or_raise(
-        await session.try_create("VPCPeering", "probe-peering", {}, net.vpc, net.project, by_field=by_field)
-    )
+    refs = {"remoteVpcReference": other}
+    peering = or_raise(await session.try_create("VPCPeering", "probe-peering", {}, net.vpc, net.project, by_field=refs))
     ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "10.30.1.0/24"}
     route = await session.create("VPCPeeringRoute", "probe-route", ranges, peering, net.vpc, net.project)
     path = peering.found.kind.collection.at(other.found.ids)
@@ -62,9 +60,8 @@ async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
     address, key = await session.create("ElasticIP", "probe-vpn", {}, net.project), secrets.token_hex(16)
     spec = {"cidr": "10.20.255.0/24", "peerAddress": UNUSED_PEER, "psk": {"cloudSite": "cloud", "onPremSite": "office"}}
     parents = net.vpc, address, net.project
-    tunnel = or_raise(
-        await session.try_create("VPNTunnel", "probe-tunnel", spec, *parents, secret={PSK_PATH: key.encode()})
-    )
+    secret = {PSK_PATH: key.encode()}
+    tunnel = or_raise(await session.try_create("VPNTunnel", "probe-tunnel", spec, *parents, secret=secret))
     session.findings.record("tunnel-key", "shown" if key in str(tunnel.found.live.body) else "")
     ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "192.168.129.0/24"}
     route = await session.create("VPNRoute", "probe-office", ranges, tunnel, net.project)
@@ -72,10 +69,8 @@ async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
     await retag(session, route)
     body = await session.build_put(tunnel, {"ike": {"lifetime": 28800}}, "ike.lifetime")
     set_at(body["properties"], PSK_PATH, secrets.token_hex(16))
-    lifetime_path = f"{CLIENT}.ike.lifetime"
-    session.findings.record(
-        "tunnel-put", await session.try_put(tunnel, body, lambda live: live.get(lifetime_path) == 28800)
-    )
+    lifetime = f"{CLIENT}.ike.lifetime"
+    session.findings.record("tunnel-put", await session.try_put(tunnel, body, lambda live: live.get(lifetime) == 28800))
     subnets = or_raise(await session.account.cloud.list_resources(net.subnet.found.path)).rows
     own_subnets = [row for row in subnets if row.id.lower() in tunnel.found.kind.part_ids(tunnel.found.live)]
     session.findings.record("tunnel-subnet", "" if own_subnets else "not named")
@@ -100,9 +95,8 @@ async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
     )
     spec = {"action": "PowerOff", "at": format_time(clock.now() + JOB_DELAY)}
     await session.create("ScheduledJob", "probe-once", spec, server, net.project)
-    found = await session.wait_ready(
-        server.found, lambda live: live.state != "Active", round(JOB_TIMEOUT / POLL_INTERVAL)
-    )
+    polls = round(JOB_TIMEOUT / POLL_INTERVAL)
+    found = await session.wait_ready(server.found, lambda live: live.state != "Active", polls)
     record("job-runs", "the server did not stop" if found.live.state == "Active" else "")
     or_raise(await session.send(delete_request(daily.found.kind, daily.found.item_path)))
     await _record_deletion(session, "job-goes", daily.found, states=())
@@ -115,19 +109,18 @@ async def _probe_restore(session: ProbeSession, net: TrialNetwork) -> None:
     await _compare_with_spec(session, net, restore)
     await retag(session, restore)
     await session.delete(restore)
-    session.findings.record(
-        "restore-record", "the volume went" if await session.is_gone(volume.found, DELETION_STATES) else ""
-    )
+    is_gone = await session.is_gone(volume.found, DELETION_STATES)
+    session.findings.record("restore-record", "the volume went" if is_gone else "")
 
 
 async def _probe_keys(session: ProbeSession, net: TrialNetwork) -> None:
     record = session.findings.record
-    service = await session.create("KMS", "probe-kms", {}, net.project)
-    key = await session.create("KMSKey", "probe-key", {"algorithm": "Aes"}, service, net.project)
-    access = await session.create("KMIP", "probe-kmip", {}, service, net.project)
+    kms = await session.create("KMS", "probe-kms", {}, net.project)
+    key = await session.create("KMSKey", "probe-key", {"algorithm": "Aes"}, kms, net.project)
+    access = await session.create("KMIP", "probe-kmip", {}, kms, net.project)
     record("key-name", "" if key.found.owner_tags and access.found.owner_tags else "another name")
-    await _compare_with_spec(session, net, service, key, access)
-    await retag(session, service)
+    await _compare_with_spec(session, net, kms, key, access)
+    await retag(session, kms)
     result = await session.account.cloud.download(f"{access.found.item_path}/download")
     if isinstance(result, Failure):
         record("kmip-form", _error_status(result))
@@ -136,9 +129,7 @@ async def _probe_keys(session: ProbeSession, net: TrialNetwork) -> None:
     record("kmip-delete", _error_status(await session.send(delete_request(access.found.kind, access.found.item_path))))
     while not await session.is_gone(access.found):  # otherwise it could be the reason for the refusal
         await session.account.clock.sleep(POLL_INTERVAL)
-    refused = rejection_of(
-        await session.account.cloud.write(delete_request(service.found.kind, service.found.item_path))
-    )
+    refused = rejection_of(await session.account.cloud.write(delete_request(kms.found.kind, kms.found.item_path)))
     record("keys-hold", "" if refused else "accepted")
 
 
@@ -175,13 +166,11 @@ async def _probe_password_reset(session: ProbeSession, registry: CreatedResource
 
 
 async def _probe_monthly_kms(session: ProbeSession, net: TrialNetwork) -> None:
-    service = await session.try_create("KMS", "probe-monthly", {"billingPeriod": "Month"}, net.project)
-    if isinstance(service, Failure):
-        session.findings.record("kms-month", rejection_of(service))
+    kms = await session.try_create("KMS", "probe-monthly", {"billingPeriod": "Month"}, net.project)
+    if isinstance(kms, Failure):
+        session.findings.record("kms-month", rejection_of(kms))
     else:
-        session.findings.record(
-            "kms-month", "" if service.found.live.get("billingPeriod") == "Month" else "another period"
-        )
+        session.findings.record("kms-month", "" if kms.found.live.get("billingPeriod") == "Month" else "another period")
 
 
 async def _probe_database_backup(session: ProbeSession, net: TrialNetwork) -> None:

@@ -55,9 +55,8 @@ async def _check_server(
         "noVolumes": not (live.linked("blockStorages") or live.linked("volumes")),
         "noAddress": bool(addresses) and not live.linked("elasticIps"),
     }
-    findings.record(
-        "server-links", _describe_absence(live.get("linkedResources")) or next(filter(lacks.get, lacks), "")
-    )
+    problem = _describe_absence(live.get("linkedResources")) or next(filter(lacks.get, lacks), "")
+    findings.record("server-links", problem)
     unlisted = [name for name in ("networkInterfaces", "linkedResources") if live.get(name) and not row.get(name)]
     findings.record("server-list", f"no {unlisted[0]}" if unlisted else "")
     if boot := await _read_by_id(account, last_segment(live.get("bootVolume.uri")), resources):

@@ -38,10 +38,8 @@ class TrialNetwork(NamedTuple):
 async def probe_network(session: ProbeSession) -> TrialNetwork:
     record = session.findings.record
     project = await session.create("Project", session.journal.project, {})
-    record(
-        "empty-project",
-        "other resources" if or_raise(await session.account.survey_project(project.found)).found[1:] else "",
-    )
+    contents = or_raise(await session.account.survey_project(project.found))
+    record("empty-project", "other resources" if contents.found[1:] else "")
     vpc = await session.create("VPC", "probe-vpc", {}, project)
     if _record_default(session, vpc):
         raise ProbeError("the new VPC has become the default one, so nothing more is created")
@@ -59,10 +57,8 @@ async def probe_network(session: ProbeSession) -> TrialNetwork:
     await _probe_same_port(session, group, vpc, project)
     await retag(session, project, vpc, subnet, group, rule)
     for enabled in (False, True):  # a server needs it again
-        record(
-            "put-dhcp",
-            await session.try_change(subnet, {"dhcp": {"enabled": enabled}}, "dhcp.enabled", _has_dhcp(enabled)),
-        )
+        problem = await session.try_change(subnet, {"dhcp": {"enabled": enabled}}, "dhcp.enabled", _has_dhcp(enabled))
+        record("put-dhcp", problem)
     await session.delete(basic)
     return TrialNetwork(project, vpc, subnet, group, key)
 
@@ -98,9 +94,8 @@ async def probe_server(session: ProbeSession, net: TrialNetwork) -> TrialServer:
     await retag(session, data, address, snapshot, backup)
     spec = {"flavorName": "CSO1A2", "userData": POWER_OFF}
     server = await session.create("CloudServer", "probe-server", spec, *net, boot, address)
-    booted = await session.wait_ready(
-        server.found, lambda live: live.state != "Active", round(BOOT_TIMEOUT / POLL_INTERVAL)
-    )
+    polls = round(BOOT_TIMEOUT / POLL_INTERVAL)
+    booted = await session.wait_ready(server.found, lambda live: live.state != "Active", polls)
     record("user-data", "the server did not stop" if booted.live.state == "Active" else "")
     if booted.live.state != "Active":
         or_raise(await session.send(Call("POST", f"{server.found.item_path}/poweron")))
@@ -117,10 +112,8 @@ async def probe_deletion(session: ProbeSession, created: TrialServer) -> None:
     record = session.findings.record
     await session.delete(created.snapshot)
     await session.delete(created.server)
-    boot, data = (
-        await session.is_gone(created.boot.found, DELETION_STATES),
-        await session.is_gone(created.data.found, DELETION_STATES),
-    )
+    boot = await session.is_gone(created.boot.found, DELETION_STATES)
+    data = await session.is_gone(created.data.found, DELETION_STATES)
     record("volumes-stay", "all" if data else "boot" if boot else "")
     if not data:
         await session.delete(created.data)

@@ -119,9 +119,8 @@ async def _release_kind(
 async def _release_and_print(
     cluster: ApiClient, kind: Kind, namespaced_name: tuple[str, str], operators: list[ActiveOperator], args: Namespace
 ) -> bool:
-    release = ReleaseTarget(
-        kind, path_of(ARUBA_API, kind.names.plural, *namespaced_name), () if args.force else tuple(operators)
-    )
+    path = path_of(ARUBA_API, kind.names.plural, *namespaced_name)
+    release = ReleaseTarget(kind, path, () if args.force else tuple(operators))
     report = await release_object(cluster, release, apply=args.yes)
     print(f"{kind} {'/'.join(namespaced_name)}: {report.text}")
     for line in report.lines:

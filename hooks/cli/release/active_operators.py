@@ -21,11 +21,8 @@ class ActiveOperator(NamedTuple):
 
 async def find_active_operators(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:
     """Returns the operators that act on objects of this kind. A lookup that fails counts as an active operator."""
-    return [
-        *await _find_controllers(cluster, kind),
-        *await _find_local_mode(cluster, kind),
-        *await _find_go_operators(cluster),
-    ]
+    controllers = await _find_controllers(cluster, kind)
+    return [*controllers, *await _find_local_mode(cluster, kind), *await _find_go_operators(cluster)]
 
 
 async def _find_controllers(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:

@@ -76,11 +76,9 @@ async def release_object(cluster: ApiClient, target: ReleaseTarget, apply: bool)
     for _ in range(MAX_ATTEMPTS):
         item = await cluster.get(target.path)
         if item is None:
-            return (
-                ReleaseResult(True, "deleted in the meantime")
-                if previous_uid
-                else ReleaseResult(False, "this object does not exist")
-            )
+            if previous_uid:
+                return ReleaseResult(True, "deleted in the meantime")
+            return ReleaseResult(False, "this object does not exist")
         if isinstance(item, KubeFailure):
             return ReleaseResult(False, item.text)
         uid = str(meta(item).get("uid", ""))

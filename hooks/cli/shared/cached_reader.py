@@ -112,10 +112,8 @@ class CachedReader:
             if should_list and not isinstance(items := await self.list_collection(scope), KubeFailure):
                 return None if items is None else items.get(key)
         self._request_counts[everywhere] += bool(key.namespace)
-        path, headers = (
-            await self._resolve_path(key) if key.name else None,
-            METADATA_ONLY if _is_metadata_only(key) else None,
-        )
+        path = await self._resolve_path(key) if key.name else None
+        headers = METADATA_ONLY if _is_metadata_only(key) else None
         found = await self._cluster.get(path, headers) if isinstance(path, str) else path
         self._gets[key] = found
         return found

@@ -115,14 +115,11 @@ class ApiClient:
             return response
         if response.status_code == 200:
             return Patched(json_body(response))
-        return (
-            to_stale(response)
-            if response.status_code == 404 or is_precondition_failed(response)
-            else to_failure(response)
-        )
+        is_stale = response.status_code == 404 or is_precondition_failed(response)
+        return to_stale(response) if is_stale else to_failure(response)
 
     async def served_kinds(self, catalog: Catalog) -> Catalog:
-        """Returns the catalog without the groups that have no CRD. Listing such a kind would return 403, and not 404."""
+        """Returns the catalog without the groups that have no CRD. Listing such a kind would return 403, not 404."""
         found = await self.get(ARUBA_API) if catalog.groups else None
         if isinstance(found, KubeFailure):
             return catalog

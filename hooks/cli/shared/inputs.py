@@ -49,7 +49,7 @@ def run_kustomize(folder: str) -> dict[str, Content]:
 
 
 def _list_files(folder: Path, note: NoteCallback, recursive: bool) -> Iterator[str]:
-    skipped_folders, misspelt = [], []
+    skipped, misspelt = [], []
     for path in sorted(folder.iterdir()):
         if not path.is_dir():
             if path.suffix in SUFFIXES or path.name in KUSTOMIZATIONS:
@@ -59,10 +59,10 @@ def _list_files(folder: Path, note: NoteCallback, recursive: bool) -> Iterator[s
         elif recursive and not path.is_symlink():
             yield from _list_files(path, note, recursive)
         elif any(child.suffix.lower() in SUFFIXES or child.name in KUSTOMIZATIONS for child in path.rglob("*")):
-            skipped_folders.append(str(path))
-    if skipped_folders:
+            skipped.append(str(path))
+    if skipped:
         note(
-            f"these folders are left out: {list_first(skipped_folders)}. Name them with -f{'' if recursive else ', or add -R'}"
+            f"these folders are left out: {list_first(skipped)}. Name them with -f{'' if recursive else ', or add -R'}"
         )
     if misspelt:
         note(f"kubectl needs an ending in lower case, so these files are left out: {list_first(misspelt)}")

@@ -1,6 +1,6 @@
 """Lets only one `local` run in a state directory, and lets other commands find it.
 
-`local` locks two files: `running` for its whole life, and `starting` until it answers. The system releases both when
+`local` locks two files: `running` for its whole life, and `starting` until it responds. The system releases both when
 the process ends, so files that are left over mean nothing.
 """
 
@@ -60,7 +60,7 @@ def find_running(state: Path) -> Variables | None:
 
 
 def select_cluster(args: Namespace, environ: MutableMapping[str, str]) -> str:
-    """Points `environ` at the local cluster, with `--local` or if nothing else is configured. Returns an error or ""."""
+    """Points `environ` at the local cluster, with `--local` or if nothing else is configured. Returns any error."""
     if args.local and (args.kubeconfig or args.context):
         return "--local excludes --kubeconfig and --context: remove one of them"
     if not args.local and (args.kubeconfig or args.context or environ.get("KUBECONFIG")):

@@ -23,17 +23,15 @@ async def find_named_objects(
         if kind == COMPONENT.kind and namespace:
             selected.append(parse_component(await find_component(reader.objects.cluster, [name], namespace)))
             continue
-        survey = await list_installed(reader, namespace)
-        matches = [obj for obj in survey.by_key.values() if obj.key.name == name and kind in ("", obj.key.kind)]
-        uncertain = (
-            kind in survey.failures if kind else survey.failures and (not matches or (unique and survey.incomplete))
-        )
-        if uncertain:
-            problem = f"{kind}: {survey.failures[kind].text}" if kind else survey.problems[0]
+        found = await list_installed(reader, namespace)
+        matches = [obj for obj in found.by_key.values() if obj.key.name == name and kind in ("", obj.key.kind)]
+        unsure = kind in found.failures if kind else found.failures and (not matches or (unique and found.incomplete))
+        if unsure:
+            problem = f"{kind}: {found.failures[kind].text}" if kind else found.problems[0]
             raise CommandError(f"cannot look for {name!r}, because it cannot list {problem}")
         if unique:  # a Component with the name of a cloud object must not change what a script does
             matches = sort_owners_first(obj for obj in matches if not obj.key.is_component) or matches
-        selected += find_by_name(matches or survey.by_key.values(), kind, name, namespace, unique=unique)
+        selected += find_by_name(matches or found.by_key.values(), kind, name, namespace, unique=unique)
     return list({obj.key: obj for obj in selected}.values())
 
 

@@ -117,9 +117,8 @@ def is_reconciled(obj: ObjectView) -> bool:
 
 def _is_request_handled(obj: ObjectView) -> bool:
     handled = dig(obj.raw, "status", "lastHandledReconcileAt") or ""
-    return handled == obj.annotations.get(_reconcile_annotation_key(obj.key), "") and not (
-        obj.key.is_component and obj.is_outdated
-    )
+    requested = obj.annotations.get(_reconcile_annotation_key(obj.key), "")
+    return handled == requested and not (obj.key.is_component and obj.is_outdated)
 
 
 def _reconcile_annotation_key(key: ObjectKey) -> str:

@@ -42,16 +42,12 @@ class ObjectTree:
 
     def _find_components(self, inventories: dict[ObjectKey, list[InventoryEntry]]) -> dict[ObjectKey, ObjectKey]:
         """Returns the Component of each object. If two Components list an object, its annotation decides."""
-        components: dict[ObjectKey, ObjectKey] = {}
+        owners: dict[ObjectKey, ObjectKey] = {}
         for key, entries in inventories.items():
-            for obj in (
-                self._objects[entry.key] for entry in entries if entry.key in self._objects and entry.key != key
-            ):
-                if obj.key not in components or obj.annotations.get(OWNER_ID, "").endswith(
-                    f"/{key.namespace}/{key.name}"
-                ):
-                    components[obj.key] = key
-        return components
+            for obj in (self._objects[item.key] for item in entries if item.key in self._objects and item.key != key):
+                if obj.key not in owners or obj.annotations.get(OWNER_ID, "").endswith(f"/{key.namespace}/{key.name}"):
+                    owners[obj.key] = key
+        return owners
 
     def walk(self, roots: Iterable[ObjectView] | None = None) -> Iterator[TreeNode]:
         """Yields these objects, or all, each followed by what is below it."""
@@ -60,9 +56,7 @@ class ObjectTree:
             roots = (*top_level, *self._objects.values())  # Components that contain each other have no top
         else:  # a root that is below another root is shown there
             positions = {
-                node.item.key: position
-                for position, node in enumerate(self.walk())
-                if isinstance(node.item, ObjectView)
+                node.item.key: index for index, node in enumerate(self.walk()) if isinstance(node.item, ObjectView)
             }
             roots = sorted(roots, key=lambda obj: positions.get(obj.key, 0))
         visited: set[ObjectKey] = set()
@@ -72,11 +66,8 @@ class ObjectTree:
                 yield (node := stack.pop())
                 if isinstance(node.item, ObjectView):
                     visited.add(key := node.item.key)
-                    children = [
-                        obj
-                        for obj in self._children.get(key, ())
-                        if isinstance(obj, InventoryEntry) or obj.key not in visited
-                    ]
+                    below = self._children.get(key, ())
+                    children = [obj for obj in below if isinstance(obj, InventoryEntry) or obj.key not in visited]
                     stack += (TreeNode(obj, key, (*node.is_last, obj is children[-1])) for obj in reversed(children))
 
 

@@ -45,9 +45,8 @@ async def select_objects(objects: ObjectClient, namespace: str, args: Namespace)
     if not components and len(selected) < len(survey.by_key):
         print("--all leaves out the Components. For those, use: kubectl component", file=sys.stderr)
     if not selected:
-        raise CommandError(
-            f"there are no {'Components' if components else 'cloud objects'} {describe_scope(namespace)}"
-        )
+        noun = "Components" if components else "cloud objects"
+        raise CommandError(f"there are no {noun} {describe_scope(namespace)}")
     return sort_owners_first(selected)
 
 

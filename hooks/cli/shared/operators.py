@@ -57,10 +57,8 @@ BOTH_INFO = OPERATORS["aruba"]._replace(
 )
 
 
-def add_operator(parser: ArgumentParser, *extra_choices: str) -> None:
-    parser.add_argument(
-        "--operator", choices=(*OPERATORS, *extra_choices), default="aruba", help="default: %(default)s"
-    )
+def add_operator(parser: ArgumentParser, *extra: str) -> None:
+    parser.add_argument("--operator", choices=(*OPERATORS, *extra), default="aruba", help="default: %(default)s")
 
 
 def import_operator_module(operator: str, module: str) -> ModuleType:

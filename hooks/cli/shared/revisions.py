@@ -21,9 +21,7 @@ def require_history(raw: Raw) -> Component:
 
 def kept_revisions(component: Component) -> list[Revision]:
     """Returns the latest entry of each revision, the oldest revision first."""
-    return sorted(
-        {entry.revision: entry for entry in component.status.history}.values(), key=lambda entry: entry.revision
-    )
+    return sorted({item.revision: item for item in component.status.history}.values(), key=lambda item: item.revision)
 
 
 def current_revision(component: Component) -> Revision | None:

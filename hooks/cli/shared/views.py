@@ -75,9 +75,8 @@ class ObjectView(NamedTuple):
     def deletion_sent(self) -> bool:
         """Whether a DELETE may have reached the cloud, as far as the status tells."""
         status = _mapping(self.raw.get("status"))
-        sent = (
-            conditions_by_type(status.get("conditions")).get(Phase.DELETING, {}).get("reason") == Reason.SYNCHRONIZING
-        )
+        conditions = conditions_by_type(status.get("conditions"))
+        sent = conditions.get(Phase.DELETING, {}).get("reason") == Reason.SYNCHRONIZING
         cloud_state = classify_state(States.SHOWN, str(status.get("cloudState") or ""))
         return sent or self.phase == Phase.DELETED or cloud_state in (StateClass.DELETING, StateClass.GONE)
 
@@ -157,10 +156,8 @@ def parse_cloud_object(kind: Kind, raw: Raw) -> ObjectView:
 
 def parse_component(raw: Raw) -> ObjectView:
     data, status = raw["metadata"], _mapping(raw.get("status"))
-    ready, state = (
-        conditions_by_type(status.get("conditions")).get("Ready", {}),
-        str(status.get("state") or State.PENDING),
-    )
+    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    state = str(status.get("state") or State.PENDING)
     reason, message = (str(ready.get(part) or "") for part in ("reason", "message"))
     key = component_key(data["namespace"], data["name"])
     return ObjectView(key, state, state == State.READY, reason, message, None, (), raw)

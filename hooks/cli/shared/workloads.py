@@ -95,8 +95,6 @@ def find_go_operators(workloads: list[Workload]) -> list[Workload]:
     """Returns the Deployments of the Go operator, including those scaled to 0."""
     label, value = GO_LABEL
     labelled = [
-        workload
-        for workload in workloads
-        if value in (workload.labels.get(label), dig(workload.raw, "metadata", "labels", label))
+        item for item in workloads if value in (item.labels.get(label), dig(item.raw, "metadata", "labels", label))
     ]
     return [workload for workload in labelled if any(GO_IMAGE in image for image in workload.images)]

@@ -56,11 +56,8 @@ async def undelete_objects(objects: ObjectClient, namespace: str, args: Namespac
 async def _undelete(objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey) -> bool:
     """Finishes an interrupted run, and takes back a deletion that is left."""
     earlier = journal.load_unfinished(objects.catalog).items()
-    results = [
-        await _resume_interrupted(objects, journal, file, held)
-        for file, held in earlier
-        if key in (obj.key for obj in held)
-    ]
+    interrupted = [(file, held) for file, held in earlier if key in (obj.key for obj in held)]
+    results = [await _resume_interrupted(objects, journal, file, held) for file, held in interrupted]
     target = await objects.get(key)
     if target is None:
         raise CommandError(too_late_message(key))
@@ -135,13 +132,7 @@ async def _wait_and_report(objects: ObjectClient, old: ObjectView) -> bool:
     if new is None:
         print(f"{old.key} was deleted again: stop the program that deletes it.")
         return False
-    restored = (
-        not new.deleting and new.phase != Phase.FAILED and (suspended or old.resource_id in ("", new.resource_id))
-    )
-    print(
-        f"{'Undeleted' if restored else 'Needs attention'}: {format_state(new)}",
-        *wrap_message(new.message),
-        sep="\n",
-        flush=True,
-    )
-    return restored
+    is_back = not new.deleting and new.phase != Phase.FAILED and (suspended or old.resource_id in ("", new.resource_id))
+    headline = f"{'Undeleted' if is_back else 'Needs attention'}: {format_state(new)}"
+    print(headline, *wrap_message(new.message), sep="\n", flush=True)
+    return is_back

@@ -29,17 +29,15 @@ class UndeleteJournal:
         problems: list[str] = []
         for file in sorted(self._folder.glob("*.json")):
             try:
-                found[file] = [
-                    parse_cloud_object(catalog[raw["kind"]], raw) for raw in read_json(str(file), read_file(file))
-                ]
+                objects = read_json(str(file), read_file(file))
+                found[file] = [parse_cloud_object(catalog[raw["kind"]], raw) for raw in objects]
             except InvalidFileError as error:
                 problems += error.args
             except (LookupError, TypeError, ValueError, AttributeError):
                 problems.append(f"{file} is no list of this operator's objects")
         if problems:
-            raise CommandError(
-                f"{'; '.join(problems)}. It may have the only copy of an object: repair it, or move it away"
-            )
+            listed = "; ".join(problems)
+            raise CommandError(f"{listed}. It may have the only copy of an object: repair it, or move it away")
         return found
 
     @staticmethod

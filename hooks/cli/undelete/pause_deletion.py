@@ -37,12 +37,12 @@ async def check_possible(objects: ObjectClient, target: ObjectView) -> None:
             f"{target.key} has {DELETE_POLICY}: orphan, so its resource stays and its deletion cannot be held. "
             "When it is gone, adopt the resource with: kubectl aruba import"
         )
-    topmost = obj = target
+    top = obj = target
     while obj.owner is not None and (owner := await objects.get(obj.owner)) is not None:
-        obj, topmost = owner, owner if owner.deleting else topmost
-    if topmost is not target:
+        obj, top = owner, owner if owner.deleting else top
+    if top is not target:
         raise CommandError(
-            f"{topmost.key} would delete {target.key} again. Run: kubectl aruba undelete {topmost.key.arguments}"
+            f"{top.key} would delete {target.key} again. Run: kubectl aruba undelete {top.key.arguments}"
         )
 
 
@@ -89,11 +89,7 @@ def _find_terminating(index: OwnerIndex, key: ObjectKey, visited: set[ObjectKey]
     obj = index.by_key[key]
     if obj.deleting:
         yield obj
-    needed = [
-        target_key
-        for _, target_key in obj.references
-        if target_key in index.by_key and index.by_key[target_key].deleting
-    ]
+    needed = [ref for _, ref in obj.references if ref in index.by_key and index.by_key[ref].deleting]
     for other in (*(child.key for child in index.children(key)), *needed):
         yield from _find_terminating(index, other, visited)
 

@@ -95,7 +95,7 @@ def _inherited_metadata(old: ObjectView, new: ObjectView) -> Raw:
     if names.create_attempt(after).at or names.created_id(after) or new.resource_id not in ("", old.resource_id):
         return {}
     values = {
-        name: value for name in names.OPERATOR_ANNOTATIONS if (value := names.recorded_value(before, name)) is not None
+        key: value for key in names.OPERATOR_ANNOTATIONS if (value := names.recorded_value(before, key)) is not None
     }
     if old.resource_id and dig(old.raw, "status", "origin") == CREATED:
         values.setdefault(names.CREATED_ID, old.resource_id)

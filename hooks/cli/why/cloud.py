@@ -44,11 +44,8 @@ def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
 def _is_blocked_by(obj: ObjectView, other: ObjectView) -> bool:
     """Whether a reference blocks the object. An Active reference does so only if the operator's message names it."""
     is_mentioned = str(other.key) in objects_in_message(obj.message)
-    return (
-        obj.reason in WAITING_REASONS
-        and not other.ready
-        and (is_mentioned or (other.phase != Phase.ACTIVE and obj.reason != "Timeout"))
-    )
+    is_inactive = other.phase != Phase.ACTIVE and obj.reason != "Timeout"
+    return obj.reason in WAITING_REASONS and not other.ready and (is_mentioned or (is_inactive))
 
 
 def _advice(obj: ObjectView) -> str:

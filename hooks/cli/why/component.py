@@ -71,9 +71,8 @@ async def _dependency_causes(context: SearchContext, obj: ObjectView) -> list[Ca
         if found is None:
             causes.append(await context.diagnose_missing(key, "spec.dependencies", obj.key))
         elif isinstance(found, KubeFailure):
-            causes += [unreadable_diagnosis(key, found)] * (
-                f"dependency {key.namespace}/{key.name} " in obj.message.lower()
-            )
+            is_mentioned = f"dependency {key.namespace}/{key.name} " in obj.message.lower()
+            causes += [unreadable_diagnosis(key, found)] * (is_mentioned)
         elif not is_ready(found):
             causes.append(Candidate(key, found))
     return causes

@@ -31,11 +31,8 @@ def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -
         for item in diagnoses.values()
     ]
     roots = [item.key for item in diagnoses.values() if not item.causes and not (item.ready and item.key in requested)]
-    return {
-        "asked": [key.as_json() for key in requested],
-        "objects": objects,
-        "rootCauses": [key.as_json() for key in roots],
-    }
+    asked = [key.as_json() for key in requested]
+    return {"asked": asked, "objects": objects, "rootCauses": [key.as_json() for key in roots]}
 
 
 def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> Iterator[str]:
@@ -73,9 +70,8 @@ def _format_headline(item: Diagnosis) -> str:
         return one_line(f"{item.key} {'does not exist' if item.phase == NOT_FOUND else 'may not be Ready'}")
     no_status = not item.key.cluster and (item.key.group == GROUP or item.key.is_component) and "no status yet"
     reason = "" if item.reason == item.phase else item.reason or no_status
-    return one_line(
-        f"{item.key} is {'not ready' if item.phase == NOT_READY else item.phase}" + f" ({reason})" * bool(reason)
-    )
+    phase = "not ready" if item.phase == NOT_READY else item.phase
+    return one_line(f"{item.key} is {phase}" + f" ({reason})" * bool(reason))
 
 
 def _format_details(item: Diagnosis, indent: str) -> Iterator[str]:

@@ -68,9 +68,8 @@ def find_problem(pod: Raw) -> PodProblem:
 
 def _container_statuses(pod: Raw) -> Iterator[tuple[str, Raw]]:
     """Yields the states in the order of the start. A sidecar is killed when the Pod ends, which is no failure."""
-    sidecars = {
-        item.get("name") for item in _list_at(pod, "spec", "initContainers") if item.get("restartPolicy") == "Always"
-    }
+    init_containers = _list_at(pod, "spec", "initContainers")
+    sidecars = {item.get("name") for item in init_containers if item.get("restartPolicy") == "Always"}
     for item in _list_at(pod, "status", "initContainerStatuses"):
         if not (item.get("name") in sidecars and dig(pod, "status", "phase") in ("Failed", "Succeeded")):
             yield f"The {'sidecar' if item.get('name') in sidecars else 'init container'} {item.get('name')}", item
@@ -88,18 +87,14 @@ def _find_failure(label: str, container: Raw) -> PodProblem | None:
         lacks_cause = reason == "ImagePullBackOff" and "ErrImagePull" not in message  # before Kubernetes 1.32
         return PodProblem(reason, text, advice, name, event_pattern="^Failed to pull image" * lacks_cause)
     if reason == "CrashLoopBackOff":
-        text = f"{label} keeps ending, last with {_describe_exit(previous or {})}. Restarts: {container.get('restartCount', 0)}"
+        restarts = container.get("restartCount", 0)
+        text = f"{label} keeps ending, last with {_describe_exit(previous or {})}. Restarts: {restarts}"
         return PodProblem(reason, text, _oom_advice(previous or {}), name, "--previous", "^(Liveness|Startup) probe")
     if reason and reason not in STARTING_REASONS:
         return PodProblem(reason, f"{label} cannot start: {message}", container=name)
     if terminated and terminated.get("exitCode"):
-        return PodProblem(
-            terminated.get("reason") or "Error",
-            f"{label} has ended with {_describe_exit(terminated)}",
-            _oom_advice(terminated),
-            name,
-            "",
-        )
+        text = f"{label} has ended with {_describe_exit(terminated)}"
+        return PodProblem(terminated.get("reason") or "Error", text, _oom_advice(terminated), name, "")
     return None
 
 
@@ -147,7 +142,7 @@ def required_config(pod: Raw) -> list[tuple[str, str]]:
     for container in (*_list_at(pod, "spec", "initContainers"), *_list_at(pod, "spec", "containers")):
         sources += [
             *_list_at(container, "envFrom"),
-            *(item.get("valueFrom") or {} for item in _list_at(container, "env")),
+            *(var.get("valueFrom") or {} for var in _list_at(container, "env")),
         ]
     return [
         (kind, name)

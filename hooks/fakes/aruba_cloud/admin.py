@@ -1,6 +1,6 @@
 """The admin API of the simulator: tests read and change the simulated cloud through it.
 
-Other tools use these calls, so paths and JSON fields must not change. The app serves them under `ADMIN`.
+Other tools use these calls, so paths and JSON fields must not change. The app serves them under `ADMIN_PATH`.
 """
 
 from __future__ import annotations
@@ -152,9 +152,8 @@ class AdminApi:
 
     def rotate_kubeconfig(self, request: Request, body: bytes) -> Any:
         """Gives one cluster the kubeconfig `content`, or else a new token."""
-        kubeconfig.rotate(
-            self.world, self._find(request, "KaaS"), Kubeconfig.model_validate_json(body or b"{}").content
-        )
+        cluster = self._find(request, "KaaS")
+        kubeconfig.rotate(self.world, cluster, Kubeconfig.model_validate_json(body or b"{}").content)
         return self.kubeconfig(request, body)
 
     def set_kubeconfig(self, request: Request, body: bytes) -> Any:

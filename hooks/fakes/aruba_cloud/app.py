@@ -92,10 +92,8 @@ def _build_collections(world: World) -> Mapping[str, Collection | NamedCollectio
     vpcs = infrastructure[0]
     projects = ProjectCollection(world, ProjectRules(), vpcs)
     basic = {item.kind.name: item for item in (projects, *infrastructure)}
-    managed: list[Collection | NamedCollection] = [
-        ClusterCollection(world, KaaSRules(basic)),
-        Collection(world, DBaaSRules()),
-    ]
+    managed: list[Collection | NamedCollection] = [ClusterCollection(world, KaaSRules(basic))]
+    managed += [Collection(world, DBaaSRules())]
     managed += [RegistryCollection(world, RegistryRules()), KmsCollection(world, KMSRules())]
     managed += [FlatBodyCollection(world, KeyRules()), KmipCollection(world, KMIPRules())]
     managed += [DatabaseCollection(world), UserCollection(world), GrantCollection(world)]

@@ -41,9 +41,8 @@ class CallLog:
     ) -> RecordedCall:
         n = len(self._calls) + 1
         parsed = _without_secrets(read_body(headers.get("content-type", ""), body))
-        call = RecordedCall(
-            n, format_time(now), method, path, _mask_fields(_parse_query(query)), None, None, None, parsed
-        )
+        params = _mask_fields(_parse_query(query))
+        call = RecordedCall(n, format_time(now), method, path, params, None, None, None, parsed)
         self._calls.append(call)
         return call
 

@@ -82,9 +82,8 @@ class Collection:
         self.rules.apply_update(self.world, resource, metadata, properties)
         resource.name, resource.tags = name, tags
         resource.updated, resource.revision = self.world.now(), resource.revision + 1
-        lifecycle.begin_transition(
-            self.world, resource, "Updating", "update", partial(self.rules.on_updated, self.world, resource)
-        )
+        on_updated = partial(self.rules.on_updated, self.world, resource)
+        lifecycle.begin_transition(self.world, resource, "Updating", "update", on_updated)
         return JSONResponse(self.rules.put_response(self.body(resource)), self.rules.put_status or 200)
 
     def handle_delete(self, request: ApiRequest) -> Response:
@@ -195,7 +194,7 @@ class Collection:
         visible = [item for item in items if self.world.is_listed(item)]
         if parent is not None and (self.world.quirks.deleted_listed or self.rules.deleted_state(self.world)):
             visible += [
-                item for item in self.world.store if item.parent is parent and item.kind is self.kind and item.deleted
+                old for old in self.world.store if old.parent is parent and old.kind is self.kind and old.deleted
             ]
         return visible
 

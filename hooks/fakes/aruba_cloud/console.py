@@ -116,9 +116,8 @@ def add_resource(world: World, collections: Mapping[str, Collection | NamedColle
         return collection.create_resource(parent, _flat_body(new))
     metadata = {"name": new.name, "tags": new.tags, "location": {"value": REGION}}
     body = {"metadata": metadata, "properties": {**_DEFAULT_PROPERTIES.get(new.kind, {}), **new.properties}}
-    resource = collection.create_resource(
-        parent, body, {"api-version": "1.1"}, parent.project.owner if parent else None
-    )
+    owner = parent.project.owner if parent else None
+    resource = collection.create_resource(parent, body, {"api-version": "1.1"}, owner)
     _finish_transition(resource, world.now())
     return resource
 
@@ -143,11 +142,9 @@ def _find_parent(world: World, kind: Kind, new: NewResource) -> Resource | None:
     project = world.store.find(new.projectId or "")
     if project is None or not project.alive:
         raise LookupError(f"project {new.projectId} does not exist")
-    candidates = (
-        [project]
-        if parent_kind.parent is None
-        else [item for item in world.store.descendants(project) if item.kind is parent_kind]
-    )
+    candidates = [project]
+    if parent_kind.parent is not None:
+        candidates = [item for item in world.store.descendants(project) if item.kind is parent_kind]
     parent_id = new.parentId or (_parent_from_reference(new) if parent_kind.parent else None)
     matching = [item for item in candidates if parent_id in (None, item.id)]
     if len(matching) != 1:

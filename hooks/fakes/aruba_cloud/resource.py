@@ -160,9 +160,7 @@ class ResourceStore:
     def descendants(self, parent: Resource) -> list[Resource]:
         """Returns the existing descendants, deepest first."""
         return [
-            resource
-            for child in self._by_parent.get(parent.id, {}).values()
-            for resource in (*self.descendants(child), child)
+            item for child in self._by_parent.get(parent.id, {}).values() for item in (*self.descendants(child), child)
         ]
 
     def add(self, resource: Resource) -> None:

@@ -47,9 +47,7 @@ class KindRules:
     delete_body: ClassVar[bool] = False
     paused_state: ClassVar[str | None] = None  # a state that allows a PUT, although the resource is not usable
     blocking_kinds: ClassVar[tuple[str, ...]] = ()  # child kinds that prevent a deletion
-    unsafe_flags: ClassVar[
-        tuple[str, ...]
-    ] = ()  # properties that the quirk `unsafeDefaults` sets if a request omits them
+    unsafe_flags: ClassVar[tuple[str, ...]] = ()  # properties that the quirk `unsafeDefaults` sets if omitted
     delete_flags: ClassVar[tuple[str, ...]] = ()  # the same for the query parameters of a DELETE
 
     def validate_create(self, world: World, draft: CreateRequest) -> Json:

@@ -40,10 +40,7 @@ class Timings:
 
 
 def _build_timings(**kinds: Mapping[str, float]) -> Timings:
-    paces = {
-        kind: MappingProxyType({op: _from_seconds(s) for op, s in durations.items()})
-        for kind, durations in kinds.items()
-    }
+    paces = {kind: MappingProxyType({op: _from_seconds(s) for op, s in ops.items()}) for kind, ops in kinds.items()}
     return Timings(MappingProxyType(paces))
 
 
@@ -131,9 +128,7 @@ def _parse_kind(kind: object, paces: object) -> Mapping[str, TransitionDuration]
         raise ValueError(f"timings: unknown kind {kind!r}; use one of {', '.join(FAST.paces)}")
     if not isinstance(paces, dict):
         raise ValueError(f"timings: {kind}: must be a mapping of operations, not {paces!r}")
-    durations = {
-        str(operation): _parse_duration(f"{kind}.{operation}", operation, value) for operation, value in paces.items()
-    }
+    durations = {str(op): _parse_duration(f"{kind}.{op}", op, value) for op, value in paces.items()}
     return {**{op: pace for op, pace in FAST.paces[kind].items() if _FALLBACK.get(op) not in durations}, **durations}
 
 

@@ -81,9 +81,8 @@ class TokenIssuer:
     def _issue(self, client: str, now: datetime) -> dict[str, Any]:
         expires = now + timedelta(seconds=self.lifetime)
         claims = {"azp": client, "exp": int(expires.timestamp()), "iat": int(now.timestamp()), "jti": self._ids.hex(32)}
-        text = ".".join(
-            (_jwt_part({"alg": "RS256", "typ": "JWT"}), _jwt_part(claims), _base64(bytes.fromhex(self._ids.hex(64))))
-        )
+        signature = _base64(bytes.fromhex(self._ids.hex(64)))
+        text = ".".join((_jwt_part({"alg": "RS256", "typ": "JWT"}), _jwt_part(claims), signature))
         self._tokens[text] = _Token(client, expires)
         return {
             "access_token": text,

@@ -80,12 +80,8 @@ class KubeApi:
 
     def watch(self, resource: Resource, version: str) -> AbstractAsyncContextManager[Response]:
         """Opens a watch. The read timeout is off, because events can be minutes apart."""
-        query = {
-            "watch": "true",
-            "resourceVersion": version,
-            "allowWatchBookmarks": "true",
-            "timeoutSeconds": str(WATCH_SECONDS),
-        }
+        query = {"watch": "true", "resourceVersion": version, "allowWatchBookmarks": "true"}
+        query["timeoutSeconds"] = str(WATCH_SECONDS)
         return self._client.stream("GET", resource.path(), params=query, timeout=Timeout(30, read=None))
 
     async def create(self, path: str, item: Object) -> Object:
@@ -121,9 +117,8 @@ class KubeApi:
     ) -> Object:
         headers = {"Accept": "application/json"} | ({"Content-Type": media} if body is not None else {})
         try:
-            response = await self._client.request(
-                method, path, content=None if body is None else to_json(body), headers=headers
-            )
+            content = None if body is None else to_json(body)
+            response = await self._client.request(method, path, content=content, headers=headers)
             if 200 <= response.status_code < 300:
                 decoded: Object = msgspec.json.decode(response.content)  # pydantic reads only 200 levels
                 return decoded

@@ -56,9 +56,7 @@ class Composite:
         name, spec = raw["metadata"]["name"], raw["spec"]
         _reject_unsupported(name, spec)
         parent, hooks = spec["parentResource"], spec.get("hooks") or {}
-        webhooks = {
-            hook: _parse_webhook(f"{name}: hooks.{hook}", declared) for hook, declared in hooks.items() if declared
-        }
+        webhooks = {hook: _parse_webhook(f"{name}: hooks.{hook}", entry) for hook, entry in hooks.items() if entry}
         if "sync" not in webhooks:
             raise UnsupportedError(f"{name}: hooks.sync is missing; add it, because every pass needs it")
         selector, resync = parent.get("labelSelector"), spec.get("resyncPeriodSeconds")
@@ -91,18 +89,16 @@ def _reject_unsupported(name: str, spec: Object) -> None:
     unknown |= {f"parentResource.{field}" for field in spec["parentResource"] if field not in SUPPORTED_PARENT_FIELDS}
     unknown |= {f"hooks.{hook}" for hook in spec.get("hooks") or () if hook not in SUPPORTED_HOOKS}
     if unknown:
-        raise UnsupportedError(
-            f"{name}: not supported by the local Metacontroller: spec.{', spec.'.join(sorted(unknown))}"
-        )
+        fields = ", spec.".join(sorted(unknown))
+        raise UnsupportedError(f"{name}: not supported by the local Metacontroller: spec.{fields}")
 
 
 def _parse_webhook(location: str, declared: Object) -> Webhook:
     webhook = declared.get("webhook") or {}
     unknown = sorted(set(webhook) - SUPPORTED_WEBHOOK_FIELDS)
     if unknown:
-        raise UnsupportedError(
-            f"{location}: not supported by the local Metacontroller: webhook.{', webhook.'.join(unknown)}"
-        )
+        fields = ", webhook.".join(unknown)
+        raise UnsupportedError(f"{location}: not supported by the local Metacontroller: webhook.{fields}")
     if declared.get("version") != "v2" or webhook.get("responseUnMarshallMode", "strict") != "strict":
         raise UnsupportedError(f"{location}: the local Metacontroller supports only version v2 and strict decoding")
     return Webhook(_webhook_url(location, webhook), _parse_timeout(location, webhook.get("timeout")))
@@ -115,9 +111,8 @@ def _webhook_url(location: str, webhook: Object) -> str:
     service, path = webhook.get("service"), webhook.get("path")
     if service is None or path is None:
         raise UnsupportedError(f"{location}.webhook: set url, or both service and path")
-    return (
-        f"{service.get('protocol', 'http')}://{service['name']}.{service['namespace']}:{service.get('port', 80)}{path}"
-    )
+    protocol = service.get("protocol", "http")
+    return f"{protocol}://{service['name']}.{service['namespace']}:{service.get('port', 80)}{path}"
 
 
 def _parse_timeout(location: str, text: Any) -> float:

@@ -64,11 +64,8 @@ def parse_composite_reply(raw: bytes) -> Reply:
         raise WebhookError(f"children[{children.index(None)}] is null, which crashes the real Metacontroller")
     if children:
         raise UnsupportedError("children must be empty: the local Metacontroller does not support child resources")
-    return Reply(
-        status=found.get("status", {}),
-        resync_after=float(found.get("resyncAfterSeconds", 0)),
-        finalized=found.get("finalized", False),
-    )
+    resync_after = float(found.get("resyncAfterSeconds", 0))
+    return Reply(status=found.get("status", {}), resync_after=resync_after, finalized=found.get("finalized", False))
 
 
 def parse_customize_reply(raw: bytes) -> tuple[RelatedRule, ...]:

@@ -93,13 +93,8 @@ class ParentSyncer:
     async def _call_webhook(self, parent: Object, related: dict[str, dict[str, Object]]) -> Reply:
         finalizing = bool(parent["metadata"].get("deletionTimestamp")) or not self._composite.selects(parent)
         hook = "finalize" if finalizing and "finalize" in self._hooks else "sync"
-        body = {
-            "controller": self._composite.raw,
-            "parent": parent,
-            "children": {},
-            "related": related,
-            "finalizing": hook == "finalize",
-        }
+        body: Object = {"controller": self._composite.raw, "parent": parent, "children": {}, "related": related}
+        body["finalizing"] = hook == "finalize"
         try:
             return parse_composite_reply(await self._hooks[hook].call(body))
         except WebhookError as failure:

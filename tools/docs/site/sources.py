@@ -56,7 +56,8 @@ def _rewrite_links(root: Path, path: Path) -> tuple[str, list[Path]]:
         if not (target.exists() and target.is_relative_to(root)):
             return found[0]
         linked.append(target / "README.md" if (target / "README.md").exists() else target)
-        return f"]({os.path.relpath(_page_name(root, linked[-1]), Path(_page_name(root, path)).parent)}{found['anchor'] or ''})"
+        relative = os.path.relpath(_page_name(root, linked[-1]), Path(_page_name(root, path)).parent)
+        return f"]({relative}{found['anchor'] or ''})"
 
     return _CODE_OR_LINK.sub(rewrite, _to_markdown(root, path)), linked
 

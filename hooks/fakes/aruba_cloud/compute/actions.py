@@ -76,9 +76,7 @@ def change_subnets(world: World, server: Resource, reader: BodyReader) -> None:
         relink(time)
         interfaces = [interface for interface in server.hidden["interfaces"] if interface["subnet"] not in to_remove]
         connected = [interface["subnet"] for interface in interfaces]
-        added: list[Json] = [
-            {"subnet": subnet, "mac": None, "ip": None} for subnet in to_add if subnet not in connected
-        ]
+        added: list[Json] = [{"subnet": net, "mac": None, "ip": None} for net in to_add if net not in connected]
         server.hidden["interfaces"] = interfaces + added
         assign_addresses(world, server)
 
@@ -113,23 +111,21 @@ def _require_attached(server: Resource, kind: Kind, uri: str) -> Resource:
     raise dependency(f"{kind.typology} is not associated")
 
 
-def _check_change(
-    world: World, server: Resource, kind: Kind, to_add: list[Resource], to_remove: list[Resource]
-) -> None:
+def _check_change(world: World, server: Resource, kind: Kind, added: list[Resource], removed: list[Resource]) -> None:
     """Raises an error if the server would lose its last subnet or security group, or get one twice."""
-    if world.quirks.refuse_second_associate and set(to_add) & set(server.linked(kind.name)):
+    if world.quirks.refuse_second_associate and set(added) & set(server.linked(kind.name)):
         raise dependency(f"{kind.typology} is already associated")
-    if not {*server.linked(kind.name), *to_add} - set(to_remove):
+    if not {*server.linked(kind.name), *added} - set(removed):
         raise dependency(f"at least one {kind.typology} must remain")
 
 
 def _begin_attachment(
-    world: World, server: Resource, to_add: list[Resource], to_remove: list[Resource], operation: str
+    world: World, server: Resource, added: list[Resource], removed: list[Resource], action: str
 ) -> None:
     """Changes the server and the other resources at the same time; both are `Updating` equally long."""
-    lifecycle.begin_transition(world, server, "Updating", operation, _relink_callback(server, to_add, to_remove))
-    pace = world.timings.duration(server.kind.name, operation)
-    for other in (*to_add, *to_remove):
+    lifecycle.begin_transition(world, server, "Updating", action, _relink_callback(server, added, removed))
+    pace = world.timings.duration(server.kind.name, action)
+    for other in (*added, *removed):
         lifecycle.begin_timed_transition(world, other, "Updating", pace)
 
 

@@ -52,14 +52,11 @@ class ServerCollection(Collection):
     """The collection of servers, with their actions."""
 
     def routes(self) -> list[Route]:
-        handlers = {name: self._action_handler(action) for name, action in ACTIONS.items()} | {
-            "password": self.handle_password
-        }
+        handlers = {name: self._action_handler(action) for name, action in ACTIONS.items()}
+        handlers["password"] = self.handle_password
         item = f"{self.kind.pattern}/{{cloudserver}}"
-        action_routes = [
-            endpoint(self.world, f"{item}/{name.lower()}", {"POST": handler}) for name, handler in handlers.items()
-        ]
-        return [*super().routes(), *action_routes, flavor_catalog_route(self.world)]
+        routes = [endpoint(self.world, f"{item}/{name.lower()}", {"POST": handle}) for name, handle in handlers.items()]
+        return [*super().routes(), *routes, flavor_catalog_route(self.world)]
 
     def handle_password(self, request: ApiRequest) -> Response:
         """Checks the request only; the simulator does not store passwords."""

@@ -125,9 +125,8 @@ class KaaSRules(KindRules):
                 if address.alive:
                     lifecycle.delete(world, address, when)
             if world.quirks.cluster_leaves_volume:
-                self._create_part(
-                    "BlockStorage", resource.project, f"pvc-{resource.id}", {"sizeGb": 10, "billingPeriod": "Hour"}
-                )
+                volume = {"sizeGb": 10, "billingPeriod": "Hour"}
+                self._create_part("BlockStorage", resource.project, f"pvc-{resource.id}", volume)
 
         return clean_up
 

@@ -24,20 +24,14 @@ def read_pools(world: World, reader: BodyReader, existing: list[Json]) -> list[J
 
 def read_pool(world: World, reader: BodyReader, existing: list[Json]) -> Json:
     name, zone = reader.text("name", required=True), reader.choice("dataCenter", ZONES)
-    flavor, nodes, scaling = (
-        reader.text("instance"),
-        reader.number("nodes", required=True),
-        bool(reader.flag("autoscaling")),
-    )
-    min_count, max_count = (
-        reader.number(bound, required=True) if scaling else None for bound in ("minCount", "maxCount")
-    )
+    flavor = reader.text("instance")
+    nodes = reader.number("nodes", required=True)
+    scaling = bool(reader.flag("autoscaling"))
+    lower, upper = (reader.number(bound, required=True) if scaling else None for bound in ("minCount", "maxCount"))
     before = next((pool for pool in existing if pool["name"] == name), None)
     if flavor not in FLAVORS:
         reader.add_error("NodePools.Instance", NO_FLAVOR)
-    if nodes is not None and not (1 if min_count is None else min_count) <= nodes <= (
-        nodes if max_count is None else max_count
-    ):
+    if nodes is not None and not (1 if lower is None else lower) <= nodes <= (nodes if upper is None else upper):
         reader.add_error("NodePools.Nodes", "must be at least 1, or between minCount and maxCount")
     if before and before["dataCenter"]["name"] != zone:
         reader.add_error("NodePools.DataCenter", "DataCenter cannot be modified")
@@ -49,8 +43,8 @@ def read_pool(world: World, reader: BodyReader, existing: list[Json]) -> Json:
         "creationDate": before["creationDate"] if before else format_time(world.now()),
         "instance": {"name": flavor, "cpu": cpu, "ram": ram},
         "dataCenter": {"name": zone},
-        "minCount": min_count,
-        "maxCount": max_count,
+        "minCount": lower,
+        "maxCount": upper,
     }
 
 

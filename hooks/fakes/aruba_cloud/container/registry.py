@@ -122,9 +122,9 @@ def _includes_port(ports: str | None, port: int) -> bool:
 def _require_references(world: World, draft: CreateRequest) -> dict[str, Resource]:
     """Returns what the registry uses; raises an error if something is missing, not ready, or in use."""
     reader = draft.properties
+    project = draft.project
     used = {
-        name: require_resource(world, draft.project, kind, reader.uri(name), name)
-        for name, kind in _REFERENCE_KINDS.items()
+        name: require_resource(world, project, kind, reader.uri(name), name) for name, kind in _REFERENCE_KINDS.items()
     }
     vpc = used["subnet"].parent
     assert vpc is not None, "a subnet is in a VPC"

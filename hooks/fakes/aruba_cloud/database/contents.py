@@ -28,7 +28,7 @@ ROLES = ("liteadmin", "readwrite", "readonly")
 _NAME = re.compile(r"[A-Za-z][A-Za-z0-9_]{0,63}")
 _PASSWORD = re.compile(r"[!-~]{8,}")
 _CHARACTER_CLASSES = ("[a-z]", "[A-Z]", "[0-9]", "[^A-Za-z0-9]")
-_WEAK_PASSWORD = "does not meet the minimum requirements"
+_TOO_WEAK = "does not meet the minimum requirements"
 
 
 class NamedCollection:
@@ -135,7 +135,7 @@ class UserCollection(NamedCollection):
 
     def check_ready(self, parent: Resource) -> None:
         if self._is_warming_up(parent):
-            raise invalid(("Username", "Username invalid"), ("Password", f"Password {_WEAK_PASSWORD}"))
+            raise invalid(("Username", "Username invalid"), ("Password", f"Password {_TOO_WEAK}"))
 
     def read_create_body(self, parent: Resource, reader: BodyReader) -> tuple[str, Json]:
         return super().read_create_body(parent, reader)[0], {"password": self._read_password(reader)}
@@ -164,7 +164,7 @@ class UserCollection(NamedCollection):
         is_valid = _PASSWORD.fullmatch(password) and len(password) <= self.world.quirks.longest_password
         if not is_valid or not all(re.search(characters, password) for characters in _CHARACTER_CLASSES):
             quoted = f" '{password}' ({encoded})" if self.world.quirks.refusal_quotes_password else ""
-            reader.add_error("password", f"Password{quoted} {_WEAK_PASSWORD}")
+            reader.add_error("password", f"Password{quoted} {_TOO_WEAK}")
         return password
 
 
@@ -201,18 +201,13 @@ class GrantCollection(NamedCollection):
         return user.name, {"user": user, "role": role}
 
     def body_fields(self, resource: Resource) -> Json:
-        return {
-            "user": {"username": resource.name},
-            "database": {"name": resource.parent and resource.parent.name},
-            "role": {"name": resource.hidden["role"]},
-        }
+        database = {"name": resource.parent and resource.parent.name}
+        return {"user": {"username": resource.name}, "database": database, "role": {"name": resource.hidden["role"]}}
 
 
 def find_by_name(world: World, parent: Resource, kind: Kind, name: str) -> Resource | None:
-    normalize = str.lower if world.quirks.names_ignore_case else str
-    return next(
-        (item for item in world.store.children(parent, kind.name) if normalize(item.name) == normalize(name)), None
-    )
+    fold = str.lower if world.quirks.names_ignore_case else str
+    return next((item for item in world.store.children(parent, kind.name) if fold(item.name) == fold(name)), None)
 
 
 def delete_now(world: World, resource: Resource) -> None:

@@ -38,10 +38,8 @@ class DBaaSRules(KindRules):
 
     def validate_create(self, world: World, draft: CreateRequest) -> Json:
         reader = draft.properties
-        engine, flavor = (
-            _read_product(reader, "engine", "id", ENGINES),
-            _read_product(reader, "flavor", "name", FLAVORS),
-        )
+        engine = _read_product(reader, "engine", "id", ENGINES)
+        flavor = _read_product(reader, "flavor", "name", FLAVORS)
         stored = {
             "dataCenter": reader.choice("dataCenter", ZONES),
             "privateIpAddress": None,
@@ -92,10 +90,8 @@ class DBaaSRules(KindRules):
         network = {name: bodies.reference(world, other) for name, other in used.items()}
         if world.quirks.hidden_networking:
             return {"linkedResources": []} | resource.properties
-        return {
-            "linkedResources": bodies.links(world, list(used.values())),
-            "networking": network,
-        } | resource.properties
+        links = bodies.links(world, list(used.values()))
+        return {"linkedResources": links, "networking": network} | resource.properties
 
 
 def _read_product(reader: BodyReader, name: str, member: str, catalog: tuple[str, ...]) -> str:

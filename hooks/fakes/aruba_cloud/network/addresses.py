@@ -42,17 +42,13 @@ def read_network(properties: BodyReader, others: list[IPv4Network], *, required:
     text = properties.nested("network").text("address", required=required)
     if not text:
         return None
-    network = parse_network(text)
-    if (
-        network is None
-        or network.prefixlen > _MAX_PREFIX
-        or not any(network.subnet_of(net) for net in _PRIVATE_NETWORKS)
-    ):
+    cidr = parse_network(text)
+    if cidr is None or cidr.prefixlen > _MAX_PREFIX or not any(cidr.subnet_of(net) for net in _PRIVATE_NETWORKS):
         properties.add_error("Network.Address", NOT_PRIVATE)
         return None
-    if any(network.overlaps(other) for other in others):
+    if any(cidr.overlaps(other) for other in others):
         properties.add_error("Network.Address", OVERLAP)
-    return network
+    return cidr
 
 
 def find_subnet(world: World, vpc: Resource | None, reader: BodyReader, name: str) -> Resource | None:

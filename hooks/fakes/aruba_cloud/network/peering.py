@@ -95,12 +95,10 @@ def _counterpart(resource: Resource) -> Resource:
     return other
 
 
-def _create_mirror(world: World, original: Resource, parent: Resource, properties: Json) -> None:
-    mirror = Resource(
-        original.kind, world.ids.resource(), original.name, parent, original.owner, world.now(), properties
-    )
-    mirror.tags = original.tags if world.quirks.mirrors_have_tags else None
-    mirror.hidden |= {"own": (original,), "mirror": True}
-    original.hidden["own"] = (mirror,)
+def _create_mirror(world: World, source: Resource, parent: Resource, properties: Json) -> None:
+    mirror = Resource(source.kind, world.ids.resource(), source.name, parent, source.owner, world.now(), properties)
+    mirror.tags = source.tags if world.quirks.mirrors_have_tags else None
+    mirror.hidden |= {"own": (source,), "mirror": True}
+    source.hidden["own"] = (mirror,)
     mirror.enter("InCreation", world.now())
     world.store.add(mirror)

@@ -26,12 +26,8 @@ def security_group(world: World, resource: Resource) -> Json:
 def security_rule(world: World, resource: Resource) -> Json:
     """Shows the port `*` for ANY, which Aruba's Terraform examples expect of the live cloud (api §8.5)."""
     properties = _with_links(resource, [])
-    wildcard_protocols = {None: ("ANY",), "null": (), "*": ("ANY", "ICMP")}[world.quirks.portless_rules]
-    return (
-        properties | {"port": "*"}
-        if properties["protocol"] in wildcard_protocols and not properties["port"]
-        else properties
-    )
+    wildcards = {None: ("ANY",), "null": (), "*": ("ANY", "ICMP")}[world.quirks.portless_rules]
+    return properties | {"port": "*"} if properties["protocol"] in wildcards and not properties["port"] else properties
 
 
 def elastic_ip(world: World, resource: Resource) -> Json:

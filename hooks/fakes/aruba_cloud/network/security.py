@@ -80,11 +80,8 @@ class SecurityRuleRules(KindRules):
     def validate_create(self, world: World, draft: CreateRequest) -> Json:
         properties = draft.properties
         protocol = properties.choice("protocol", ("ANY", "TCP", "UDP", "ICMP"))
-        traffic = {
-            "direction": properties.choice("direction", ("Ingress", "Egress")),
-            "protocol": protocol,
-            "port": _read_port(properties, protocol),
-        }
+        direction = properties.choice("direction", ("Ingress", "Egress"))
+        traffic = {"direction": direction, "protocol": protocol, "port": _read_port(properties, protocol)}
         if world.quirks.one_rule_per_port and traffic["port"] and draft.parent is not None:
             others = world.store.children(draft.parent, "SecurityRule")
             if any(traffic.items() <= other.properties.items() for other in others):

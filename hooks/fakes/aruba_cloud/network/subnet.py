@@ -32,10 +32,11 @@ class SubnetRules(KindRules):
         dhcp = addresses.read_dhcp(properties, network or addresses.free_network(others))
         draft.check()
         network = network or addresses.free_network(others)
+        addressing = {"address": str(network), "gateway": str(network[1])}
         return {
             "type": kind,
             "default": default,
-            "network": {"address": str(network), "gateway": str(network[1])},
+            "network": addressing,
             "dhcp": _with_dhcp_defaults(dhcp, network, kind),
         }
 

@@ -37,9 +37,8 @@ _NUMBER_FIELDS = {"ike": ("lifetime", "dpdInterval", "dpdTimeout"), "esp": ("lif
 
 class TunnelCollection(Collection):
     def routes(self) -> list[Route]:
-        state = endpoint(
-            self.world, f"{self.kind.pattern}/{{vpntunnel}}/connectionstate", {"GET": self.handle_connection_state}
-        )
+        path = f"{self.kind.pattern}/{{vpntunnel}}/connectionstate"
+        state = endpoint(self.world, path, {"GET": self.handle_connection_state})
         return [*super().routes(), state]
 
     def handle_connection_state(self, request: ApiRequest) -> Response:
@@ -72,10 +71,8 @@ class TunnelRules(KindRules):
         return stored
 
     def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
-        (vpc, address), requested = (
-            _require_network(world, draft),
-            draft.properties.nested("ipConfigurations").nested("subnet"),
-        )
+        (vpc, address) = _require_network(world, draft)
+        requested = draft.properties.nested("ipConfigurations").nested("subnet")
         subnet_properties = {"type": "Advanced", "network": {"address": requested.text("cidr")}}
         own_subnet = self._subnets.create_resource(
             vpc, {"metadata": {"name": requested.text("name")}, "properties": subnet_properties}, {}, vpc.owner
@@ -139,10 +136,8 @@ class VpnRouteRules(KindRules):
             "resource": {"metadata": bodies.metadata(world, subnet, owned=True), "properties": network},
             "flat": network,
         }
-        result = {
-            "vpnTunnel": bodies.reference(world, resource.parent),
-            "cloudSubnet": shapes[world.quirks.cloud_subnet],
-        }
+        tunnel = bodies.reference(world, resource.parent)
+        result = {"vpnTunnel": tunnel, "cloudSubnet": shapes[world.quirks.cloud_subnet]}
         return {"linkedResources": [], **result} | resource.properties
 
 

@@ -29,8 +29,9 @@ def resource_entry(world: World, resource: Resource) -> Json:
     period = resource.properties.get("billingPeriod")
     plan = resource.properties.get("billingPlan") or ({"billingPeriod": period} if period else None)
     links: Json = {"linkedResources": bodies.links(world, list(resource.links.values()))}
+    merged = links | ({"billingPlan": plan} if plan else {})
     return {
         "metadata": bodies.metadata(world, resource, owned=True),
         "status": bodies.status(resource),
-        "properties": links | ({"billingPlan": plan} if plan else {}),
+        "properties": merged,
     }

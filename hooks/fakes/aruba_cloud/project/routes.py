@@ -34,10 +34,8 @@ class ProjectCollection(Collection):
     def routes(self) -> list[Route]:
         """`/projects/resources` must come first; otherwise the router takes `resources` for a project ID."""
         all_resources = endpoint(self.world, "/projects/resources", {"GET": self.handle_all_resources})
-        project_resources = endpoint(
-            self.world, "/projects/{project}/resources", {"GET": self.handle_project_resources}
-        )
-        return [all_resources, *super().routes(), project_resources]
+        in_project = endpoint(self.world, "/projects/{project}/resources", {"GET": self.handle_project_resources})
+        return [all_resources, *super().routes(), in_project]
 
     def create_resource(
         self, parent: Resource | None, body: Any, query: Mapping[str, str], owner: str | None
@@ -62,12 +60,7 @@ class ProjectCollection(Collection):
 
     def _list_resources(self, request: ApiRequest, projects: list[Resource]) -> Response:
         world = self.world
-        items = [
-            resource
-            for project in projects
-            for resource in world.store.in_project(project)
-            if world.is_listed(resource)
-        ]
+        items = [item for project in projects for item in world.store.in_project(project) if world.is_listed(item)]
         if text := request.query.get("filter"):
             test = listing.parse_filter(text)
             items = [item for item in items if test(responses.resource_entry(world, item))]

@@ -31,10 +31,8 @@ class JobRules(KindRules):
     def validate_create(self, world: World, draft: CreateRequest) -> Json:
         reader = draft.properties
         once = reader.choice("scheduleJobType", ("OneShot", "Recurring")) == "OneShot"
-        start, end = (
-            _read_time(reader, "scheduleAt", required=once),
-            _read_time(reader, "executeUntil", required=not once),
-        )
+        start = _read_time(reader, "scheduleAt", required=once)
+        end = _read_time(reader, "executeUntil", required=not once)
         last = start if once else end
         if last is not None and last <= world.now():
             reader.add_error("scheduleAt" if once else "executeUntil", "must be in the future")
@@ -135,7 +133,7 @@ def _next_run(schedule: Json, now: datetime) -> datetime | None:
 
 
 def _run_job(world: World, job: Resource, when: datetime) -> None:
-    """Switches the server, unless it is busy or switched already. A job that ran once, or has no server, is disabled."""
+    """Switches the server, unless it is busy or switched already. Disables a one-shot job, or one without a server."""
     if not job.alive or job.state == "Deleting":
         return
     server, schedule = job.hidden["server"], job.hidden["schedule"]

@@ -58,10 +58,8 @@ class FlatBodyCollection(Collection):
         if service is not None and not service.settled:
             raise not_settled(KMS.typology)
         body = {"metadata": {"name": BodyReader(request.body).text("name")}, "properties": request.body}
-        resource, thin = (
-            self.create_resource(service, body, request.query, request.client),
-            self.world.quirks.thin_create,
-        )
+        resource = self.create_resource(service, body, request.query, request.client)
+        thin = self.world.quirks.thin_create
         if thin in ("noBody", "204"):
             return Response(status_code=204 if thin == "204" else 201)
         return JSONResponse(self.body(resource), 201)
@@ -76,9 +74,8 @@ class FlatBodyCollection(Collection):
         return JSONResponse(self.body(resource))
 
     def body(self, resource: Resource) -> Json:
-        return (
-            self.rules.extra_fields(resource) | {"name": resource.name, "status": resource.state} | resource.properties
-        )
+        identity = {"name": resource.name, "status": resource.state}
+        return self.rules.extra_fields(resource) | identity | resource.properties
 
     def _list_entry(self, resource: Resource) -> Json:
         return self.body(resource)

@@ -63,19 +63,13 @@ def _replica_set_status(replica_set: Object, phase: Phase, now: str) -> Object:
     return {**_observed_generation(replica_set), "replicas": desired, **counts}
 
 
-def _stateful_set_status(stateful_set: Object, phase: Phase, now: str) -> Object:
-    desired, ready = _replica_counts(stateful_set, phase)
-    digest = sha256(repr(stateful_set["spec"].get("template")).encode()).hexdigest()[:10]
-    revision = f"{metadata(stateful_set)['name']}-{digest}"
+def _stateful_set_status(workload: Object, phase: Phase, now: str) -> Object:
+    desired, ready = _replica_counts(workload, phase)
+    digest = sha256(repr(workload["spec"].get("template")).encode()).hexdigest()[:10]
+    revision = f"{metadata(workload)['name']}-{digest}"
     counts = _nonzero(readyReplicas=ready, currentReplicas=desired, updatedReplicas=desired)
     revisions = {"currentRevision": revision, "updateRevision": revision}
-    return {
-        **_observed_generation(stateful_set),
-        "replicas": desired,
-        "availableReplicas": ready,
-        **counts,
-        **revisions,
-    }
+    return {**_observed_generation(workload), "replicas": desired, "availableReplicas": ready, **counts, **revisions}
 
 
 def _daemon_set_status(daemon_set: Object, phase: Phase, now: str) -> Object:

@@ -86,10 +86,8 @@ def _with_transition_times(status: Object, old: Object, now: str) -> Object:
     before = {condition["type"]: condition for condition in old.get("conditions") or ()}
 
     def since(condition: Object) -> str:
-        previous = before.get(condition["type"], {})
-        moment: str | None = (
-            previous.get("lastTransitionTime") if previous.get("status") == condition["status"] else None
-        )
+        last = before.get(condition["type"], {})
+        moment: str | None = last.get("lastTransitionTime") if last.get("status") == condition["status"] else None
         return moment or now
 
     conditions = [{**condition, "lastTransitionTime": since(condition)} for condition in status.get("conditions") or ()]

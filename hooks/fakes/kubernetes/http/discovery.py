@@ -21,7 +21,7 @@ _REVIEWS = {
     "authorization.k8s.io": ("selfsubjectaccessreviews", "SelfSubjectAccessReview"),
     "authentication.k8s.io": ("selfsubjectreviews", "SelfSubjectReview"),
 }
-"""Review resources by group, all in version v1. The API answers them and stores nothing."""
+"""Review resources by group, all in version v1. The API evaluates them and stores nothing."""
 
 
 def group_versions(catalog: ResourceCatalog) -> dict[str, list[str]]:
@@ -50,20 +50,13 @@ def core_versions() -> Object:
 
 
 def resource_list(catalog: ResourceCatalog, group_name: str, version: str) -> Object | None:
-    entries = [
-        entry
-        for resource in catalog.of_group(group_name)
-        if resource.version == version
-        for entry in _entries(resource)
-    ]
+    items = [entry for item in catalog.of_group(group_name) if item.version == version for entry in _entries(item)]
     if group_name in _REVIEWS and version == "v1":
         plural, kind = _REVIEWS[group_name]
         review: Object = {"name": plural, "singularName": kind.lower(), "namespaced": False, "kind": kind}
-        entries.append({**review, "verbs": ["create"]})
+        items.append({**review, "verbs": ["create"]})
     name = f"{group_name}/{version}" if group_name else version
-    return (
-        {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": name, "resources": entries} if entries else None
-    )
+    return {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": name, "resources": items} if items else None
 
 
 def _entries(resource: Resource) -> list[Object]:
@@ -102,9 +95,8 @@ def _aggregated_version(catalog: ResourceCatalog, group_name: str, version: str)
     entries = [_aggregated_resource(resource) for resource in found]
     if group_name in _REVIEWS and version == "v1":
         plural, kind = _REVIEWS[group_name]
-        entries.append(
-            _aggregated_entry(plural, _response_kind(group_name, version, kind), kind.lower(), False, ["create"])
-        )
+        response = _response_kind(group_name, version, kind)
+        entries.append(_aggregated_entry(plural, response, kind.lower(), False, ["create"]))
     return {"version": version, "resources": entries, "freshness": "Current"}
 
 
@@ -113,13 +105,8 @@ def _response_kind(group_name: str, version: str, kind: str) -> Object:
 
 
 def _aggregated_entry(plural: str, response: Object, singular: str, namespaced: bool, verbs: list[str]) -> Object:
-    return {
-        "resource": plural,
-        "responseKind": response,
-        "scope": "Namespaced" if namespaced else "Cluster",
-        "singularResource": singular,
-        "verbs": verbs,
-    }
+    scope = "Namespaced" if namespaced else "Cluster"
+    return {"resource": plural, "responseKind": response, "scope": scope, "singularResource": singular, "verbs": verbs}
 
 
 def _aggregated_resource(resource: Resource) -> Object:

@@ -203,9 +203,8 @@ class RequestHandler:
     def _delete_collection(self, resource: Resource) -> Response:
         body = self._read_object()
         matches = selector_of(resource, self._query)
-        found = [
-            resource.from_storage(obj) for obj in self._lifecycle.store.objects(resource.table, self._address.namespace)
-        ]
+        stored = self._lifecycle.store.objects(resource.table, self._address.namespace)
+        found = [resource.from_storage(obj) for obj in stored]
         matching = [obj for obj in found if matches(obj)]
         for obj in matching:
             if self._lifecycle.store.get(resource.table, key_of(obj)) is None:

@@ -42,12 +42,8 @@ def build_document(catalog: ResourceCatalog, group: str, version: str) -> Object
         return None
     schemas = {_schema_name(resource): _schema(resource) for resource in found}
     paths = {path: item for resource in found for path, item in _paths(resource).items()}
-    return {
-        "openapi": "3.0.0",
-        "info": {"title": "Kubernetes", "version": "v1.36.3"},
-        "paths": paths,
-        "components": {"schemas": {**schemas, _META: METADATA}},
-    }
+    info = {"title": "Kubernetes", "version": "v1.36.3"}
+    return {"openapi": "3.0.0", "info": info, "paths": paths, "components": {"schemas": {**schemas, _META: METADATA}}}
 
 
 def _schema_name(resource: Resource) -> str:

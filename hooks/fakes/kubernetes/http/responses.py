@@ -66,7 +66,7 @@ def format_list(resource: Resource, page: ListPage, accepted: ResponseFormat, no
     if accepted.form == "Table":
         return build_table(resource, page.objects, page.meta, now, include)
     if accepted.form.startswith("PartialObjectMetadata"):
-        items = [partial_metadata(obj) for obj in page.objects] or None  # the API server answers null for an empty list
+        items = [partial_metadata(obj) for obj in page.objects] or None  # the API server returns null for an empty list
         return {"kind": "PartialObjectMetadataList", "apiVersion": META, "metadata": page.meta, "items": items}
     head = {"kind": resource.list_name, "apiVersion": resource.api_version}
     return {**head, "metadata": page.meta, "items": page.objects}
@@ -97,6 +97,5 @@ class WatchResponse(StreamingResponse):
 def _encode_event(event: Event, resource: Resource, accepted: ResponseFormat, now: datetime, include: str) -> bytes:
     verb, obj = event
     bare = verb in ("BOOKMARK", "ERROR")
-    return (
-        encode({"type": verb, "object": obj if bare else format_object(resource, obj, accepted, now, include)}) + b"\n"
-    )
+    payload = obj if bare else format_object(resource, obj, accepted, now, include)
+    return encode({"type": verb, "object": payload}) + b"\n"

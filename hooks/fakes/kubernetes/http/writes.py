@@ -76,11 +76,8 @@ def _patch_function(resource: Resource, media_type: str, body: Any) -> Mutation:
         return lambda old: _apply_merge_patch(old, body)
     if media_type == STRATEGIC_PATCH and not resource.custom:
         return lambda old: _default_version(old, strategic_merge(old, body, resource), body)
-    supported = (
-        (JSON_PATCH, MERGE_PATCH, APPLY_PATCH)
-        if resource.custom
-        else (JSON_PATCH, MERGE_PATCH, APPLY_PATCH, STRATEGIC_PATCH)
-    )
+    for_all_kinds = (JSON_PATCH, MERGE_PATCH, APPLY_PATCH)
+    supported = for_all_kinds if resource.custom else (*for_all_kinds, STRATEGIC_PATCH)
     raise errors.unsupported_media_type(media_type, supported)
 
 
@@ -113,15 +110,13 @@ def apply(
     body = with_metadata(body, name=metadata(body).get("name") or key[1], namespace=key[0] or None)
     _check_address(resource, key, body)
     check_types(resource, body)
-    operation = ApplyOperation(resource, body, options.manager, force, subresource, lifecycle.now())
+    applier = ApplyOperation(resource, body, options.manager, force, subresource, lifecycle.now())
     if lifecycle.store.get(resource.table, key) is None and not subresource:
         if uid := metadata(body).get("uid"):
             reason = f"uid mismatch: the provided object specified uid {uid}, and no existing object was found"
             raise errors.conflict(resource, key[1], reason)
         # Any resourceVersion allows a create. Clients send "1", which no existing object has, to only create.
         return lifecycle.create(
-            resource, key[0], with_metadata(body, resourceVersion=None), options, operation.record_ownership
+            resource, key[0], with_metadata(body, resourceVersion=None), options, applier.record_ownership
         ), True
-    return lifecycle.update(
-        resource, key, operation.merge_into, options, subresource, operation.record_ownership
-    ), False
+    return lifecycle.update(resource, key, applier.merge_into, options, subresource, applier.record_ownership), False

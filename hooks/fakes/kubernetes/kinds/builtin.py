@@ -34,14 +34,7 @@ _BYTES: Object = {"type": "object", "additionalProperties": {**TEXT, "format": "
 @cache
 def builtin_kinds() -> tuple[Resource, ...]:
     """Returns all built-in kinds. They are described once in a process, because tests start many APIs."""
-    return (
-        _namespace_kind(),
-        *_passive_kinds(),
-        *events.event_kinds(),
-        _crd_kind(),
-        *workload_kinds(),
-        *cluster_kinds(),
-    )
+    return _namespace_kind(), *_passive_kinds(), *events.event_kinds(), _crd_kind(), *workload_kinds(), *cluster_kinds()
 
 
 def _namespace_kind() -> Resource:
@@ -63,9 +56,8 @@ def _namespace_kind() -> Resource:
 def _prepare_namespace(obj: Object) -> Object:
     """Sets the phase, the name label, and the finalizer that the Namespace controller removes."""
     meta = metadata(obj)
-    labelled = with_metadata(
-        obj, labels={**(meta.get("labels") or {}), "kubernetes.io/metadata.name": meta.get("name", "")}
-    )
+    labels = {**(meta.get("labels") or {}), "kubernetes.io/metadata.name": meta.get("name", "")}
+    labelled = with_metadata(obj, labels=labels)
     return {**labelled, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
 
 
@@ -73,15 +65,10 @@ def _passive_kinds() -> list[Resource]:
     """Returns the kinds that no controller acts on."""
     data = (sum_column("Data", ".data.*"), AGE)
     secret = record(data=_BYTES, stringData=TEXT_MAP, type=default_to("Opaque", TEXT), immutable=BOOLEAN)
-    account = fields(
-        flags="automountServiceAccountToken", imagePullSecrets=keyed_list("name"), secrets=keyed_list("name")
-    )
-    lease = fields(
-        "holderIdentity strategy preferredHolder",
-        "leaseDurationSeconds leaseTransitions",
-        acquireTime=TIME,
-        renewTime=TIME,
-    )
+    names = keyed_list("name")
+    account = fields(flags="automountServiceAccountToken", imagePullSecrets=names, secrets=keyed_list("name"))
+    texts = "holderIdentity strategy preferredHolder"
+    lease = fields(texts, "leaseDurationSeconds leaseTransitions", acquireTime=TIME, renewTime=TIME)
     return [
         kind(
             "v1",

@@ -179,10 +179,8 @@ def _storage_kinds() -> list[Resource]:
 
 
 def _rbac_kinds() -> list[Resource]:
-    group, lists = (
-        "rbac.authorization.k8s.io/v1",
-        ("apiGroups", "nonResourceURLs", "resourceNames", "resources", "verbs"),
-    )
+    group = "rbac.authorization.k8s.io/v1"
+    lists = ("apiGroups", "nonResourceURLs", "resourceNames", "resources", "verbs")
     rules = list_of(record(**dict.fromkeys(lists, list_of(TEXT))))
     binding = record(roleRef=fields("apiGroup kind name"), subjects=list_of(fields("apiGroup kind name namespace")))
     columns = (column("Role", ".roleRef.name"), AGE)
@@ -270,11 +268,8 @@ def _extension_kinds() -> list[Resource]:
         "insecureSkipTLSVerify",
         service=fields("name namespace", "port"),
     )
-    service_columns = (
-        column("Service", ".spec.service.name", "Local"),
-        column("Available", '.status.conditions[?(@.type=="Available")].status', "Unknown"),
-        AGE,
-    )
+    available = column("Available", '.status.conditions[?(@.type=="Available")].status', "Unknown")
+    service_columns = (column("Service", ".spec.service.name", "Local"), available, AGE)
     group = "admissionregistration.k8s.io/v1"
     return [
         kind(group, "ValidatingWebhookConfiguration", "", hooks, hook_columns, namespaced=False),

@@ -105,11 +105,7 @@ def _validate_version(version: Object, path: str) -> Iterable[FieldError]:
 def _columns(version: Object) -> tuple[Column, ...]:
     return tuple(
         path_column(
-            column["name"],
-            column["jsonPath"],
-            column["type"],
-            column.get("priority", 0),
-            column.get("description", ""),
+            column["name"], column["jsonPath"], column["type"], column.get("priority", 0), column.get("description", "")
         )
         for column in version.get("additionalPrinterColumns") or ()
     )

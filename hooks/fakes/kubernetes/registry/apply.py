@@ -53,9 +53,7 @@ class ApplyOperation:
         applied = self._applied_fields
         previous, others = self._split_managers(live)
         owned = applied.union(*(owner.fields for owner in others))
-        kept = {
-            path[:end] for path in owned for end in range(1, len(path) + 1)
-        }  # each field with those that contain it
+        kept = {path[:end] for path in owned for end in range(1, len(path) + 1)}  # each field with its ancestors
         dropped = (previous.fields if previous else frozenset()) - kept
         combined = merge_config(live, self.config, self._schema)
         if not self.force:
@@ -75,9 +73,9 @@ class ApplyOperation:
         return {path for path, value in after.items() if path not in before or differs(before[path], value)}
 
     def _raise_on_conflicts(
-        self, combined: Object, live: Object, applied: set[FieldPath], others: list[FieldManager]
+        self, new: Object, live: Object, applied: set[FieldPath], others: list[FieldManager]
     ) -> None:
-        contested = self._changed_paths(combined, live) & applied
+        contested = self._changed_paths(new, live) & applied
         clashes = [(owner, path) for owner in others for path in sorted(owner.fields & contested)]
         if clashes:
             raise conflict_error(clashes)
@@ -98,11 +96,7 @@ class ApplyOperation:
 def conflict_error(clashes: list[tuple[FieldManager, FieldPath]]) -> ApiError:
     """Returns the error for fields that belong to other managers, in the API server's words."""
     causes = [
-        {
-            "reason": "FieldManagerConflict",
-            "message": f"conflict with {owner.describe()}",
-            "field": format_path(path),
-        }
+        {"reason": "FieldManagerConflict", "message": f"conflict with {owner.describe()}", "field": format_path(path)}
         for owner, path in clashes
     ]
     return ApiError(409, "Conflict", _conflict_text(clashes), {"causes": causes})
@@ -123,8 +117,7 @@ def merge_config(live: Any, config: Any, schema: Object) -> Any:
     """Merges `config` into `live`: maps and keyed lists are merged, other values replaced."""
     if isinstance(config, dict) and isinstance(live, dict) and schema.get("x-kubernetes-map-type") != "atomic":
         combined = {
-            name: merge_config(live.get(name), value, field_schema(schema, name) or {})
-            for name, value in config.items()
+            key: merge_config(live.get(key), item, field_schema(schema, key) or {}) for key, item in config.items()
         }
         return {**live, **combined}
     if isinstance(config, list) and isinstance(live, list) and is_granular(schema):
@@ -161,8 +154,9 @@ def remove_paths(
         return remaining
     if isinstance(value, list) and is_granular(schema):
         pairs = [(item, (*path, item_step(item, schema))) for item in value]
+        item_schema = schema.get("items") or {}
         return [
-            remove_paths(item, schema.get("items") or {}, dropped, kept, child_path)
+            remove_paths(item, item_schema, dropped, kept, child_path)
             for item, child_path in pairs
             if child_path not in dropped
         ]

@@ -30,9 +30,8 @@ class Decoder:
         object of this kind.
         """
         if not isinstance(body, dict):
-            raise bad_request(
-                f"couldn't get version/kind; json parse error: {format_value(body)[:80]} is not an object"
-            )
+            excerpt = format_value(body)[:80]
+            raise bad_request(f"couldn't get version/kind; json parse error: {excerpt} is not an object")
         _check_envelope(resource, body)
         unknown: list[str] = []
         meta = prune(metadata(body), METADATA, "metadata", unknown)

@@ -20,13 +20,8 @@ class ApiError(Exception):
         self.details = details or {}
 
     def status(self) -> Object:
-        body: Object = {
-            "kind": "Status",
-            "apiVersion": "v1",
-            "metadata": {},
-            "status": "Failure",
-            "message": self.message,
-        }
+        body: Object = {"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure"}
+        body["message"] = self.message
         body |= {"reason": self.reason} if self.reason else {}
         return {**body, **({"details": self.details} if self.details else {}), "code": self.code}
 
@@ -114,10 +109,7 @@ def missing_namespace(name: str) -> ApiError:
 
 
 def terminating(resource: Resource, name: str, namespace: str) -> ApiError:
-    cause = {
-        "reason": "NamespaceTerminating",
-        "message": f"namespace {namespace} is being terminated",
-        "field": "metadata.namespace",
-    }
+    message = f"namespace {namespace} is being terminated"
+    cause = {"reason": "NamespaceTerminating", "message": message, "field": "metadata.namespace"}
     reason = f"unable to create new content in namespace {namespace} because it is being terminated"
     return forbidden(resource, name, reason, [cause])

@@ -144,9 +144,8 @@ class Lifecycle:
         problems = [*validate_metadata_update(new, old), *validate_metadata(new), *self._validate(resource, new, old)]
         self._raise_if_invalid(resource, key[1], problems)
         options.warnings.extend(self._warn(new, old))
-        new = (
-            record(new, old) if record else record_update(resource, new, old, options.manager, subresource, self.now())
-        )
+        manager = options.manager
+        new = record(new, old) if record else record_update(resource, new, old, manager, subresource, self.now())
         return self._replace(resource, new, old, options)
 
     def _check_version(self, resource: Resource, new: Object, old: Object) -> None:
@@ -191,9 +190,8 @@ class Lifecycle:
         updated = with_metadata(old, finalizers=list(dict.fromkeys([*finalizers(old), *added])) or None)
         if not has_finalizers(updated):
             return self._remove(resource, old, options), True
-        return (
-            resource.from_storage(old) if is_terminating(old) else self._mark_deleted(resource, updated, options)
-        ), False
+        result = resource.from_storage(old) if is_terminating(old) else self._mark_deleted(resource, updated, options)
+        return (result), False
 
     def _mark_deleted(self, resource: Resource, obj: Object, options: WriteOptions) -> Object:
         marked = self._with_deletion_timestamp(obj)
@@ -201,12 +199,8 @@ class Lifecycle:
 
     def _with_deletion_timestamp(self, old: Object) -> Object:
         generation = metadata(old).get("generation")
-        return with_metadata(
-            old,
-            deletionTimestamp=self.now(),
-            deletionGracePeriodSeconds=0,
-            generation=generation + 1 if generation else None,
-        )
+        incremented = generation + 1 if generation else None
+        return with_metadata(old, deletionTimestamp=self.now(), deletionGracePeriodSeconds=0, generation=incremented)
 
     def _check_preconditions(self, resource: Resource, old: Object, expected: Object) -> None:
         meta = metadata(old)

@@ -113,10 +113,8 @@ def validate_metadata(obj: Object) -> list[FieldError]:
             errors.append(invalid_value("metadata.labels", value, _VALUE_RULE))
     annotations = meta.get("annotations") or {}
     errors += [invalid_value("metadata.annotations", key, _KEY_RULE) for key in annotations if not _is_valid_key(key)]
-    if (
-        sum(len(f"{key}{value or ''}".encode(errors="replace")) for key, value in annotations.items())
-        > _MAX_ANNOTATION_BYTES
-    ):
+    size = sum(len(f"{key}{value or ''}".encode(errors="replace")) for key, value in annotations.items())
+    if size > _MAX_ANNOTATION_BYTES:
         detail = f"may not be more than {_MAX_ANNOTATION_BYTES} bytes"
         errors.append(field_error("metadata.annotations", "FieldValueTooLong", detail))
     errors += [

@@ -95,10 +95,8 @@ class Authorizer:
         if rules is None:
             raise not_found(resource, exemption.name)  # Kubernetes names the role, but the resource of the binding
         if missing := [action for action in _expand_rules(rules, namespace) if not self.is_allowed(action)]:
-            user_text = f'user "{self.user}" (groups={_format_list(self.groups)})'
-            reason = (
-                f"{user_text} is attempting to grant RBAC permissions not currently held:\n{_format_rules(missing)}"
-            )
+            subject = f'user "{self.user}" (groups={_format_list(self.groups)})'
+            reason = f"{subject} is attempting to grant RBAC permissions not currently held:\n{_format_rules(missing)}"
             raise forbidden(resource, name, reason)
 
     def _granted_rules(self, namespace: str) -> Iterator[Object]:

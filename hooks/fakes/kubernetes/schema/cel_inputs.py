@@ -20,12 +20,10 @@ class RuleInput(NamedTuple):
 
 def find_inputs(rules: Iterable[str]) -> list[RuleInput]:
     found = (match for rule in rules for match in _PATH.findall(rule))
-    return sorted(
-        {
-            RuleInput(root != "self", tuple(path.split(".")[1:]), bool(opened and closed))
-            for opened, root, path, closed in found
-        }
-    )
+    inputs = {
+        RuleInput(root != "self", tuple(path.split(".")[1:]), bool(has and end)) for has, root, path, end in found
+    }
+    return sorted(inputs)
 
 
 def fingerprint(inputs: list[RuleInput], new: Any, old: Any) -> str:

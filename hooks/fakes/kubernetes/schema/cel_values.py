@@ -52,9 +52,7 @@ def to_cel(value: Any, schema: Object, root: bool = False) -> Any:
         if root or schema.get(EMBEDDED):
             meta = value.get("metadata") or {}
             value = {**value, "metadata": {name: meta[name] for name in ("name", "generateName") if name in meta}}
-        return {
-            _escape_name(name, schema): to_cel(item, field_schema(schema, name) or {}) for name, item in value.items()
-        }
+        return {_escape_name(key, schema): to_cel(item, field_schema(schema, key) or {}) for key, item in value.items()}
     if isinstance(value, list):
         return [to_cel(item, schema.get("items") or {}) for item in value]
     if isinstance(value, str) and schema.get("format") == "date-time":

@@ -45,8 +45,6 @@ def _duplicates_in_list(schema: Object, items: list[Any], path: Path) -> Iterato
         token = json.dumps(name, sort_keys=True)
         if token in seen:
             item_path = (*path, index)
-            yield (
-                item_path,
-                FieldError(dotted_path(item_path), "FieldValueDuplicate", f"Duplicate value: {format_value(name)}"),
-            )
+            message = f"Duplicate value: {format_value(name)}"
+            yield (item_path, FieldError(dotted_path(item_path), "FieldValueDuplicate", message))
         seen.add(token)

@@ -161,9 +161,8 @@ def _required_error(field: str, value: Any, details: Object) -> FieldError:
 def _enum_error(field: str, value: Any, details: Object) -> FieldError:
     options = details.get("options") or []
     listed = ", ".join(format_value(option) for option in options if option is not None)
-    return FieldError(
-        field, "FieldValueNotSupported", f"Unsupported value: {format_value(value)}: supported values: {listed}"
-    )
+    message = f"Unsupported value: {format_value(value)}: supported values: {listed}"
+    return FieldError(field, "FieldValueNotSupported", message)
 
 
 def _too_long_error(field: str, value: Any, details: Object) -> FieldError:
