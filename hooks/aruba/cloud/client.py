@@ -225,12 +225,10 @@ class CloudClient:
         endpoints = self._endpoints()
         connection = self._connections.get((credential.cache_key, endpoints))
         if connection is None:
-            connection = self._connections[credential.cache_key, endpoints] = self._new_connection(
-                credential, endpoints
-            )
+            connection = self._connections[credential.cache_key, endpoints] = self._connect(credential, endpoints)
         return connection
 
-    def _new_connection(self, credential: Credential, endpoints: CloudUrls) -> _Connection:
+    def _connect(self, credential: Credential, endpoints: CloudUrls) -> _Connection:
         scheduler = PassScheduler(self._clock, self._rng, self._limits.rate, self._current_pass.get)
         session = CloudSession(credential, endpoints, self._wire, self._clock, self._rng, scheduler)
         pager = Pager(session, self._clock, self._limits.page_size, self._shapes)

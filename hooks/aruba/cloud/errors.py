@@ -1,6 +1,6 @@
 """Classifies error responses and connection errors as a `Failure` (protocol §13, api §5.5).
 
-The engine decides what each class of failure means for the object.
+The session repeats some requests at once. The engine decides what each class of failure means for the object.
 """
 
 from __future__ import annotations

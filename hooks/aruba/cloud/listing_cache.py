@@ -97,10 +97,9 @@ class ListingCache:
     def _store(self, path: str, read: CollectionRead) -> None:
         """Replaces an older read. A read that is larger than the cache is not stored."""
         last = self.last_listing(path)
-        if _weight(CachedListing(read, set())) <= MAX_CACHED_ROWS and (
-            last is None or last.read.started <= read.started
-        ):
-            self._cache[path] = CachedListing(read, set())
+        entry = CachedListing(read, set())
+        if _weight(entry) <= MAX_CACHED_ROWS and (last is None or last.read.started <= read.started):
+            self._cache[path] = entry
 
     def _forget_running(self, path: str, running: _RunningRead) -> None:
         if self._running.get(path) is running:

@@ -175,7 +175,10 @@ def _has_next(page: ListingPage, offset: int) -> bool:
 
 
 def compact_rows(rows: list[Any]) -> None:
-    """Replaces the members of each row with those of the row before, where they are equal."""
+    """Shares equal members between consecutive rows, because cached listings dominate the memory at scale.
+
+    Most of a row repeats its neighbour: location, project, account, billing plan. Rows must not be modified afterwards.
+    """
     for previous, row in pairwise(rows):
         if isinstance(row, dict) and isinstance(previous, dict):
             _share_members(row, previous, MAX_DEPTH)

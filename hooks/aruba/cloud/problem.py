@@ -129,6 +129,7 @@ def _first_text(body: Mapping[str, Any], *names: str) -> str:
 
 
 def html_to_text(page: str) -> str:
+    """Returns the readable text of an HTML page, which gateways send as errors."""
     text = _TAG.sub(" ", _SCRIPT_OR_STYLE.sub(" ", page[:_MAX_HTML_LENGTH]))
     try:
         return unescape(text)

@@ -37,19 +37,17 @@ class VisibilityCheck:
         """
         project = paths.project_of(path)
         if not project:
-            return await self._check_lost_project(resource_id, since, deadline)
+            return await self._check_project(resource_id, since, deadline)
         read = await self._items.get(paths.PROJECTS, project, since, deadline)
         if isinstance(read, Failure):
             return read
         if read.live is not None:
-            appeared = await self._recheck_missing(path, resource_id, read.started + TICK, deadline)
+            appeared = await self._read_again(path, resource_id, read.started + TICK, deadline)
             return appeared or ProjectVisibility.PROJECT_ANSWERS
-        others = await self._check_other_projects(project, since, deadline)
+        others = await self._check_others(project, since, deadline)
         return ProjectVisibility.PROJECT_GONE if others is ProjectVisibility.PROJECT_ANSWERS else others
 
-    async def _recheck_missing(
-        self, path: str, resource_id: str, since: timedelta, deadline: Deadline
-    ) -> Failure | None:
+    async def _read_again(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> Failure | None:
         """Reads the missing resource again after the project has responded. Returns a failure if it exists now."""
         if resource_id:
             item = await self._items.get(path, resource_id, since, deadline)
@@ -62,20 +60,14 @@ class VisibilityCheck:
         text = f"the Aruba API did not show {path}/{found.id} at first, and shows it now"
         return Failure(Cause.TECHNICAL, text, retry_after=1)
 
-    async def _check_lost_project(
-        self, project: str, since: timedelta, deadline: Deadline
-    ) -> ProjectVisibility | Failure:
+    async def _check_project(self, project: str, since: timedelta, deadline: Deadline) -> ProjectVisibility | Failure:
         """Checks the other projects. An account may have deleted its only project, but only if that was empty."""
-        others = await self._check_other_projects(project, since, deadline)
-        return (
-            ProjectVisibility.LAST_PROJECT_GONE
-            if others is ProjectVisibility.NOTHING_VISIBLE and self._session.was_only_project(project)
-            else others
-        )
+        others = await self._check_others(project, since, deadline)
+        if others is ProjectVisibility.NOTHING_VISIBLE and self._session.was_only_project(project):
+            return ProjectVisibility.LAST_PROJECT_GONE
+        return others
 
-    async def _check_other_projects(
-        self, project: str, since: timedelta, deadline: Deadline
-    ) -> ProjectVisibility | Failure:
+    async def _check_others(self, project: str, since: timedelta, deadline: Deadline) -> ProjectVisibility | Failure:
         """Checks whether other projects are listed. It is a failure if this one is listed, too."""
         read = await self._listings.get(paths.PROJECTS, since, deadline, proof=True)
         if isinstance(read, Failure):

@@ -103,11 +103,8 @@ class PassScheduler:
     def _queue_limits(self, ticket: PassTicket) -> dict[object, float]:
         """Returns the maximum number of queued passes for each group that this pass belongs to."""
         per_kind = min(self._per_second / 3, MAX_QUEUED_PER_KIND)
-        return {
-            ticket.collection: MAX_QUEUED_PER_COLLECTION,
-            collection_label(ticket.asker.path or "/"): per_kind,
-            None: self._per_second * MAX_QUEUE_WAIT,
-        }
+        kind = collection_label(ticket.asker.path or "/")
+        return {ticket.collection: MAX_QUEUED_PER_COLLECTION, kind: per_kind, None: self._per_second * MAX_QUEUE_WAIT}
 
     def admit_read(self) -> Failure | None:
         """Admits the pass, or returns a failure. Objects at rest are exempt, because one read serves many of them."""

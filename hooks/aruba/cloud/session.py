@@ -142,7 +142,7 @@ class CloudSession:
         return await self._send(request._replace(deadline=self._read_deadline(deadline)))
 
     async def _read_if_responsive(self, request: _Request) -> RawResponse | Failure:
-        """Sends the GET unless its project is unresponsive. After the backoff, only one caller at a time tries again."""
+        """Sends the GET unless its project is unresponsive. After the backoff, one caller at a time tries again."""
         project_id, began = project_of(request.call.path), self._clock.monotonic()
         if self._is_backing_off(project_id):
             return _unresponsive_failure(project_id)

@@ -132,17 +132,12 @@ class CloudTransport:
             headers["content-type"], content = "application/x-www-form-urlencoded", urlencode(message.data).encode()
         origin = "/".join(url.split("/", 3)[:3])
         if isinstance(self._http, OutboundClient) and (pool := self._http.pool_for(origin)):
-            bounds = RequestLimits(
-                connect=min(CONNECT_TIMEOUT, 2 * start, remaining - 0.1),
-                respond=remaining - 0.1,
-                max_bytes=MAX_RESPONSE_BYTES,
-            )
+            connect = min(CONNECT_TIMEOUT, 2 * start, remaining - 0.1)
+            bounds = RequestLimits(connect=connect, respond=remaining - 0.1, max_bytes=MAX_RESPONSE_BYTES)
             return await pool.exchange(message.method, url.removeprefix(origin), headers, content, bounds)
         timeout = Timeout(remaining - 0.1, connect=min(CONNECT_TIMEOUT, start), pool=min(MAX_SLOT_WAIT, start))
         times = {"timeout": timeout.as_dict()}
-        return await self._send_with_httpx(
-            Request(message.method, url, headers=headers, content=content, extensions=times)
-        )
+        return await self._send_httpx(Request(message.method, url, headers=headers, content=content, extensions=times))
 
     def _setup_timeout(self, message: CloudRequest) -> float:
         """Returns the time limit for each of the three steps before sending: pool, connection, TLS handshake."""
@@ -150,7 +145,7 @@ class CloudTransport:
             return CONNECT_TIMEOUT
         return max(0.1, (message.leave_by - self._clock.monotonic()) / 3)
 
-    async def _send_with_httpx(self, request: Request) -> RawResponse:
+    async def _send_httpx(self, request: Request) -> RawResponse:
         response = await self._http.send(request, stream=True, follow_redirects=False, auth=None)
         try:
             body = await _read_body(response)

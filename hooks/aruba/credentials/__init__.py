@@ -1,4 +1,4 @@
-"""Provides the API key of each tenant, from the settings (`static`) or from Vault (`tenant_cache`).
+"""Provides the API key of each tenant, from the settings or from Vault.
 
-The cloud client calls it before every request. Start with `credential`, which has the interface.
+The cloud client calls it before every request. Start with `credential`, then `tenant_cache` for Vault.
 """

@@ -1,4 +1,4 @@
-"""`Credential`, an API key with its secret, and `CredentialSource`, the interface that provides it."""
+"""`Credential`, an API key with its secret, the interface `CredentialSource`, and its static implementation."""
 
 from __future__ import annotations
 

@@ -100,10 +100,7 @@ def _login_kubernetes(client: hvac.Client, config: VaultConfig) -> Any:
     return client.auth.kubernetes.login(config.role, jwt, use_token=False, mount_point=config.auth_path)
 
 
-_LOGIN_METHODS: Mapping[str, Callable[[hvac.Client, VaultConfig], Any]] = {
-    "approle": _login_approle,
-    "kubernetes": _login_kubernetes,
-}
+_LOGIN_METHODS = {"approle": _login_approle, "kubernetes": _login_kubernetes}
 
 
 def _request(config: VaultConfig, token: str, call: Callable[[hvac.Client], Any]) -> Mapping[str, Any]:

@@ -111,8 +111,7 @@ async def _run_pass(
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
     deletion = DeletionState(awaited) if awaited else None
-    if deletion is None:
-        deletion = await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
+    deletion = deletion or await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
     diff = with_replacement(ctx, compute_diff(ctx, observation.ready), observation.ready)
@@ -124,8 +123,10 @@ async def _run_pass(
 
     outcome = diff.failure or await act(step, assessment, ports, deadline)
     connection = await sync_secret(step, assessment, ports, deadline) if isinstance(outcome, Done | Failure) else None
-    if not isinstance(connection, SecretResult):  # a doubt must not hide what another step has done
-        outcome, connection = (step is Step.DONE and connection) or outcome, None
+    if not isinstance(connection, SecretResult):
+        if step is Step.DONE and connection:  # after any other step, a failed check must not hide what the step did
+            outcome = connection
+        connection = None
     if isinstance(outcome, SchemaChanged):
         return outcome
 

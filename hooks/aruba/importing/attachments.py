@@ -42,9 +42,7 @@ def _source_ids(copy: FoundResource, found: Sequence[FoundResource]) -> dict[str
 def _attached_ids(user: FoundResource, field: FieldSpec, found: Sequence[FoundResource]) -> Ids:
     """Returns the IDs of the resources that link to the user. A required field defaults to the only one in the VPC."""
     others = [other for other in user.kind.references if other not in user.kind.attachments]
-    linked = {
-        item for other in others for item in as_set(other.read(user.live))
-    }  # its VPC and boot volume, for example
+    linked = {item for other in others for item in as_set(other.read(user.live))}  # such as its VPC and boot volume
     rows = [
         item for item in found if field.to is not None and str(item.kind) == field.to.kind and item.key[1] not in linked
     ]

@@ -145,10 +145,8 @@ def _build_spec(draft: ObjectDraft, drafts: Drafts, target: ImportTarget) -> dic
     """Builds the spec, with the fields in the order of the declaration."""
     spec: dict[str, Any] = {}
     for field in draft.resource.kind.fields:
-        refs = [
-            {"name": drafts[key].name, "namespace": drafts[key].namespace or target.namespace}
-            for key in draft.targets.get(field.name, ())
-        ]
+        others = [drafts[key] for key in draft.targets.get(field.name, ())]
+        refs = [{"name": other.name, "namespace": other.namespace or target.namespace} for other in others]
         if refs:
             spec[field.name] = sorted(refs, key=lambda ref: ref["name"]) if field.many else refs[0]
         elif field.name == "tenant" and target.tenant:

@@ -193,7 +193,7 @@ def _as_stored(resource: FoundResource, item: Mapping[str, Any]) -> dict[str, An
 
 
 def build_remarks(resource: FoundResource, by_key: Mapping[ResourceKey, FoundResource]) -> tuple[str, ...]:
-    """Returns the remarks about a resource, one line each."""
+    """Returns remarks about an unusual resource, one line each. They become comments in its manifest."""
     return tuple(one_line(text) for text in (*_origin_remarks(resource, by_key), *_state_remarks(resource)))
 
 

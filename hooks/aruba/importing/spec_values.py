@@ -89,15 +89,13 @@ def read_references(found: FoundResource) -> dict[str, tuple[ResourceKey, ...]]:
 
 
 def find_suppliers(resource: FoundResource, found: Sequence[FoundResource]) -> dict[str, tuple[ResourceKey, ...]]:
-    """Returns the resource for each reference that supplies a value, unless that resource is a part of another."""
+    """Finds the subnets behind the ranges of a route, except parts of other resources. This orders the deletion."""
     targets: dict[str, tuple[ResourceKey, ...]] = {}
     for field in resource.kind.references:
         if field.within is None or field.supplies is None or field.supplies.read is None or field.to is None:
             continue
-        value, through = (
-            resource.kind.by_name[field.supplies.field].read(resource.live),
-            read_references(resource)[field.within.reference],
-        )
+        value = resource.kind.by_name[field.supplies.field].read(resource.live)
+        through = read_references(resource)[field.within.reference]
         owners = [read_references(other).get(field.within.field) for other in found if other.key in through]
         parts = {part for other in found for part in other.kind.part_ids(other.live)}
         for other in found:

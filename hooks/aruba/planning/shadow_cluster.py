@@ -96,10 +96,8 @@ class ShadowObjects(KubePort):
                     spec, old.get("spec") or {}, str(old["status"].get("message"))
                 ):
                     self.refused[key] = meta["generation"]
-            if any(
-                meta["annotations"].get(name) != (old["metadata"].get("annotations") or {}).get(name)
-                for name in _IDENTITY_ANNOTATIONS
-            ):
+            old_annotations = old["metadata"].get("annotations") or {}
+            if any(meta["annotations"].get(name) != old_annotations.get(name) for name in _IDENTITY_ANNOTATIONS):
                 self.refused.pop(key, None)
             self._write(key, {**old, "spec": spec}, meta)
         return key
@@ -139,7 +137,7 @@ class ShadowObjects(KubePort):
                 self.refused.pop(key, None)
 
     def stays_refused(self, key: ObjectKey) -> bool:
-        """Whether the object would repeat a request that the real cloud refused, which the shadow cloud would accept."""
+        """Whether the object would repeat a request that the real cloud refused. The shadow cloud would accept it."""
         meta = self._items[key]["metadata"]
         return key in self.refused and key not in self.deleted and self.refused[key] == meta.get("generation")
 

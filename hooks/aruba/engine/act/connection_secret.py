@@ -45,12 +45,8 @@ async def sync_secret(
     step: Step, assessment: Assessment, ports: Ports, deadline: Deadline
 ) -> SecretResult | StaleCheck:
     """Brings the connection Secret up to date. Returns None if none is wanted, or if this pass may not write it."""
-    if (
-        assessment.kind.output is None
-        or ports.outputs is None
-        or assessment.goal is not Goal.KEEP
-        or assessment.references.spec is None
-    ):
+    active = assessment.goal is Goal.KEEP and assessment.references.spec is not None
+    if assessment.kind.output is None or ports.outputs is None or not active:
         return None
     name, written = decide.secret_name(assessment), decide.recorded_secret(assessment)
     if not (name or written.names) or assessment.managed_by or assessment.policies.suspended:
@@ -88,17 +84,14 @@ class _SecretWriter:
         return SecretResult(written, WAITING, f"the operator writes {self._description} next")
 
     def _may_be_ours(self, found: Raw | KubeFailure | None) -> bool:
-        if isinstance(found, KubeFailure):  # without the right, the operator never wrote this Secret
+        if isinstance(found, KubeFailure):  # without the permission, the operator never wrote this Secret
             return not found.permanent or bool(self._recorded.version)
         return found is not None and decide.is_ours(self._ctx, found)
 
     async def write(self) -> SecretResult | StaleCheck:
         live = await self._secrets.get(self._namespace, self._name, self._deadline)
-        if (
-            isinstance(live, dict)
-            and not decide.is_ours(self._ctx, live)
-            and decide.may_take_ownership(self._ctx, live)
-        ):
+        foreign = isinstance(live, dict) and not decide.is_ours(self._ctx, live)
+        if isinstance(live, dict) and foreign and decide.may_take_ownership(self._ctx, live):
             return await self._take_ownership(live)
         if isinstance(live, KubeFailure):
             return self._explain_failure(live)
@@ -217,11 +210,9 @@ class _SecretWriter:
             deleted = found if isinstance(found, KubeFailure) else await self._secrets.delete(found, self._deadline)
             if not isinstance(deleted, dict):
                 names.append(name)
-                advice = (
-                    role_binding_advice(self._namespace, deleted)
-                    if isinstance(deleted, KubeFailure) and deleted.permanent
-                    else ""
-                )
+                advice = ""
+                if isinstance(deleted, KubeFailure) and deleted.permanent:
+                    advice = role_binding_advice(self._namespace, deleted)
                 note = f"the earlier Secret {name} is not deleted yet: {advice or 'the operator retries'}"
         return SecretResult(written.model_copy(update={"names": tuple(names)}) if names else Written(), "", note)
 

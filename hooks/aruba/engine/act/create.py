@@ -49,27 +49,25 @@ _AUTHORIZATION_CAUSES = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.ACCOUNT)
 
 async def record_intent(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
     """Records on the object that a resource is about to be created, and removes the previous resource's records."""
-    intent = mark_intent(
-        assessment.parent.metadata, assessment.tenant, "" if assessment.earlier_uid else str(assessment.installation)
-    )
+    tenant = assessment.tenant
+    parent = assessment.parent
+    intent = mark_intent(parent.metadata, tenant, "" if assessment.earlier_uid else str(assessment.installation))
     if assessment.diff.replaced and (old := assessment.observation.live) is not None:
         if conflict := await check_no_rival(assessment, old, ports.kube, deadline):
             return conflict
         replaced = Replaced(old.id.lower(), assessment.path or "")
-        intent |= mark_replaced(assessment.parent.metadata, assessment.previous.replaced, replaced)
+        intent |= mark_replaced(parent.metadata, assessment.previous.replaced, replaced)
     if assessment.previous.resource_id:
         forgotten = [CREATED_ID, OWNER_TAG, RESOURCE_PATH]
         if assessment.origin in (Origin.ADOPTED, Origin.GO_OPERATOR):
             forgotten.append(RESOURCE_ID)
         intent = {**intent, **dict.fromkeys(forgotten)}
     if assessment.needs_intent:
-        patched = await patch_if_fresh(
-            ports.kube, assessment.kind.names.plural, assessment.parent, deadline, intent, {}
-        )
+        patched = await patch_if_fresh(ports.kube, assessment.kind.names.plural, parent, deadline, intent, {})
         if not isinstance(patched, Patched):
             return patched
     # The status gets the account before any request, because `kubectl replace` removes the annotation with it.
-    account = await ports.cloud.account(assessment.tenant, deadline)
+    account = await ports.cloud.account(tenant, deadline)
     return Done() if isinstance(account, Failure) else Done(account=account)
 
 
@@ -81,31 +79,30 @@ async def restore_lost_mark(assessment: Assessment, ports: Ports, deadline: Dead
 
 async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Does all slow preparation first, then makes the fenced write, and sends the POST at once or not at all."""
-    ids = assessment.references.parent_ids(assessment.kind)
+    kind = assessment.kind
+    tenant = assessment.tenant
+    ids = assessment.references.parent_ids(kind)
     assert ids is not None, "decide creates only if every reference is Active"
-    path, meta = assessment.kind.collection.at(ids), assessment.parent.metadata
+    path, meta = kind.collection.at(ids), assessment.parent.metadata
     values = await confidential.read_values(assessment, ports.kube, deadline)
     if isinstance(values, Failure):
         return values
-    call = requests.create_request(assessment.kind, meta, assessment.references, path, values.by_path)
-    used = {r.id.lower() for r in assessment.references.objects if not assessment.kind.by_name[r.field].late}
+    call = requests.create_request(kind, meta, assessment.references, path, values.by_path)
+    used = {r.id.lower() for r in assessment.references.objects if not kind.by_name[r.field].late}
     failure: Outcome | None = await _check_not_in_use(assessment, used, ports, deadline)
     failure = failure or await check_name_free(assessment, path, ports, deadline)
     failure = failure or await check_prerequisites(assessment, ports, deadline)
-    failure = failure or await ports.cloud.reserve(assessment.tenant, deadline)
-    account = failure or await ports.cloud.account(assessment.tenant, deadline)
+    failure = failure or await ports.cloud.reserve(tenant, deadline)
+    account = failure or await ports.cloud.account(tenant, deadline)
     if not isinstance(account, str):
         return account
     fenced_at, stamped = ports.clock.monotonic(), ports.clock.now()
     sent = mark_attachments(meta, _initial_attachments(assessment)) | announce_items(assessment, None)
-    name = assessment.references.resource_name(assessment.kind)
-    if name or assessment.kind.replace.fields:
+    name = assessment.references.resource_name(kind)
+    if name or kind.replace.fields:
         sent[REQUESTED] = f"{name or create_only_digest(assessment)} {meta.uid}"
     fence = await patch_self(
-        assessment,
-        ports,
-        deadline,
-        mark_attempt(meta, stamped, ResourceLocation(assessment.tenant, path, account)) | sent,
+        assessment, ports, deadline, mark_attempt(meta, stamped, ResourceLocation(tenant, path, account)) | sent
     )
     if not isinstance(fence, Patched):
         return fence
@@ -117,14 +114,12 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     if stale or ports.clock.monotonic() > leave_by:
         await _withdraw_attempt(assessment, ports, deadline, fence)
         return stale or Stale("the fence took too long: nothing was sent")
-    response = await ports.cloud.write(assessment.tenant, call, deadline, leave_by)
+    response = await ports.cloud.write(tenant, call, deadline, leave_by)
     if isinstance(response, Failure):
         redacted = confidential.redact_quotes(response, values.by_path.values())
         failure = await _handle_failure(assessment, ports, deadline, fence, redacted)
         return await rename_replaced(assessment, failure, ports, deadline) if assessment.pending_replaced else failure
-    untagged = (
-        assessment.kind.collection.cloud_names and not response.tags and not has_other_source(assessment, response)
-    )
+    untagged = kind.collection.cloud_names and not response.tags and not has_other_source(assessment, response)
     if name:  # it is unique, so this request has made it. A lookup adds the stamp, as all later ones will see it
         response = Live({"metadata": {"id": name}})
     elif not response.id or not (assessment.owner_tag in response.tags or untagged):

@@ -86,11 +86,8 @@ async def delete(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     blocked = blocked or await check_name_not_reused(assessment, assessment.observation.live, ports, deadline)
     if blocked is not None:
         return blocked
-    response = await ports.cloud.write(
-        assessment.tenant,
-        requests.delete_request(assessment.kind, assessment.resource_path, assessment.references.spec),
-        deadline,
-    )
+    call = requests.delete_request(assessment.kind, assessment.resource_path, assessment.references.spec)
+    response = await ports.cloud.write(assessment.tenant, call, deadline)
     if not isinstance(response, Failure):
         return Done(response)
     if response.cause is Cause.GONE and assessment.mark is CreateMark.RECENT:
@@ -145,6 +142,7 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
 
     This happens only if the owner is being deleted too, so that a remaining project does not lose its default.
     """
+    tenant = assessment.tenant
     put = next((item for item in assessment.kind.changes if isinstance(item, Put) and "default" in item.body), None)
     if put is None or assessment.kind.owner is None or "default" not in refusal.text.lower():
         return None
@@ -153,13 +151,11 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
     if owner is None or not owner.deleting:
         return advised
     path, _, resource_id = assessment.resource_path.rpartition("/")
-    reading = await ports.cloud.get_resource(
-        assessment.tenant, path, resource_id, ports.clock.now(), deadline, proof=True
-    )
+    reading = await ports.cloud.get_resource(tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
     if isinstance(reading, Failure) or reading.live is None or reading.live.get("default") is not True:
         return None
     call = requests.flag_request(assessment.kind, assessment.resource_path, put, reading.live, "default", value=False)
-    if isinstance(await ports.cloud.write(assessment.tenant, call, deadline), Failure):
+    if isinstance(await ports.cloud.write(tenant, call, deadline), Failure):
         return advised
     return refusal._replace(cause=Cause.NOT_READY, text=f"it was the default {assessment.kind}, and is not any more")
 

@@ -61,18 +61,17 @@ async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, d
 
 async def rename_replaced(assessment: Assessment, refusal: Failure, ports: Ports, deadline: Deadline) -> Failure:
     """Renames the replaced resources after a refused create, in case the cloud requires unique names."""
+    kind = assessment.kind
     if refusal.sent or not (refusal.cause is Cause.CONFLICT or _MENTIONS_NAME.search(refusal.text)):
         return refusal
     name, now = resource_name(assessment.parent.metadata), ports.clock.now()
-    subject = requests.PutSubject(
-        assessment.kind, assessment.parent.metadata, assessment.references, created_by_us=False
-    )
+    subject = requests.PutSubject(kind, assessment.parent.metadata, assessment.references, created_by_us=False)
     for old in assessment.pending_replaced:
         reading = await ports.cloud.get_resource(assessment.tenant, old.collection, old.id, now, deadline, proof=True)
         if isinstance(reading, Failure):
             return reading._replace(sent=False)
         if (live := reading.live) is not None and live.name == name and _is_ours(assessment, old, live):
-            put = next(change for change in assessment.kind.changes if isinstance(change, Put))
+            put = next(change for change in kind.changes if isinstance(change, Put))
             body = requests.put_body(subject, put, (), live)
             body["metadata"]["name"] = f"{name[:40].rstrip('-')}-{old.id[-8:]}"
             response = await ports.cloud.write(assessment.tenant, Call("PUT", old.path, body), deadline)
@@ -84,7 +83,7 @@ async def rename_replaced(assessment: Assessment, refusal: Failure, ports: Ports
 
 
 def _is_ours(assessment: Assessment, old: Replaced, live: Live) -> bool:
-    """Whether the tag or the status confirms the ownership. Anybody who may edit the object can write the annotation."""
+    """Whether the tag or the status confirms the ownership. The annotation alone can be forged."""
     return assessment.owner_tag in live.tags or old.proven
 
 

@@ -150,7 +150,7 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
             changed = field.name in fields or missing
             if field.to is not None and not changed:
                 continue
-            # An old resource has legacy values, such as `hourly`, which the API no longer accepts. `read` replaces them.
+            # Old resources have legacy values, such as `hourly`, which the API no longer accepts. `read` replaces them.
             value = _request_value(field, subject.references) if changed else plain(field.read(live))
             if value is None and field.name in fields:  # the translation derives it from other fields
                 value = desired_values(kind, subject.references)[field.name]

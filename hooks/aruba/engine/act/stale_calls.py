@@ -20,6 +20,7 @@ from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
 from hooks.common.reconcile.ports import KubePort
 
 StaleCheck = Stale | KubeFailure | SchemaChanged | None
+"""The result of a check: None if the call is current, else why the pass must stop."""
 
 
 async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:

@@ -28,7 +28,7 @@ def recorded_secret(assessment: Assessment) -> Written:
 
 
 def may_write(step: Step, assessment: Assessment) -> bool:
-    """Whether the object has proven its right to the resource: in this pass, or when it wrote the Secret before."""
+    """Whether the object has proven that it owns the resource: in this pass, or when it wrote the Secret before."""
     live, state = assessment.observation.live, assessment.situation.resource
     if assessment.violations or live is None or state not in (ResourceState.READY, ResourceState.IN_PROGRESS):
         return False

@@ -151,7 +151,7 @@ def _allow_delete_advice(target: OtherObject) -> str:
 
 
 def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Blocks while a renamed object takes over this resource or an ancestor's. `orphan` waits only until the timeout."""
+    """Blocks while a renamed object takes over this resource or an ancestor's. `orphan` waits until the timeout."""
     if ctx.policies.deletion == "orphan" and ctx.overdue:
         return
     for claim in facts.claims:

@@ -52,7 +52,7 @@ def _is_offered(ctx: Context, live: Live) -> bool:
 
 
 def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
-    """Whether an untagged resource is in a parent that the object may refer to. Only then does the status get its ID."""
+    """Whether an untagged resource is in a parent that the object may refer to. Only then is that ID recorded."""
     if ctx.kind.collection.by_name is None:
         return False
     adopts = found.state is ResourceState.ADOPTABLE and not is_from_lost_request(ctx, live)

@@ -84,14 +84,13 @@ def _requested_ids(ctx: Context, field: FieldSpec, live: Live) -> Ids:
 async def _find_attached(
     ctx: Context, field: FieldSpec, live: Live, cloud: CloudPort, deadline: Deadline
 ) -> AttachedIds | Failure:
-    """Infers the attached IDs from the other resources. A cached reading suffices only if it shows nothing to change."""
-    wanted, recorded = as_set(ctx.references.ids(field)), ctx.previous.ids_of(field.id_field)
+    """Infers the attached IDs from the other resources. A cached reading suffices if it shows nothing to change."""
+    previous = ctx.previous
+    wanted, recorded = as_set(ctx.references.ids(field)), previous.ids_of(field.id_field)
     managed, sent = wanted | managed_ids(ctx, field), read_attachments(ctx.parent.metadata).get(field.name)
     unsure = sent is not None and sent.unsure
     settled = wanted == (recorded or _requested_ids(ctx, field, live)) and not unsure and not ctx.reconcile_requested
-    settled = (
-        settled and (sent is None or sent.after <= wanted or not ctx.edited) and not ctx.previous.attaching - recorded
-    )
+    settled = settled and (sent is None or sent.after <= wanted or not ctx.edited) and not previous.attaching - recorded
     infer = _infer_from_gets if field.exclusive else _infer_from_listing
     try:
         found = await infer(ctx, field, live, ctx.now - ctx.settings.listing_age, cloud, deadline) if settled else None

@@ -70,13 +70,14 @@ async def observe_deletion(
     ctx: Context, observation: Observation, cache: CandidateCache, ports: Ports, deadline: Deadline
 ) -> DeletionState:
     """Returns the dependents and the facts. Whatever cannot be read makes the dependents unknown."""
+    previous = ctx.previous
     if ctx.goal not in (Goal.DELETE, Goal.ORPHAN) or ctx.history is History.DELETED:
         return DeletionState()
     state, kube = observation.state, ports.kube
     absent = state in (ResourceState.GONE, ResourceState.NOT_OURS)
-    may_exist = not absent and bool(ctx.previous.resource_id or ctx.attempt.at or observation.live)
+    may_exist = not absent and bool(previous.resource_id or ctx.attempt.at or observation.live)
     facts = DeletionFacts(ctx.goal is Goal.DELETE and state is not ResourceState.NOT_OURS, False, may_exist)
-    if ctx.previous.delete_accepted or (ctx.tenant_violations and ctx.goal is Goal.DELETE and may_exist):
+    if previous.delete_accepted or (ctx.tenant_violations and ctx.goal is Goal.DELETE and may_exist):
         return DeletionState(facts=facts)
     if ctx.goal_failure is not None:
         return DeletionState(Dependents(failure=ctx.goal_failure))
@@ -87,9 +88,7 @@ async def observe_deletion(
         return DeletionState(dependents)
     if ctx.policies.deletion == "orphan":  # the way out of every deadlock: users do not stop it
         dependents = Dependents(children=dependents.children)
-    starts = (
-        bool(dependents.children) and not has_cascade_started(ctx.previous.raw) and ctx.policies.deletion != "orphan"
-    )
+    starts = bool(dependents.children) and not has_cascade_started(previous.raw) and ctx.policies.deletion != "orphan"
     facts, lister = facts._replace(deletes_children=starts), _ObjectLister(cache, kube, deadline)
     found = await _read_tree(ctx, observation, facts, dependents, lister, ports.cloud)
     if isinstance(found, KubeFailure):

@@ -321,7 +321,7 @@ def _unmanaged_links(
 def prioritize_changes(ctx: Context, diff: Diff) -> Diff:
     """Puts untried changes first, then those whose backoff is over, then the change that was sent last.
 
-    An accepted change remains first until it has had time to become visible.
+    A change that never succeeds thus blocks no other. An accepted change remains first until it can be visible.
     """
     previous = ctx.previous
     recent = ctx.now - (previous.phase_start or ctx.now) < timedelta(seconds=CHANGE_VISIBLE_AFTER)

@@ -122,5 +122,5 @@ def poll_times(ctx: Context, start: datetime) -> tuple[datetime | None, datetime
 
 
 def _relax_for_sharing(start: datetime, due: datetime | None) -> datetime | None:
-    """Moves `due` slightly earlier, so that objects created together share a reading, but never to the previous poll."""
+    """Moves `due` slightly earlier, so that objects created together share a reading, but not to the last poll."""
     return None if due is None else due - min(SHARE_WINDOW, (due - start) / 7)

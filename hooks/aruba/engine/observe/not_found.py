@@ -29,7 +29,7 @@ async def confirm_not_found(
     """Returns None if the absence is proven, else the failure to report.
 
     `missing_at` is the start of the reading that did not show the resource: only a later one of the project counts,
-    since the API may have answered wrongly in between. `sent`: this pass sent a DELETE.
+    since the API may have misbehaved in between. `sent` means that this pass sent a DELETE.
     """
     account = await cloud.account(ctx.tenant, deadline)
     same_key = _recorded_account(ctx) in ("", account)
@@ -83,8 +83,8 @@ def _is_missing_long_enough(ctx: Context) -> bool:
 
 def _nothing_visible_failure(ctx: Context) -> Failure:
     text = (
-        f"the API shows neither {_project_label(ctx)} nor any other project, which may be an error: the operator creates and "
-        f"deletes nothing"
+        f"the API shows neither {_project_label(ctx)} nor any other project, which may be an error: the operator "
+        f"creates and deletes nothing"
     )
     return Failure(Cause.BLIND, text, title="Nothing is visible")
 
@@ -99,8 +99,8 @@ def _no_project_failure(ctx: Context) -> Failure:
 
 def _other_account_failure(ctx: Context) -> Failure:
     text = (
-        f"the API does not show {_project_label(ctx)}, and the API key is not the one that the resource was created with: "
-        f"the operator creates and deletes nothing until it has that API key again"
+        f"the API does not show {_project_label(ctx)}, and the API key is not the one that the resource was "
+        f"created with: the operator creates and deletes nothing until it has that API key again"
     )
     return Failure(Cause.BLIND, text, title="Another API key")
 

@@ -62,18 +62,17 @@ def item_records(ctx: Context, field: FieldSpec, live: Live) -> list[ItemRecord]
 
 def announce_items(ctx: Context, live: Live | None) -> dict[str, str | None]:
     """Returns the annotation for the items that the next request adds, if any. `live` is None for a create."""
+    kind = ctx.kind
     spec, meta = ctx.references.spec, ctx.parent.metadata
     assert spec is not None, "an invalid spec sends nothing"
     request = f"{live.id.lower() if live else NEW}@{meta.resourceVersion}"
     new: dict[str, dict[str, str]] = {}
-    for field in ctx.kind.keyed:
+    for field in kind.keyed:
         present: Iterable[str] = (_creation_dates(ctx, field, live) or ()) if live else ()
         new[field.name] = {key: request for key in keyed.desired(field, spec) if key not in present}
     if not any(new.values()):
         return {}
-    lists = {
-        field.name: (_unconfirmed_requests(ctx, field) if live else {}) | new[field.name] for field in ctx.kind.keyed
-    }
+    lists = {field.name: (_unconfirmed_requests(ctx, field) if live else {}) | new[field.name] for field in kind.keyed}
     return {ITEMS_REQUESTED: f"{json.dumps(lists, sort_keys=True, separators=(',', ':'))} {meta.uid}"}
 
 

@@ -186,7 +186,11 @@ async def _confirm_absent_by_listing(
 async def _read_recent(
     ctx: Context, path: str, since: datetime, cloud: CloudPort, deadline: Deadline
 ) -> Reading | Failure:
-    """Reads the resource from the cache, and again if that reading may mislead. A miss does not prove absence."""
+    """Reads the resource from the cache, and again if that reading may mislead. A miss does not prove absence.
+
+    A reading from before the last change, or with a former user, is replaced by a newer reading. A row of a listing
+    that lacks tags or attachments is replaced by a GET of the resource, which `proof=True` forces.
+    """
     resource_id = ctx.previous.resource_id
     reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
     if isinstance(reading, Reading) and may_predate_active(ctx, reading):
@@ -346,9 +350,8 @@ def _copies_of_lost_cluster(ctx: Context, rows: list[Live]) -> list[Live]:
 
     If the cloud chooses the names, a manifest from Git can identify its copy only by the source.
     """
-    sources = (
-        ctx.references.for_field(ctx.kind.source.name) if ctx.kind.source and ctx.kind.collection.cloud_names else ()
-    )
+    kind = ctx.kind
+    sources = ctx.references.for_field(kind.source.name) if kind.source and kind.collection.cloud_names else ()
     since = parse_time(sources[0].metadata.get("creationTimestamp")) if sources else None
     if since is None or ctx.policies.adoption != "always" or is_copy(ctx.parent.metadata) or ctx.earlier_uid:
         return []

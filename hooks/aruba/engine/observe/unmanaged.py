@@ -43,11 +43,8 @@ async def find_unmanaged(
 ) -> tuple[UnmanagedContents, ...]:
     """Lists the contents of each resource of the tree, which has the object itself first and then its descendants."""
     finder = _UnmanagedFinder(ctx, tree, since, cloud, deadline)
-    found = [
-        failed
-        for kind in {other.kind.names.kind: other.kind for other in tree if other.kind.parts}.values()
-        for failed in await finder.register_parts(kind)
-    ]
+    kinds = {other.kind.names.kind: other.kind for other in tree if other.kind.parts}.values()
+    found = [failed for kind in kinds for failed in await finder.register_parts(kind)]
     for container in (other for other in tree if other.id):
         found += await finder.find_inside(container)
     return tuple(item for item in found if item.rows or item.failure)

@@ -85,7 +85,7 @@ def _normalize(field: FieldSpec, value: Any) -> Any:
 
 
 def _desired_value(field: FieldSpec, references: ResolvedRefs) -> Any:
-    """Returns the desired value. None, for an unset field, keeps the cloud's value; an empty list removes everything."""
+    """Returns the desired value. None (an unset field) keeps the cloud's value; an empty list removes all items."""
     if field.to is not None:
         return references.ids(field)
     assert references.spec is not None

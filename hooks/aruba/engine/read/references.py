@@ -134,13 +134,8 @@ def resolve_references(
     without_id = [reference for reference in waiting if not reference.id and reference.field in kind.mutable]
     needed = [reference for reference in waiting if reference.raw is None or not kind.by_name[reference.field].late]
     unsupplied = tuple(_missing_supplied_values(kind, spec, objects))
-    return ResolvedRefs(
-        spec,
-        error,
-        objects,
-        waits=tuple(dict.fromkeys((*_problems(needed), *unsupplied))),
-        update_waits=_problems(without_id) + unsupplied,
-    )
+    waits = tuple(dict.fromkeys((*_problems(needed), *unsupplied)))
+    return ResolvedRefs(spec, error, objects, waits=waits, update_waits=_problems(without_id) + unsupplied)
 
 
 def _missing_supplied_values(kind: Kind, spec: BaseSpec | None, objects: tuple[OtherObject, ...]) -> Iterator[str]:
@@ -175,10 +170,8 @@ def _parse_spec(kind: Kind, raw: Raw) -> tuple[BaseSpec | None, str]:
     try:
         return kind.spec.model_validate(raw), ""
     except ValidationError as error:
-        errors = [
-            f"spec.{'.'.join(map(str, e['loc']))}: {FIELD_ERRORS.get(e['type'], e['msg'])}"
-            for e in error.errors(include_url=False)
-        ]
+        entries = error.errors(include_url=False)
+        errors = [f"spec.{'.'.join(map(str, e['loc']))}: {FIELD_ERRORS.get(e['type'], e['msg'])}" for e in entries]
         return None, "; ".join(errors)
 
 

@@ -36,20 +36,18 @@ class RelativeFilter(NamedTuple):
     def is_user(self, other: OtherObject) -> bool:
         """Whether the object has or is getting a resource that needs the target's."""
         fields = other.kind.uses(str(self.target.kind))
-        return any(self._refers_to_target(other, field) for field in fields) and self._may_have_resource(other)
+        return any(self._refers_to(other, field) for field in fields) and self._may_have_resource(other)
 
     def is_child(self, other: OtherObject) -> bool:
         """Whether the target's deletion must still delete this object, or wait for it."""
         owner = other.kind.owner
-        return (
-            owner is not None and self._refers_to_target(other, owner) and (self.may_block(other) or not other.deleting)
-        )
+        return owner is not None and self._refers_to(other, owner) and (self.may_block(other) or not other.deleting)
 
     def may_block(self, child: OtherObject) -> bool:
         """Whether a child may block the deletion, with a policy or by not being deleted."""
         return child.namespace == self.target.namespace or self._may_have_resource(child)
 
-    def _refers_to_target(self, other: OtherObject, field: FieldSpec) -> bool:
+    def _refers_to(self, other: OtherObject, field: FieldSpec) -> bool:
         """Whether the reference is permitted, or took effect in the cloud before a grant or the spec changed."""
         if field.inherited is not None and not other.spec.get(field.name):
             return self._is_permitted(other)  # until the status records it, the object's label is the claim

@@ -101,10 +101,8 @@ def _check_consistency(kind: Kind, spec: Raw, references: ResolvedRefs, shared: 
             o for o in differing if not any(_leads_to(o, field, ref) for ref in references.for_field(field.name))
         ]
         if differing:
-            yield Violation(
-                _mismatch_rule(kind, _rule_stem(field), differing),
-                _describe_mismatch(field.name, _ref_key(own), differing),
-            )
+            text = _describe_mismatch(field.name, _ref_key(own), differing)
+            yield Violation(_mismatch_rule(kind, _rule_stem(field), differing), text)
             others = [other for other in others if other not in differing]
     for name in shared:
         own = spec.get(name)

@@ -62,8 +62,8 @@ def report_lost_with_reference(assessment: Assessment) -> PassReport | None:
     if not just_lost or assessment.kind.overwrites or assessment.expiry_violations:
         return None
     text = (
-        f"The cloud no longer shows the resource {assessment.previous.resource_id}, and {lost[0]} has lost its resource too. "
-        "The operator checks again before it treats the resource as deleted"
+        f"The cloud no longer shows the resource {assessment.previous.resource_id}, and {lost[0]} has lost its "
+        "resource too. The operator checks again before it treats the resource as deleted"
     )
     return PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, text, "ResourceMissing", requeue_after=next_poll(assessment))
 
@@ -115,7 +115,8 @@ def _immutable_advice(assessment: Assessment) -> str:
         removable = all(field.optional and not (field.inherited or field.supplies) for field in fields)
         return (
             f"This {assessment.kind} keeps the resource that it has. Refer to the object of that resource"
-            f"{', or remove the reference' if removable else ''}. To use the other resource, create another {assessment.kind}"
+            f"{', or remove the reference' if removable else ''}. "
+            f"To use the other resource, create another {assessment.kind}"
         )
     text = "Set the cloud's value in the spec, which sends nothing to the cloud"
     if assessment.origin is Origin.ADOPTED and not keeps_resource(assessment.policies, assessment.origin):
@@ -157,19 +158,16 @@ def _format_differences(fields: Iterable[tuple[str, Any, Any]]) -> str:
 
 
 def _kind_notes(assessment: Assessment) -> Iterator[str]:
+    kind = assessment.kind
     spec, live = assessment.references.spec, assessment.observation.live
     if spec is not None and live is not None:
-        yield from filter(None, (note(spec, live) for note in assessment.kind.notes))
-    for check in (
-        item for item in assessment.kind.reference_checks if item.lasting and not assessment.expiry_violations
-    ):
+        yield from filter(None, (note(spec, live) for note in kind.notes))
+    for check in (item for item in kind.reference_checks if item.lasting and not assessment.expiry_violations):
         refs = assessment.references.for_field(check.reference)
         yield from (f"{ref} {text}" for ref in refs if (text := check.test(ref.spec)))
     for user in assessment.affected_users:
-        yield from (
-            f"{user} is affected: this {assessment.kind} {text}"
-            for text in user_conflicts(user.kind, assessment.kind, assessment.parent.spec)
-        )
+        conflicts = user_conflicts(user.kind, kind, assessment.parent.spec)
+        yield from (f"{user} is affected: this {kind} {text}" for text in conflicts)
     yield from (EXPIRED_NOTE for _ in assessment.expiry_violations)
 
 
@@ -245,10 +243,9 @@ def _name_conflict_notes(assessment: Assessment) -> Iterator[str]:
 def _active_progress(
     assessment: Assessment, text: str, ready_reason: str, ready: str, stalled: bool = False
 ) -> PassReport:
+    now = assessment.now
     age, uid = assessment.settings.listing_age, assessment.parent.metadata.uid
-    after = (
-        requeue.resync_times(age, assessment.path or "", uid, assessment.now)[1] - assessment.now
-    ).total_seconds() + 0.1
+    after = (requeue.resync_times(age, assessment.path or "", uid, now)[1] - now).total_seconds() + 0.1
     if assessment.diff.protected:
         after = min(after, requeue.MAX_WAIT)  # no event tells when the protection ends
     return PassReport(

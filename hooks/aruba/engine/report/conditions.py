@@ -78,11 +78,10 @@ def resumed_status(assessment: Assessment, status: Raw, ended: datetime) -> Raw:
 
     A healthy object has no message: its condition Ready repeats the text of its phase.
     """
-    if assessment.previous.condition("Suspended").get("status") != "True":
+    previous = assessment.previous
+    if previous.condition("Suspended").get("status") != "True":
         return status
-    phase, ready = (
-        assessment.previous.condition(key).get("message", "") for key in (assessment.previous.phase, "Ready")
-    )
+    phase, ready = (previous.condition(key).get("message", "") for key in (previous.phase, "Ready"))
     resumed = _carry_suspended(assessment, "", ended)
     items = [resumed if item.get("type") == "Suspended" else dict(item) for item in status.get("conditions", ())]
     return {**status, "message": "" if ready == phase else ready, "conditions": items}

@@ -32,8 +32,8 @@ def report_waiting_for_references(assessment: Assessment) -> PassReport:
     source = next(iter(assessment.references.for_field(field.name)), None) if field else None
     if source is not None and source.deleting:
         text = (
-            f"No copy will be made, because {source} is being deleted. To keep the {source_noun(assessment)}, leave its "
-            "protection on, and run: "
+            f"No copy will be made, because {source} is being deleted. To keep the {source_noun(assessment)}, leave "
+            "its protection on, and run: "
             f"kubectl aruba undelete {source.kind.names.singular} {source.name} -n {source.namespace}"
         )
     since = parse_time(assessment.previous.condition(Phase.PENDING).get("lastTransitionTime"))

@@ -263,8 +263,8 @@ def _report_lost(assessment: Assessment) -> PassReport:
     cause = "it may still appear" if never_seen else loss
     scope = " on this object" if assessment.kind.precious else ""
     text = (
-        f"The resource {assessment.previous.resource_id} {event}. The operator does not create a new one, because {cause}: set "
-        f"the annotation {ON_EXTERNAL_DELETE}: recreate{scope}, or delete the object"
+        f"The resource {assessment.previous.resource_id} {event}. The operator does not create a new one, because "
+        f"{cause}: set the annotation {ON_EXTERNAL_DELETE}: recreate{scope}, or delete the object"
     )
     return PassReport(
         Phase.FAILED, Reason.SYNCHRONIZED, text, "ExternallyDeleted", stalled=True, requeue_after=requeue.MAX_WAIT

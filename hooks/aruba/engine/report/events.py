@@ -63,12 +63,11 @@ def build_events(step: Step, assessment: Assessment, outcome: Outcome, reply: Re
 
 def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iterator[PassEvent]:
     """Yields Events for what the pass did."""
+    previous = assessment.previous
     keeps = assessment.goal in (Goal.RELEASE, Goal.ORPHAN)
     if step is Step.RELEASE and (keeps or assessment.situation.resource is ResourceState.NOT_OURS):
-        resource = (
-            f"the resource {assessment.previous.resource_id}" if assessment.previous.resource_id else "any resource"
-        )
-        fate = "was already being deleted" if assessment.previous.delete_accepted else "stays in the cloud"
+        resource = f"the resource {previous.resource_id}" if previous.resource_id else "any resource"
+        fate = "was already being deleted" if previous.delete_accepted else "stays in the cloud"
         yield PassEvent(False, "Released", f"Released this object; {resource} {fate}")
     if not isinstance(outcome, Done):
         return

@@ -107,23 +107,16 @@ def status_retry_delay(assessment: Assessment) -> float:
 
 def _is_heartbeat_due(assessment: Assessment) -> bool:
     """Whether it is time to record that the cloud is still working on a slow resource. An annotated timeout wins."""
-    live, last, began = (
-        assessment.observation.live,
-        assessment.previous.phase_start,
-        parse_time(assessment.previous.raw.get("phaseStartTime")),
-    )
+    now = assessment.now
+    kind = assessment.kind
+    live, last = assessment.observation.live, assessment.previous.phase_start
+    began = parse_time(assessment.previous.raw.get("phaseStartTime"))
     if assessment.policies.timeout or last is None or began is None:
         return False
-    state = classify_state(assessment.kind.states, live.state) if live is not None and live.state else None
-    too_early = (
-        bool(assessment.kind.source) and assessment.previous.condition("Ready").get("reason") == "DependencyNotReady"
-    )
+    state = classify_state(kind.states, live.state) if live is not None and live.state else None
+    too_early = bool(kind.source) and assessment.previous.condition("Ready").get("reason") == "DependencyNotReady"
     working = too_early or state in (StateClass.IN_PROGRESS, StateClass.DELETING)
-    return (
-        working
-        and assessment.now - began < assessment.kind.patience
-        and assessment.now - last >= min(HEARTBEAT_INTERVAL, assessment.timeout / 2)
-    )
+    return working and now - began < kind.patience and now - last >= min(HEARTBEAT_INTERVAL, assessment.timeout / 2)
 
 
 def has_progressed(assessment: Assessment) -> bool:
