@@ -78,9 +78,7 @@ class FairShareLimiter:
     def _grant(self) -> None:
         while len(self._running) < self._slots:
             counts = {namespace: len(self._slots_of(namespace)) for namespace in self._waiting}
-            ready = (
-                other for queue in self._waiting.values() for other in queue if counts[other.namespace] < other.limit
-            )
+            ready = (item for queue in self._waiting.values() for item in queue if counts[item.namespace] < item.limit)
             slot = min(ready, key=lambda other: counts[other.namespace], default=None)
             if slot is None:
                 return

@@ -23,14 +23,13 @@ from hooks.component.controllers.stores.helm_hooks import HookStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.engine.decide.dependencies import dependency_summary
 from hooks.component.model.names import GROUP, NAME, VERSION
-from hooks.component.monitoring.collectors import RemoteMonitor, RenderMonitor, sandbox_warning
+from hooks.component.monitoring.collectors import RemoteMonitor, RenderMonitor, StateCollector, sandbox_warning
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.dependent_events import DependentEventRecorder
 from hooks.component.monitoring.events import ComponentEventRecorder
 from hooks.component.monitoring.message_redactor import MessageRedactor
 from hooks.component.monitoring.notifications import FluxNotifier
 from hooks.component.monitoring.recorder import Recorder
-from hooks.component.monitoring.state_metrics import StateCollector
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer

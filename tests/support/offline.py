@@ -7,7 +7,7 @@ from typing import Any
 
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.resources import COMPONENT
-from hooks.component.planning.offline import ClusterFacts, Files, OfflineComponent, load_offline_component
+from hooks.component.planning.offline import ClusterFacts, Files, OfflineComponent, load_offline
 from tests.support.time import EPOCH
 
 KUBE_VERSION = "v1.35.2"
@@ -22,7 +22,7 @@ def component(**spec: Any) -> dict[str, Any]:
 async def offline(files: Files, revision: int = 1, seed: bytes = b"seed", **spec: Any) -> OfflineComponent:
     manifest = read_manifest(component(**spec), 1)
     assert isinstance(manifest, Manifest)
-    return await load_offline_component([manifest], files, ClusterFacts(KUBE_VERSION, (), revision, seed, EPOCH))
+    return await load_offline([manifest], files, ClusterFacts(KUBE_VERSION, (), revision, seed, EPOCH))
 
 
 def write(folder: Path, files: Files) -> Path:

@@ -131,13 +131,12 @@ class RemoteClusterCache:
         return len(self._remotes)
 
     async def get(self, kubeconfig: str, namespace: str) -> RemoteCluster:
-        """Returns the connections for the kubeconfig of a user. Raises `Unusable`."""
+        """Returns the connections for the kubeconfig of a user. Raises `KubeconfigError`."""
         key = sha256(kubeconfig.encode(errors="replace")).digest()
         remote = self._remotes.pop(key, None)
         if remote is None:
-            remote = RemoteCluster(
-                self._connect(parse_untrusted(kubeconfig)), self._clock, namespace, self._count_request
-            )
+            client = self._connect(parse_untrusted(kubeconfig))
+            remote = RemoteCluster(client, self._clock, namespace, self._count_request)
             self.created += 1
         remote.used_at = self._clock.monotonic()
         self._remotes[key] = remote
@@ -148,9 +147,8 @@ class RemoteClusterCache:
         """Closes the connections that were unused for too long, and those beyond `keep`."""
         while len(self._remotes) > keep:  # one Namespace must not close the connections of others
             ((largest, _),) = Counter(remote.namespace for remote in self._remotes.values()).most_common(1)
-            await self._remotes.pop(
-                next(key for key, remote in self._remotes.items() if remote.namespace == largest)
-            ).aclose()
+            oldest_key = next(key for key, remote in self._remotes.items() if remote.namespace == largest)
+            await self._remotes.pop(oldest_key).aclose()
         while self._remotes:
             key, oldest = next(iter(self._remotes.items()))
             if self._clock.monotonic() < oldest.used_at + IDLE_SECONDS:

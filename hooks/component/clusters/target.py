@@ -70,19 +70,15 @@ class ClusterResolver(NamedTuple):
             return refused(component.fault)
         account = spec.serviceAccountName or self.options().default_service_account
         if account and not OBJECT_NAME.fullmatch(account):
-            return refused(
-                f"spec.serviceAccountName is {format_value(account)}: set it to the name of a ServiceAccount"
-            )
-        local = (
-            self.own.impersonating(f"system:serviceaccount:{component.namespace}:{account}") if account else self.own
-        )
+            quoted = format_value(account)
+            return refused(f"spec.serviceAccountName is {quoted}: set it to the name of a ServiceAccount")
+        user = f"system:serviceaccount:{component.namespace}:{account}"
+        local = self.own.impersonating(user) if account else self.own
         if spec.kubeConfig is None:
             cluster = await self.kube.cluster_id(deadline)
-            return (
-                cluster
-                if isinstance(cluster, KubeFailure)
-                else TargetCluster(local, local, ClusterLocation(LOCAL, cluster), {})
-            )
+            if isinstance(cluster, KubeFailure):
+                return cluster
+            return TargetCluster(local, local, ClusterLocation(LOCAL, cluster), {})
         ref = spec.kubeConfig.secretRef
         found = await read_kubeconfig(component.namespace, ref, secrets or self.own, deadline)
         if isinstance(found, Fault | KubeFailure):
@@ -95,7 +91,7 @@ class ClusterResolver(NamedTuple):
         return target
 
     async def is_gone(self, component: Component, deadline: Deadline) -> bool:
-        """Says whether the cluster was deleted together with its Secret. A cluster that is only unreachable may return."""
+        """Says whether the cluster was deleted together with its Secret. An unreachable cluster may return."""
         try:
             config = _ClusterFields.model_validate(component.raw.get("spec") or {}).kubeConfig
         except ValidationError:

@@ -48,7 +48,6 @@ def build_controllers(ports: Ports) -> Mapping[str, Controller]:
     by_plural = {}
     for resource, controller in ((COMPONENT, component), (BLUEPRINT, blueprints.controller())):
         handle = SapTakeover(resource, ports).handle
-        by_plural[resource.plural] = replace(
-            controller, sync=partial(handle, controller.sync), finalize=partial(handle, controller.finalize)
-        )
+        sync, finalize = partial(handle, controller.sync), partial(handle, controller.finalize)
+        by_plural[resource.plural] = replace(controller, sync=sync, finalize=finalize)
     return MappingProxyType(by_plural)

@@ -71,9 +71,7 @@ class BlueprintController:
             components = await self.objects.list(COMPONENT, deadline)
             if isinstance(components, KubeFailure):
                 return self._retry(call.parent, components)
-            used = {
-                version.object_name for version in _used_versions(components) if version.namespace == meta.namespace
-            }
+            used = {item.object_name for item in _used_versions(components) if item.namespace == meta.namespace}
             unused = [item for item in others if item not in new and item["metadata"]["name"] not in used]
             if failure := await self._delete_versions(unused, deadline):
                 return self._retry(call.parent, failure)
@@ -96,9 +94,8 @@ class BlueprintController:
                 f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
             )
             self._warn(parent, "DeletionBlocked", message)
-            return FinalizeReply(
-                status={**status, "message": message}, resyncAfterSeconds=BLOCKED_INTERVAL, finalized=False
-            )
+            blocked = {**status, "message": message}
+            return FinalizeReply(status=blocked, resyncAfterSeconds=BLOCKED_INTERVAL, finalized=False)
         versions = await self._list_versions(parent, deadline)
         failure = versions if isinstance(versions, KubeFailure) else await self._delete_versions(versions, deadline)
         return self._retry(parent, failure) if failure else FinalizeReply(status=status, finalized=True)
@@ -129,12 +126,8 @@ class BlueprintController:
 
     def _warn(self, parent: Parent, reason: str, message: str) -> None:
         meta = parent.metadata
-        names = {
-            "name": meta.name,
-            "namespace": meta.namespace,
-            "uid": meta.uid,
-            "resourceVersion": meta.resourceVersion,
-        }
+        names = {"name": meta.name, "namespace": meta.namespace, "uid": meta.uid}
+        names["resourceVersion"] = meta.resourceVersion
         involved = {"apiVersion": parent.apiVersion, "metadata": names}
         self.kube.record_event(involved, parent.kind, True, reason, message)
 

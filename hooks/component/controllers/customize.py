@@ -39,14 +39,8 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
         rules += await ports.sources.watch_rules(component.namespace, spec.sourceRef)
         rules += _rules_by_name(COMPONENT, ports.dependencies.allowed_names(component.raw))
         for kind in (resource for resource in KINDS.values() if resource.plural in ports.options().watched):
-            rules += _rules_by_name(
-                kind,
-                (
-                    ComponentName(component.namespace, name)
-                    for ref_kind, name in referenced_objects(spec)
-                    if ref_kind == kind.kind
-                ),
-            )
+            refs = (name for ref_kind, name in referenced_objects(spec) if ref_kind == kind.kind)
+            rules += _rules_by_name(kind, (ComponentName(component.namespace, name) for name in refs))
     return CustomizeReply(relatedResources=rules)
 
 
@@ -58,11 +52,8 @@ async def _rules_for_dependents(component: Component, ports: Ports, deadline: De
     if watched := ports.options().watched:
         served = await ports.objects.resources(deadline)
         if not isinstance(served, KubeFailure):
-            kinds += [
-                kind
-                for kind in served
-                if f"{kind.plural}.{kind.group}".rstrip(".") in watched and "watch" in kind.verbs
-            ]
+            watchable = (kind for kind in served if "watch" in kind.verbs)
+            kinds += [kind for kind in watchable if f"{kind.plural}.{kind.group}".rstrip(".") in watched]
     selector = {"matchLabels": {OWNER_ID: owner_id(cluster, component.namespace, component.name).label}}
     return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, labelSelector=selector) for kind in kinds]
 
@@ -94,9 +85,7 @@ def poll_delays(component: Component, outcome: Outcome, related: Related, now: d
         if item.key not in outcome.drift_corrected:
             continue
         in_call = related.get(f"{item.kind}.{item.api_version}", {})
-        if (
-            item.lastAppliedAt and now < item.lastAppliedAt + 2 * drift.CORRECTION_INTERVAL
-        ):  # the plan may have postponed it
+        if item.lastAppliedAt and now < item.lastAppliedAt + 2 * drift.CORRECTION_INTERVAL:  # may be postponed
             yield drift.CORRECTION_INTERVAL.total_seconds()
         elif f"{item.namespace}/{item.name}".lstrip("/") not in in_call:
             yield DRIFT_POLL

@@ -51,9 +51,8 @@ class DependencyChecker:
 
     def allowed_names(self, component: Raw) -> list[ComponentName]:
         """Returns the dependencies that are valid and allowed."""
-        return [
-            name for name in dependency_names(component, self._options().cross_namespace_dependencies) if name.valid
-        ][:MAX_DEPENDENCIES]
+        names = dependency_names(component, self._options().cross_namespace_dependencies)
+        return [name for name in names if name.valid][:MAX_DEPENDENCIES]
 
     async def read(self, component: Component, deadline: Deadline) -> LiveDependencies | Outcome | KubeFailure:
         """Returns the live dependencies, or an error if they can never be met."""

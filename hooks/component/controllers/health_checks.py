@@ -66,7 +66,7 @@ class HealthChecker:
             self._valid[version] = None
             for key, result in zip(new, results, strict=True):
                 found[key] = self._results[cache_keys[key]] = result
-        return partial(_assess_with_results, found)
+        return partial(_assess_cached, found)
 
     async def _evaluate(
         self, component: Component, rules: Sequence[HealthCheck], objects: list[tuple[int, str]], deadline: Deadline
@@ -86,15 +86,12 @@ def _as_json(live: Raw) -> str:
     return json.dumps({**live, "metadata": {k: v for k, v in live["metadata"].items() if k != "managedFields"}})
 
 
-def _assess_with_results(
-    results: Mapping[Key, ReadinessResult], live: Raw, now: datetime
-) -> ReadinessResult | HintFault:
+def _assess_cached(results: Mapping[Key, ReadinessResult], live: Raw, now: datetime) -> ReadinessResult | HintFault:
     """Returns the expression's result, unless the object is being deleted or its status is older than its spec."""
     result = results.get(Key.of(live))
     if result is None:
         return assess_readiness(live, now)
     status = live.get("status")
-    is_numeric = isinstance(status, dict) and isinstance(
-        status.get("observedGeneration"), int
-    )  # Argo Rollouts has a text
+    # Argo Rollouts has a text.
+    is_numeric = isinstance(status, dict) and isinstance(status.get("observedGeneration"), int)
     return check_generation(live if is_numeric else {"metadata": live["metadata"]}) or result

@@ -1,4 +1,18 @@
-"""Reconciles one Component, from the webhook call to the reply."""
+"""Reconciles one Component. Metacontroller calls `reconcile` for both sync and finalize, and each call is one pass.
+
+1. Read the live Component, unless a throttle still runs (`backoff`). If it is being deleted, `deletion` takes over.
+2. Read the Components that it depends on (`dependencies`), and connect to its target cluster.
+3. Fetch the source and the Secrets (`desired.inputs`).
+4. If a rollback is requested or in effect, apply the stored revision instead of steps 5 to 8 (`rollback`).
+5. If the inputs have changed, store a new revision and requeue. Otherwise, wait until the dependencies are ready.
+6. Render and validate the manifests (`desired`). The first render also looks for a Helm release (`takeover`).
+7. Install or upgrade (`release`): run the pre hooks, apply the objects wave by wave, run the post hooks, and prune.
+8. Record a ready revision in the history. After a failed upgrade, retry it or start a rollback (`rollback`).
+9. Reply with the new status and the time of the next pass.
+
+A pass does not wait for objects to become ready. Each step returns its value, or an outcome or failure that ends the
+pass. All progress is stored in the status, so that any replica can continue with the next pass.
+"""
 
 from __future__ import annotations
 
@@ -58,11 +72,10 @@ async def reconcile(call: SyncCall, ports: Ports, backoff: BackoffTracker, deadl
         ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
     if isinstance(component, Component):
         ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
-    result = (
-        failed(component.text)
-        if isinstance(component, UnreadableComponent)
-        else await _apply_or_delete(call, component, ports, deadline)
-    )
+    if isinstance(component, UnreadableComponent):
+        result: Result = failed(component.text)
+    else:
+        result = await _apply_or_delete(call, component, ports, deadline)
     ports.recorder.counters.count_error(result)
     outcome = backoff.to_outcome(call.parent, result)
     if isinstance(outcome, RetryLater):
@@ -172,17 +185,15 @@ async def _render_and_apply(
         result = await roll_out(component, desired, target, ports, deadline)
         if isinstance(result, Outcome):
             artifact = inputs.source.status.artifact
-            result = await record_revision(
-                component, desired, artifact.revision if artifact else None, result, ports, deadline
-            )
+            revision = artifact.revision if artifact else None
+            result = await record_revision(component, desired, revision, result, ports, deadline)
     else:
         result = fault_result(desired)
     if isinstance(result, KubeFailure):
         return result
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
-    return await remediate(
-        component, result._replace(rollback_request=component.annotations.get(ROLLBACK, "")), ports, deadline
-    )
+    result = result._replace(rollback_request=component.annotations.get(ROLLBACK, ""))
+    return await remediate(component, result, ports, deadline)
 
 
 async def _roll_back(
@@ -195,9 +206,8 @@ async def _roll_back(
             return RESTARTING
     elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
         return RESTARTING._replace(attempt=Attempt(digest, status.sourceRef or SourceStatus()))
-    return await _run_in_cluster(
-        component, target, ports, partial(roll_back, component, inputs, target, ports, deadline)
-    )
+    work = partial(roll_back, component, inputs, target, ports, deadline)
+    return await _run_in_cluster(component, target, ports, work)
 
 
 def _check_preconditions(

@@ -21,14 +21,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.helm_hooks import DELETE_EVENTS, HOOK_WAVE
 from hooks.component.engine.read.legacy_status import HOOKS_PENDING, convert_hook_records
-from hooks.component.engine.report.outcome import (
-    STORE_FIRST,
-    Outcome,
-    Result,
-    apply_outcome,
-    fault_result,
-    hooks_outcome,
-)
+from hooks.component.engine.report.outcome import MUST_STORE, Outcome, Result, apply_outcome, fault_result, hook_outcome
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import APPLY_ORDER
 from hooks.component.model.status import HookResult, Key, Operation, OperationStage
@@ -46,15 +39,8 @@ async def roll_out(
     if isinstance(error := await evaluate_readiness({}), Fault | KubeFailure):  # before a hook runs
         return fault_result(error)
     listener, version = ports.recorder.listener(component, target), desired.operation.version
-    rollout = Rollout(
-        target.objects,
-        ports.kube,
-        deadline,
-        version,
-        listener,
-        ports.wrap_readiness(assess_readiness),
-        evaluate_readiness,
-    )
+    readiness = ports.wrap_readiness(assess_readiness)
+    rollout = Rollout(target.objects, ports.kube, deadline, version, listener, readiness, evaluate_readiness)
     rollout = rollout._replace(absent=ports.absent.setdefault(component.uid, set()))
     admitted = await _admit_new_objects(component, desired, rollout)
     if isinstance(admitted, Outcome | KubeFailure):
@@ -83,7 +69,7 @@ async def _admit_new_objects(
         foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
         moved = {key: new[key]._replace(moved=True) for key in foreign if not new[key].shared}
         desired = desired._replace(objects=desired.objects | moved)
-    checked = await check_takeover(component, desired, existing, rollout)
+    checked = await check_takeover(component, desired.operation, desired.rendered, existing, rollout)
     return (checked, desired) if isinstance(checked, Component) else checked
 
 
@@ -120,12 +106,11 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
     stored: str | Fault | KubeFailure | None = None
     last = component.status.operation
     has_secret = bool(last and last.storedHooks)
-    if (namespaces or (last and last.deleteHooksIn)) and (
-        conflict := await _check_conflicts(component, desired, rollout)
-    ):
+    has_delete_hooks = namespaces or (last and last.deleteHooksIn)
+    if has_delete_hooks and (conflict := await _check_conflicts(component, desired, rollout)):
         return conflict
     # Only the old operation says which old records have run, so they are stored together with the new one.
-    storing = STORE_FIRST._replace(inventory=component.status.inventory, hooks=component.hooks)
+    storing = MUST_STORE._replace(inventory=component.status.inventory, hooks=component.hooks)
     if namespaces or (hooks and looks_up):
         if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
             return storing._replace(operation=operation.model_copy(update={"storedHooks": HOOKS_PENDING}))
@@ -157,11 +142,9 @@ async def _check_conflicts(component: Component, desired: Desired, rollout: Roll
 def migrate_hook_records(component: Component, desired: Desired) -> Component:
     """Moves the records that SAP's operator or an older version wrote for Helm hooks to `Component.hooks`."""
     last, inventory = component.status.operation, component.status.inventory
-    found = (
-        convert_hook_records(inventory, desired.hook_names, desired.objects, last)
-        if last and desired.hook_names
-        else ()
-    )
+    if not (last and desired.hook_names):
+        return component
+    found = convert_hook_records(inventory, desired.hook_names, desired.objects, last)
     if not found:
         return component
     hooks = {item.key: item for item in (*found, *component.hooks)}
@@ -251,13 +234,12 @@ class _StageRunner:
         if isinstance(plan, KubeFailure):
             return plan
         self.component = self.component._replace(hooks=plan.inventory)
-        return None if plan.done else hooks_outcome(plan)
+        return None if plan.done else hook_outcome(plan)
 
     def _hook_event(self, name: str) -> HookEvent:
         component = self.component
-        return HookEvent(
-            name, self.operation.revision, self._desired.hooks.get(name, ()), component.uid, component.timeout
-        )
+        hooks = self._desired.hooks.get(name, ())
+        return HookEvent(name, self.operation.revision, hooks, component.uid, component.timeout)
 
 
 def _is_applied(plan: Plan) -> bool:

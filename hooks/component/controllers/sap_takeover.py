@@ -126,11 +126,9 @@ async def _describe_pass(component: Component, ports: Ports, deadline: Deadline)
     if not isinstance(target, TargetCluster):
         return _describe_fault(target)
     async with ports.clusters.slot(component, target) as has_slot:
-        return (
-            await _describe_changes(target, component, ports, deadline)
-            if has_slot
-            else KubeFailure("its cluster is busy")
-        )
+        if not has_slot:
+            return KubeFailure("its cluster is busy")
+        return await _describe_changes(target, component, ports, deadline)
 
 
 def _describe_fault(fault: Fault | KubeFailure) -> str | KubeFailure:

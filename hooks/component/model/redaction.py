@@ -103,11 +103,8 @@ class Redactor:
         """Redacts secrets in the value of a field."""
         with self._lock:
             self._parse_inputs()
-            patterns = (
-                _word_pattern(value) if len(value) < MIN_SUBSTRING_LENGTH else re.escape(value)
-                for value in self._values
-                if value in text
-            )
+            found = (value for value in self._values if value in text)
+            patterns = (_word_pattern(item) if len(item) < MIN_SUBSTRING_LENGTH else re.escape(item) for item in found)
             return REDACTED if text in self._values else _redact_spans(text, list(_find_spans(patterns, text)))
 
     def redact_message(self, text: str) -> str:
@@ -134,10 +131,8 @@ class Redactor:
         yield from ((at, at + FRAGMENT_LENGTH) for at in range(len(text)) if text[at : at + FRAGMENT_LENGTH] in secret)
         cuts = [found.span() for found in _ELLIPSIS.finditer(text)]
         for size in range(2, FRAGMENT_LENGTH) if cuts else ():
-            heads, tails = (
-                {value[:size] for value in self._fragment_sources},
-                {value[-size:] for value in self._fragment_sources},
-            )
+            heads = {value[:size] for value in self._fragment_sources}
+            tails = {value[-size:] for value in self._fragment_sources}
             yield from ((at - size, at) for at, _ in cuts if at >= size and text[at - size : at] in heads)
             yield from ((at, at + size) for _, at in cuts if text[at : at + size] in tails)
 
@@ -163,9 +158,8 @@ class Redactor:
         self._values.update(forms, *(_spellings(line) for line in lines if line != text))
         for _, value in scalars:
             self._add(value, levels - 1)
-        if not any(key for key, _ in scalars) or (
-            levels < _MAX_NESTING and len(lines) == 1
-        ):  # a password can have ": "
+        # A password can have ": ".
+        if not any(key for key, _ in scalars) or (levels < _MAX_NESTING and len(lines) == 1):
             self._fragment_sources.update(map(_fold_case, forms))
             self._values.update(word for word in _RANDOM_WORD.findall(text) if not word.isdecimal())
             self._values.update(filter(None, (line.partition("=")[2].strip(" \"'=") for line in lines)))
@@ -200,10 +194,8 @@ def _yaml_scalars(text: str) -> list[tuple[str, str]]:
                 key = token.value
             elif isinstance(token, yaml.ScalarToken):
                 found.append((key, token.value))
-            previous, brackets = (
-                token,
-                brackets + isinstance(token, _OPENING_TOKENS) - isinstance(token, _CLOSING_TOKENS),
-            )
+            brackets += isinstance(token, _OPENING_TOKENS) - isinstance(token, _CLOSING_TOKENS)
+            previous = token
             if brackets > _MAX_OPEN_BRACKETS:
                 break
         else:
@@ -232,9 +224,8 @@ def _message_pattern(value: str) -> str:
     """Returns the pattern of a value. The more it is like a word of the message itself, the less it matches."""
     exact = re.escape(value)
     if len(value) < MIN_SUBSTRING_LENGTH:
-        return (
-            rf"""(?<=["'`]){exact}(?=\\*["'`])|(?<=Value:){_word_pattern(value)}|(?<=value: ){_word_pattern(value)}"""
-        )
+        word = _word_pattern(value)
+        return rf"""(?<=["'`]){exact}(?=\\*["'`])|(?<=Value:){word}|(?<=value: ){word}"""
     if len(value) < FRAGMENT_LENGTH and value.isalpha():
         return rf"(?<![^\W\d_])(?:{exact}|{re.escape(value.upper())})(?![^\W\d_])"
     return f"(?i:{exact})"

@@ -6,12 +6,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from hooks.component.model.policies import (
-    AdoptionPolicy,
-    ComponentDeletePolicy,
-    MissingNamespacesPolicy,
-    UpdatePolicy,
-)
+from hooks.component.model.policies import AdoptionPolicy, ComponentDeletePolicy, MissingNamespacesPolicy, UpdatePolicy
 
 Duration = Annotated[str, Field(json_schema_extra={"pattern": r"^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$"})]
 NonEmptyStr = Annotated[str, Field(min_length=1)]

@@ -315,9 +315,8 @@ class Operation(ApiModel):
     @property
     def release_revision(self) -> int:
         """The number that charts see as `.Release.Revision`."""
-        return (
-            1 if self.type is OperationType.INSTALL else self.revision + (self.takeover.offset if self.takeover else 0)
-        )
+        offset = self.takeover.offset if self.takeover else 0
+        return 1 if self.type is OperationType.INSTALL else self.revision + offset
 
     def hook_event(self, moment: str) -> str:
         """Returns Helm's name for the moment `pre` or `post`."""

@@ -1,20 +1,35 @@
-"""Shows the render workers in the metrics, in `/readyz` and in the log, and remote clients in the metrics."""
+"""Prometheus collectors for the state of each Component, the render workers, and the clients of remote clusters."""
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Iterator
+from math import inf
 from typing import Any
 
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
 from hooks.component.clusters.remotes import RemoteClusterCache
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Phase, State
 from hooks.component.monitoring.counters import CONTROLLER, SAP_PREFIX
 from hooks.component.render import sandbox
 from hooks.component.render.renderer import Renderer
+from hooks.kube.dynamic import DynamicClient
+
+LISTING_TTL = 20.0
+"""Seconds for which one list serves all scrapes."""
+TIMEOUT = 8.0
+"""Seconds for the list. Prometheus waits for 10 by default."""
+LABELS = ("controller", "group", "kind", "namespace", "name")
 
 
 class RenderMonitor(Collector):
+    """Reports the render workers in the metrics and in `/readyz`."""
+
     def __init__(self, renderer: Renderer) -> None:
         self._renderer = renderer
 
@@ -60,3 +75,56 @@ def sandbox_warning(landlock: int) -> str | None:
         f"this kernel has no Landlock for {missing}: only the operator's own checks keep charts and kustomizations "
         "away from them. Use Linux 6.7 or later with Landlock enabled"
     )
+
+
+class StateCollector(Collector):
+    """Lists the Components for a scrape, because a replica sees only some passes, and perhaps not the last one."""
+
+    def __init__(self, objects: DynamicClient) -> None:
+        self._objects = objects
+        self._summaries: list[Raw] | None = None
+        self._valid_until = -inf
+        self._lock = asyncio.Lock()
+
+    async def refresh(self) -> None:
+        """Lists the Components again. After a failure there are no figures, because old ones could mislead."""
+        now = self._objects.transport.time.monotonic
+        async with self._lock:
+            if now() >= self._valid_until:
+                found = await self._objects.list(COMPONENT, Deadline(now() + TIMEOUT), summary=_summarize)
+                self._summaries = found if isinstance(found, list) else None
+                self._valid_until = now() + LISTING_TTL
+
+    def collect(self) -> Iterator[Metric]:
+        listed = _gauge("listing_success", "Whether the Components could be listed for these metrics.")
+        listed.add_metric((), self._summaries is not None)
+        states = _gauge(f"{SAP_PREFIX}_component_state", "Whether the Component is in this state.", *LABELS, "state")
+        dependents = _gauge(f"{SAP_PREFIX}_dependents_total", "Objects in the inventory.", *LABELS)
+        unready = _gauge(
+            f"{SAP_PREFIX}_unready_dependents_total", "Those that are neither Ready nor Completed.", *LABELS
+        )
+        suspended = _gauge("suspended", "Whether spec.suspend stops the Component.", "namespace", "name")
+        for summary in self._summaries or ():
+            labels = (CONTROLLER, COMPONENT.group, COMPONENT.kind, *summary["names"])
+            for state in State:
+                states.add_metric((*labels, state.value), summary["state"] == state)
+            dependents.add_metric(labels, summary["dependents"])
+            unready.add_metric(labels, summary["unready"])
+            suspended.add_metric(summary["names"], summary["suspended"])
+        yield from (listed, states, dependents, unready, suspended)
+
+
+def _gauge(name: str, text: str, *labels: str) -> GaugeMetricFamily:
+    return GaugeMetricFamily(f"component_{name}", text, labels=labels)
+
+
+def _summarize(component: Raw) -> Raw:
+    meta, status = component["metadata"], component.get("status") or {}
+    inventory = status.get("inventory") or ()
+    return {
+        "names": (meta["namespace"], meta["name"]),
+        "state": status.get("state") or State.PENDING,
+        "dependents": len(inventory),
+        "unready": sum(item.get("phase") not in (Phase.READY, Phase.COMPLETED) for item in inventory),
+        "suspended": bool((component.get("spec") or {}).get("suspend")) and not meta.get("deletionTimestamp"),
+    }

@@ -1,4 +1,4 @@
-"""Counts what this replica does. Names that begin with `SAP_PREFIX` are those of SAP's operator, for its dashboards."""
+"""Counts what this replica does. Names with `SAP_PREFIX` are those of SAP's operator, for its dashboards."""
 
 from __future__ import annotations
 

@@ -75,9 +75,8 @@ class DependentEventRecorder:
         period.counts[event["type"]] += 1
         if period.counts[event["type"]] <= MAX_EVENTS[event["type"]]:
             period.names.add(event["metadata"]["name"])
-            if self._outbox(target.location.server).put(
-                _QueuedEvent(event, target.objects.transport, period, unredacted), uid
-            ):
+            queued = _QueuedEvent(event, target.objects.transport, period, unredacted)
+            if self._outbox(target.location.server).put(queued, uid):
                 return
         self._counters.count_event("dependent", "dropped")
 
@@ -126,11 +125,8 @@ class PassListener(NamedTuple):
         self._record(step, result if isinstance(result, dict) else step.live, notice)
 
     def on_keep(self, step: Step, reason: str) -> None:
-        self._record(
-            step,
-            step.live,
-            EventContent(True, "Kept", f"Component {self.component.namespace}/{self.component.name}: {reason}"),
-        )
+        message = f"Component {self.component.namespace}/{self.component.name}: {reason}"
+        self._record(step, step.live, EventContent(True, "Kept", message))
 
     def _record(self, step: Step, live: Raw | None, notice: EventContent) -> None:
         component = self.component

@@ -53,9 +53,8 @@ class ComponentEventRecorder:
             return
         self._last[uid] = event["metadata"]["name"]
         event["metadata"]["annotations"] = annotations
-        if (notice.warning or notice.reason not in ROUTINE_REASONS or self._all_events()) and not self.outbox.put(
-            event, uid
-        ):
+        is_wanted = notice.warning or notice.reason not in ROUTINE_REASONS or self._all_events()
+        if is_wanted and not self.outbox.put(event, uid):
             self._counters.count_event("component", "dropped")
         self.notifications.record(component, event, notice.message)
 

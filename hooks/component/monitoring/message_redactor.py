@@ -47,9 +47,7 @@ class MessageRedactor:
     async def redact_result(self, component: Component, result: Result) -> Result:
         if isinstance(result, KubeFailure):
             return result._replace(text=await self.redact(component, result.text))
-        if (
-            result.state is State.READY or result is DELETED
-        ):  # these quote nobody, and a pass at rest should cost little
+        if result.state is State.READY or result is DELETED:  # these quote nothing, and an idle pass must be cheap
             return result
         return result._replace(message=await self.redact(component, result.message))
 

@@ -57,9 +57,8 @@ def summarize_writes(
         item = items.get(key)
         if item is None:  # a missing Namespace
             wave = min(Wave.of(other) for other in items.values() if other.namespace == key.name)
-            yield ObjectChange(
-                wave, ChangeVerb.CREATE, key, remarks=("is not in the manifests, and will never be deleted",)
-            )
+            remark = "is not in the manifests, and will never be deleted"
+            yield ObjectChange(wave, ChangeVerb.CREATE, key, remarks=(remark,))
             continue
         before, after = history[0].before, next((entry.after for entry in reversed(history) if entry.after), None)
         verb = _classify(before, after, created=any(entry.before is None for entry in history))

@@ -76,7 +76,7 @@ def _check_data(obj: Raw, field: str) -> None:
 
 
 async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects, deadline: Deadline) -> Raw:
-    """Returns the spec as the API server would store it. If the dry run is not possible, only the model validates it."""
+    """Returns the spec as the API server would store it. If no dry run is possible, only the model validates it."""
     key, model = Key.of(obj), ComponentSpec if resource == COMPONENT else BlueprintSpec
     try:
         path = path_of(f"/apis/{resource.api_version}", resource.plural, key.namespace)
@@ -90,9 +90,8 @@ async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects, 
         raise NoPlanError(f"{key}: the field spec.{unknown[0]} is unknown: correct or remove it")
     live = await own.get(resource, key.namespace, key.name, deadline)
     method, path, obj = ("PUT", f"{path}/{key.name}", live | {"spec": obj["spec"]}) if live else ("POST", path, obj)
-    response = await own.transport.request(
-        method, path, deadline, resource="", query={"fieldValidation": "Strict"}, content=obj
-    )
+    strict = {"fieldValidation": "Strict"}
+    response = await own.transport.request(method, path, deadline, resource="", query=strict, content=obj)
     if isinstance(response, KubeFailure):
         raise NoPlanError(response.text)
     if response.status_code in (400, 422):

@@ -115,10 +115,8 @@ class OfflineComponent(NamedTuple):
         early = [obj for obj in objects if is_due(obj, -HOOK_WAVE - 1)] if pre in hooks else []
         later = [hook for event in (post, *DELETE_EVENTS) for hook in hooks.get(event, ())]
         ordered = {(obj.key, obj.digest): obj for obj in (*early, *hooks.get(pre, ()), *objects, *later)}
-        notes = [
-            f"{obj.kind} in {obj.api_version} is not known, and is taken for a namespaced kind: add its CRD with -f"
-            for obj in assumed
-        ]
+        advice = "is not known, and is taken for a namespaced kind: add its CRD with -f"
+        notes = [f"{obj.kind} in {obj.api_version} {advice}" for obj in assumed]
         if ("seed",) in result.queries:
             notes.append("generated passwords, keys and certificates differ in each run, and from those in a cluster")
         return Preview([_tidy_manifest(obj.body) for obj in ordered.values()], notes)
@@ -157,9 +155,7 @@ class OfflineComponent(NamedTuple):
         return self.cluster.look_up(*query[:-1])  # also with the kubeconfig of another cluster
 
 
-async def load_offline_component(
-    manifests: Sequence[Manifest], files: Files | None, facts: ClusterFacts
-) -> OfflineComponent:
+async def load_offline(manifests: Sequence[Manifest], files: Files | None, facts: ClusterFacts) -> OfflineComponent:
     """Finds the Component and its references among the objects. Without `files`, its Blueprint must be there."""
     raw, spec = _find_component(manifests, facts.now)
     namespace = raw["metadata"]["namespace"]
@@ -182,9 +178,8 @@ async def load_offline_component(
 def _find_component(manifests: Sequence[Manifest], now: datetime) -> tuple[Raw, ComponentSpec]:
     found = [obj for obj in manifests if (obj.group, obj.kind) == (COMPONENT.group, COMPONENT.kind)]
     if len(found) != 1:
-        raise BadInput(
-            f"-f has {len(found)} objects of the kind Component in {COMPONENT.api_version}: give exactly one"
-        )
+        count = len(found)
+        raise BadInput(f"-f has {count} objects of the kind Component in {COMPONENT.api_version}: give exactly one")
     raw = found[0].body(found[0].namespace or "default") | {"status": {}}
     raw["metadata"] |= {"uid": str(UUID(int=0)), "generation": 1, "creationTimestamp": format_time(now)}
     component = read_component(raw)

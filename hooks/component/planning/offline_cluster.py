@@ -48,7 +48,7 @@ _REQUIREMENT = re.compile(r"!\s*([\w./-]+)|([\w./-]+)(?:\s*(==?|!=)\s*([\w.-]*)|
 class OfflineCluster:
     """Serves the built-in kinds, those that the given objects define or have, and `api_versions`.
 
-    An entry of `api_versions` is `group/version` or `group/version/Kind`. `default_namespace` is for objects without one.
+    An entry of `api_versions` is `group/version` or `group/version/Kind`. Objects default to `default_namespace`.
     """
 
     def __init__(self, manifests: Sequence[Manifest], api_versions: Sequence[str], default_namespace: str) -> None:
@@ -56,20 +56,13 @@ class OfflineCluster:
         built_in = [_guess_resource(version, kind) for version, kinds in _BUILT_IN.items() for kind in kinds.split()]
         named = [_guess_resource(*name.rsplit("/", 1)) for name in api_versions if name not in self._versions]
         self._kinds: dict[tuple[str, str], ApiResource] = {}
-        for resource in (
-            *built_in,
-            *_defined_kinds(manifests),
-            *named,
-            *(_guess_resource(obj.raw["apiVersion"], obj.kind) for obj in manifests),
-        ):
+        used = (_guess_resource(obj.raw["apiVersion"], obj.kind) for obj in manifests)
+        for resource in (*built_in, *_defined_kinds(manifests), *named, *used):
             self._kinds.setdefault((resource.api_version, resource.kind), resource)
         self._objects: dict[tuple[str, str, str, str], Raw] = {}
         for item in manifests:
-            namespace = (
-                (item.namespace or default_namespace)
-                if self._kinds[item.raw["apiVersion"], item.kind].namespaced
-                else ""
-            )
+            namespaced = self._kinds[item.raw["apiVersion"], item.kind].namespaced
+            namespace = (item.namespace or default_namespace) if namespaced else ""
             self._objects[item.group, item.kind, namespace, item.name] = item.body(namespace)
 
     def api_resources(self) -> list[Raw]:
@@ -101,9 +94,8 @@ class OfflineCluster:
         if subject == "object":
             return self._objects.get((resource.group, kind, namespace, selector))
         keys = sorted(key for key in self._objects if key[:2] == (resource.group, kind) and namespace in ("", key[2]))
-        return [
-            self._objects[key] for key in keys if matches_selector(selector, self._objects[key]["metadata"]["labels"])
-        ]
+        candidates = (self._objects[key] for key in keys)
+        return [obj for obj in candidates if matches_selector(selector, obj["metadata"]["labels"])]
 
 
 def _guess_resource(api_version: str, starred: str) -> ApiResource:

@@ -36,7 +36,6 @@ from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning import input_files
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, summarize_writes
-from hooks.component.planning.dry_run_client import dry_run_client
 from hooks.component.planning.offline import Files
 from hooks.component.planning.ports import (
     NoPlanError,
@@ -51,7 +50,7 @@ from hooks.component.planning.ports import (
     PlannedRenderer,
     PlannedSources,
 )
-from hooks.component.planning.shadow import ShadowCluster
+from hooks.component.planning.shadow import ShadowCluster, dry_run_client
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from hooks.kube.dynamic import DynamicClient
@@ -191,14 +190,13 @@ class ComponentPlanner:
             planned.changes += [change async for change in self._find_orphans(planned.name, dropped, observed.target)]
         planned.notes += [outcome.unconfirmed] if outcome.unconfirmed else []
         changed = {change.key for change in planned.changes if change.verb is not ChangeVerb.ADOPT or change.differs}
-        unready = (
-            f"{key}, which does not change: {cause}" for key, cause in observed.unready.items() if key not in changed
+        waits = (
+            f"{key}, which does not change: {text}" for key, text in observed.unready.items() if key not in changed
         )
-        planned.obstacles += [f"Would wait for {text}" for text in unready]
+        planned.obstacles += [f"Would wait for {text}" for text in waits]
         planned.acting_as = self._describe_identity(raw, observed.server)
-        only_adopts = all(
-            change.verb is ChangeVerb.ADOPT for change in planned.changes
-        )  # a takeover keeps the passwords
+        # A takeover keeps the passwords.
+        only_adopts = all(change.verb is ChangeVerb.ADOPT for change in planned.changes)
         planned.notes += self._random_value_notes(raw, only_adopts) if observed.uses_random else ()
         return planned
 
@@ -212,9 +210,8 @@ class ComponentPlanner:
                 return failed(component.text), items
             outcome = await self._run_pass(component._replace(redactor=self.redactor), ports)
             if outcome.message == CLUSTER_CHANGED.message:
-                planned.changes += [
-                    _orphan_change(item, "stays in the previous cluster") for item in component.status.inventory
-                ]
+                remark = "stays in the previous cluster"
+                planned.changes += [_orphan_change(item, remark) for item in component.status.inventory]
             elif outcome.inventory is not None:
                 records = (*component.hooks, *(outcome.hooks or ()), *component.status.inventory, *outcome.inventory)
                 items |= {item.key: item for item in records}

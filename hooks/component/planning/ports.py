@@ -136,9 +136,8 @@ class PlannedDependencies(DependencyChecker):
 
     async def _read_graph(self, deadline: Deadline) -> DependencyGraph | KubeFailure:
         new, self._considered = self._writes[self._considered :], len(self._writes)
-        if not isinstance(self._listed, DependencyGraph) or any(
-            write.key[:2] == (COMPONENT.group, COMPONENT.kind) for write in new
-        ):
+        wrote_component = any(write.key[:2] == (COMPONENT.group, COMPONENT.kind) for write in new)
+        if not isinstance(self._listed, DependencyGraph) or wrote_component:
             self._listed = await super()._read_graph(deadline)
         return self._listed
 

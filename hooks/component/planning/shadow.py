@@ -11,6 +11,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
@@ -119,9 +120,8 @@ class ShadowCluster(DynamicClient):
         if isinstance(found, KubeFailure):
             return found
         self.redactor.learn(found)
-        in_scope = (
-            obj for key, obj in planned.items() if obj and namespace in ("", key.namespace) and name in ("", key.name)
-        )
+        present = ((key, obj) for key, obj in planned.items() if obj)
+        in_scope = (obj for key, obj in present if namespace in ("", key.namespace) and name in ("", key.name))
         written = [obj for obj in in_scope if matches_selector(selector, obj["metadata"].get("labels") or {})]
         found = sorted([*(obj for obj in found if Key.of(obj) not in planned), *written], key=Key.of)
         return [summary(obj) for obj in found] if summary else found
@@ -130,17 +130,13 @@ class ShadowCluster(DynamicClient):
         return await self._simulate_write(self._apply, resource, obj, deadline)
 
     async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
-        return await self._simulate_write(
-            self.real.create, resource, _with_metadata(obj, resourceVersion=ABSENT_VERSION), deadline
-        )
+        body = _with_metadata(obj, resourceVersion=ABSENT_VERSION)
+        return await self._simulate_write(self.real.create, resource, body, deadline)
 
     async def try_create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         result = await self.real.try_create(resource, obj, deadline)
-        return (
-            obj
-            if isinstance(result, KubeFailure) and await self._explain_refusal(resource, result.text, deadline)
-            else result
-        )
+        excused = isinstance(result, KubeFailure) and await self._explain_refusal(resource, result.text, deadline)
+        return obj if excused else result
 
     async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         return await self._simulate_write(self.real.replace, resource, obj, deadline)
@@ -155,9 +151,8 @@ class ShadowCluster(DynamicClient):
             return obj
         planned = self.state.objects.get(key)
         if planned and "finalizers" in change["metadata"] and "labels" not in change["metadata"]:
-            result: WriteResult = _with_metadata(
-                planned, finalizers=change["metadata"]["finalizers"]
-            )  # the server may not have it
+            # The server may not have it.
+            result: WriteResult = _with_metadata(planned, finalizers=change["metadata"]["finalizers"])
         else:
             result = await self.real.patch(resource, obj, change, deadline)
         if isinstance(result, dict):
@@ -205,16 +200,14 @@ class ShadowCluster(DynamicClient):
         elif key in self.state.deleted:
             result = await self._create_again(resource, body, stored, deadline)
         else:
-            result = await send(
-                resource, _with_metadata(obj, resourceVersion=stored["metadata"]["resourceVersion"]), deadline
-            )
+            version = stored["metadata"]["resourceVersion"]
+            result = await send(resource, _with_metadata(obj, resourceVersion=version), deadline)
         if not isinstance(result, dict):
             if not (explanation := await self._explain_refusal(resource, result.text, deadline)):
                 return result
             self.state.unchecked[key], result = explanation, body
-        result = _with_metadata(
-            result, resourceVersion="planned", uid=result["metadata"].get("uid") or str(UUID(int=0))
-        )
+        uid = result["metadata"].get("uid") or str(UUID(int=0))
+        result = _with_metadata(result, resourceVersion="planned", uid=uid)
         self._record_write(ShadowWrite(key, before, result))
         return result
 
@@ -276,3 +269,26 @@ class ShadowCluster(DynamicClient):
 def _with_metadata(obj: Raw, **metadata: str | None) -> Raw:
     merged = obj["metadata"] | metadata
     return {**obj, "metadata": {name: value for name, value in merged.items() if value is not None}}
+
+
+def dry_run_client(client: AsyncClient) -> AsyncClient:
+    """Returns a client whose writes are all dry runs. Closing it closes `client`."""
+    transport = _DryRunTransport(client)
+    return AsyncClient(transport=transport, base_url=client.base_url, headers=client.headers, trust_env=False)
+
+
+class _DryRunTransport(AsyncBaseTransport):
+    def __init__(self, client: AsyncClient) -> None:
+        self._client = client
+
+    async def handle_async_request(self, request: Request) -> Response:
+        url, content = request.url, await request.aread()
+        if request.method != "GET":
+            url = url.copy_set_param("dryRun", "All")
+        if request.method == "DELETE" and content:  # with options in the body, the API server ignores the query
+            content = json.dumps(json.loads(content) | {"dryRun": ["All"]}).encode()
+        headers = {name: value for name, value in request.headers.items() if name not in ("content-length", "host")}
+        return await self._client.request(request.method, url, content=content or None, headers=headers, timeout=30)
+
+    async def aclose(self) -> None:
+        await self._client.aclose()

@@ -42,16 +42,14 @@ def _compile(expression: str, field: str) -> cel.Program:
 
 
 def _evaluate_object(programs: Mapping[str, cel.Program], index: int, live: dict[str, Any]) -> dict[str, str]:
-    """Returns the readiness of one object. An evaluation error means InProgress: a controller may yet write the field."""
+    """Returns the readiness of one object. An evaluation error means InProgress: the field may appear later."""
     for name, program in programs.items():
         field = f"spec.healthCheckExprs[{index}].{name}"
         try:
             value = program.execute(live)
         except Exception as error:  # noqa: BLE001 - the library raises many types
-            return {
-                "readiness": "InProgress",
-                "text": f"{field} cannot be evaluated: {_describe_error(error, program, field)}",
-            }
+            cause = _describe_error(error, program, field)
+            return {"readiness": "InProgress", "text": f"{field} cannot be evaluated: {cause}"}
         if not isinstance(value, bool):
             raise BadInput(f"{field} gives neither true nor false: compare its result with something")
         if value:
@@ -64,7 +62,6 @@ def _describe_error(error: Exception, program: cel.Program, field: str) -> str:
     if undefined and undefined[1] in program.functions():
         raise BadInput(f"{field} calls {undefined[1]}, which is unknown: use the standard functions of CEL")
     if undefined or isinstance(error, KeyError):
-        return (
-            f"the object has no field {undefined[1] if undefined else one_line(str(error.args[0]), _MAX_QUOTE_LENGTH)}"
-        )
+        name = undefined[1] if undefined else one_line(str(error.args[0]), _MAX_QUOTE_LENGTH)
+        return f"the object has no field {name}"
     return one_line(str(error), _MAX_QUOTE_LENGTH)

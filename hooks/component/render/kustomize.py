@@ -115,9 +115,8 @@ def _patch_in_batches(objects: list[dict[str, Any]], changes: dict[str, Any]) ->
     # A patch without a target fails where its object is missing. Such patches come last, when no name has changed.
     named = {_object_name(obj) for text in texts for obj in find_objects({"": text})[0]}
     others = list(dict.fromkeys(name for obj in objects if (name := _object_name(obj)) not in named))
-    runs = [
-        (set(others[at : at + BATCH_SIZE]), changes | {"patches": targeted}) for at in range(0, len(others), BATCH_SIZE)
-    ]
+    starts = range(0, len(others), BATCH_SIZE)
+    runs = [(set(others[at : at + BATCH_SIZE]), changes | {"patches": targeted}) for at in starts]
     if len(targeted) < len(changes.get("patches", ())):
         runs.append((named, changes))
     order = {_identity(obj): number for number, obj in enumerate(objects)}
@@ -171,9 +170,8 @@ def _run_kustomize(tree: Mapping[str, bytes], folder: str, origin: str) -> bytes
         command = [kubectl_path(), "kustomize", "--load-restrictor=LoadRestrictionsNone", str(Path(scratch, folder))]
         result = subprocess.run(command, input=b"", env=_OFFLINE_ENV, capture_output=True, check=False)  # noqa: S603 - no shell
     if result.returncode != 0:
-        raise BadInput(
-            f"{origin}: {_clean_error(result.stderr.decode(errors='replace'), scratch) or 'kustomize was stopped'}"
-        )
+        cause = _clean_error(result.stderr.decode(errors="replace"), scratch)
+        raise BadInput(f"{origin}: {cause or 'kustomize was stopped'}")
     return result.stdout
 
 

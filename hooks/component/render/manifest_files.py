@@ -35,23 +35,17 @@ def find_resources(files: Mapping[str, bytes], flux: bool = False) -> list[str]:
     """
     names = _flux_manifests(files) if flux else find_manifests(files)
     candidates = files if flux else [name for name in names if posixpath.basename(name) in KUSTOMIZATION_FILES]
-    bases = {
-        posixpath.dirname(name)
-        for name in candidates
-        if posixpath.basename(name) in KUSTOMIZATION_FILES
-        and (flux or any(split_documents(normalize_text(files[name]))))
-    }
+    kustomizations = (name for name in candidates if posixpath.basename(name) in KUSTOMIZATION_FILES)
+    used = (name for name in kustomizations if flux or any(split_documents(normalize_text(files[name]))))
+    bases = set(map(posixpath.dirname, used))
     return sorted(name for name in {*names, *bases} if not any(name.startswith(f"{base}/") for base in bases))
 
 
 def _flux_manifests(files: Mapping[str, bytes]) -> list[str]:
     """Flux reads no JSON files. It reads hidden files, except those of other tools, which its sources leave out."""
-    return [
-        name
-        for name, content in files.items()
-        if name.endswith(YAML_SUFFIXES)
-        and (not is_hidden(name) or may_be_manifest(".hidden/file.yaml", decode_text(content)))
-    ]
+    names = (name for name in files if name.endswith(YAML_SUFFIXES))
+    example = ".hidden/file.yaml"
+    return [name for name in names if not is_hidden(name) or may_be_manifest(example, decode_text(files[name]))]
 
 
 def may_be_manifest(path: str, text: str) -> bool:
@@ -92,10 +86,8 @@ def suggest_folder(files: Mapping[str, bytes], folder: str) -> str | None:
         return _suggest_file_name(paths, folder)
     folders = [posixpath.join(folder, inner) for inner in found]
     if len(folders) > 1:
-        listing = ", ".join(folders[:MAX_LISTED]) + f" and {len(folders) - MAX_LISTED} more" * (
-            len(folders) > MAX_LISTED
-        )
-        return f"there are charts or kustomizations in {listing}: set spec.path to one of them"
+        names = ", ".join(folders[:MAX_LISTED]) + f" and {len(folders) - MAX_LISTED} more" * (len(folders) > MAX_LISTED)
+        return f"there are charts or kustomizations in {names}: set spec.path to one of them"
     return f"{folders[0]} has a {found.popitem()[1]}: set spec.path to {folders[0]}"
 
 

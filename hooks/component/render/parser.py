@@ -1,6 +1,6 @@
 """Reads one YAML document as Kubernetes does, with the Go parser in Helm's library. Only the worker imports it.
 
-The commands and the webhooks cannot count on that library. They use `hooks.common.parsing.parser`, which gives the same.
+The commands and the webhooks cannot count on that library. They use `hooks.common.parsing.parser`, which is equivalent.
 """
 
 from __future__ import annotations

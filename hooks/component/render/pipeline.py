@@ -6,12 +6,14 @@ import json
 import marshal
 import posixpath
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from hashlib import sha256
 from typing import Any
 
+from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.errors import REQUIRED
 from hooks.component.render import kustomize, sops
+from hooks.component.render.documents import read_values
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, files_below
 from hooks.component.render.flux_substitution import substitute_as_flux
@@ -23,7 +25,6 @@ from hooks.component.render.manifest_files import suggest_folder
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted, check_values_decrypted
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
-from hooks.component.render.values import combine_values
 
 MAX_FAULT_LENGTH = 2000
 _USES_TIME = re.compile(rb"\b(now|tpl)\b")
@@ -31,7 +32,7 @@ _USES_TIME = re.compile(rb"\b(now|tpl)\b")
 
 def run_job(request: bytes, engine: HelmEngine, ask_server: AskServer | None = None) -> bytes:
     """Returns the objects or the fault as JSON, with the queries that the result depends on."""
-    job = RenderJob(*marshal.loads(request))  # noqa: S302 - the hooks wrote it
+    job = RenderJob(*marshal.loads(request))  # noqa: S302 - the server wrote it
     context = RenderContext(job.answers, ask_server)
 
     def reply(**result: Any) -> bytes:
@@ -40,21 +41,15 @@ def run_job(request: bytes, engine: HelmEngine, ask_server: AskServer | None = N
 
     try:
         objects = _render_objects(job, context, engine) if job.checks is None else _evaluate_checks(job.checks)
-        details = {
-            "blank": context.blank,
-            "unavailable": context.unavailable,
-            "inputs": context.inputs,
-            "crds": context.crds,
-        }
-        encoded = reply(objects=objects, values=context.values, **details)
+        details: dict[str, Any] = {"blank": context.blank, "unavailable": context.unavailable}
+        details |= {"inputs": context.inputs, "crds": context.crds}
+        data = reply(objects=objects, values=context.values, **details)
     except BadInput as fault:
         return reply(fault=text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…")
-    if len(encoded) > MAX_REPLY_BYTES:
-        size = (
-            f"the objects have {len(encoded) / 2**20:.0f} MiB as JSON, and a Component can have {MAX_REPLY_BYTES >> 20}"
-        )
+    if len(data) > MAX_REPLY_BYTES:
+        size = f"the objects have {len(data) / 2**20:.0f} MiB as JSON, and a Component can have {MAX_REPLY_BYTES >> 20}"
         return reply(fault=f"{size}; divide them among several Components")
-    return encoded
+    return data
 
 
 def _evaluate_checks(checks: Checks) -> list[dict[str, Any]]:
@@ -141,3 +136,14 @@ def _inputs_digest(job: RenderJob, values: dict[str, Any], files: Mapping[str, b
     contents = {path: sha256(content).hexdigest() for path, content in files.items()}
     parts = [job.name, job.namespace, values, job.variables, job.changes, contents] + ["Flux"] * job.flux_syntax
     return sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()
+
+
+def combine_values(job: RenderJob, files: Sequence[tuple[str, bytes]]) -> dict[str, Any]:
+    """Merges the decrypted `spec.valuesFiles`, the entries of `spec.valuesFrom` and `spec.values`, in this order."""
+    if not isinstance(job.values, dict | None):
+        raise BadInput("spec.values must be an object with names and values")
+    by_origin: dict[str, bytes] = {}
+    for origin, content in (*files, *job.values_from):
+        by_origin.pop(origin, None)  # what is named twice counts at its last place
+        by_origin[origin] = content
+    return merge_values(read_values(by_origin), job.values or {})

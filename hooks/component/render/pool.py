@@ -69,7 +69,7 @@ class WorkerPool:
         self._trace_seconds = trace
         self._idle = list(workers)
         self._limiter = FairShareLimiter(len(workers))
-        self._slow_namespaces: TTLCache[str, None] = TTLCache(
+        self._penalized: TTLCache[str, None] = TTLCache(
             10_000, PENALTY_SECONDS, lambda: asyncio.get_running_loop().time()
         )
 
@@ -80,28 +80,26 @@ class WorkerPool:
     async def run(self, job: RenderJob, answer_query: AnswerQuery | None = None) -> RenderResult:
         """Returns the result. It is invalid if one of its queries was not answered.
 
-        Raises `Busy` instead of waiting behind slow jobs of the same Namespace: waiting passes would occupy all of
-        Metacontroller's workers.
+        Raises `NamespaceBusyError` instead of waiting behind slow jobs of the same Namespace: waiting passes would
+        occupy all of Metacontroller's workers.
         """
         count = len(self.workers)
         while True:
-            limit = count - 1 if job.tenant in self._slow_namespaces else count
+            limit = count - 1 if job.tenant in self._penalized else count
             async with self._limiter.acquire(job.tenant, limit, BORROW_SECONDS) as slot:
                 borrowed = slot.ordinal == count > 1
-                if borrowed and job.tenant in self._slow_namespaces:  # it was found slow while this job waited
+                if borrowed and job.tenant in self._penalized:  # it was found slow while this job waited
                     continue
                 if (result := await self._run_in_worker(job, slot, answer_query, borrowed)) is not None:
                     return result
-                self._slow_namespaces[job.tenant] = None
+                self._penalized[job.tenant] = None
 
     async def _run_in_worker(
         self, job: RenderJob, slot: Slot, answer_query: AnswerQuery | None, borrowed: bool
     ) -> RenderResult | None:
         """Runs the job on an idle worker. Returns None if the job is too slow for a borrowed worker."""
         # A slow job ends its worker. Its Namespace leaves the running one to others.
-        worker = max(
-            reversed(self._idle), key=lambda candidate: candidate.running != (job.tenant in self._slow_namespaces)
-        )
+        worker = max(reversed(self._idle), key=lambda idle: idle.running != (job.tenant in self._penalized))
         self._idle.remove(worker)
         spare = asyncio.get_running_loop().create_task(self._keep_one_ready())
         assignment = _Assignment(worker, slot, answer_query)
@@ -166,13 +164,14 @@ class WorkerPool:
             return second
         text = f"rendering took longer than {self._seconds:g} s" if slow else first.text
         if isinstance(second, WorkerStopped) and second.location == IN_KUSTOMIZE:
-            text += f", and stopped in kustomize, which handles about {KUSTOMIZE_CAPACITY:,} objects: use several Components"
+            text += f", and stopped in kustomize, which handles about {KUSTOMIZE_CAPACITY:,} objects"
+            text += ": use several Components"
         elif isinstance(second, WorkerStopped) and second.location:
             text += f", and stopped near {second.location}: check the loops and the sizes there"
         return RenderResult([], text, expires=job.now + FAILURE_TTL)
 
     async def aclose(self) -> None:
-        """Ends the workers after their present jobs."""
+        """Ends the workers after their current jobs."""
         async with AsyncExitStack() as held:
             for _ in self.workers:
                 await held.enter_async_context(self._limiter.acquire("", len(self.workers)))

@@ -39,13 +39,7 @@ _USER_SITE = tuple(folder for folder in sys.path if folder == site.USER_SITE)
 COMMAND = (sys.executable, "-I", "-c", _BOOTSTRAP, str(Path(hooks.__file__).parents[1]), *_USER_SITE)
 _FEW_THREADS = {"GOMAXPROCS": "2", "MALLOC_ARENA_MAX": "1"}
 """On a machine with many cores, idle threads would use up the address space."""
-_OUT_OF_MEMORY_ERRORS = (
-    "out of memory",
-    "cannot allocate memory",
-    "MemoryError",
-    "stack overflow",
-    "pthread_create failed",
-)
+_OOM_ERRORS = ("out of memory", "cannot allocate memory", "MemoryError", "stack overflow", "pthread_create failed")
 
 
 class RenderResult(NamedTuple):
@@ -192,7 +186,7 @@ class WorkerProcess:
 
 def _describe_crash(errors: str) -> str:
     """Finds the line that names the error: Go writes it before its stack traces, and Python after them."""
-    if any(phrase in errors for phrase in _OUT_OF_MEMORY_ERRORS):
+    if any(phrase in errors for phrase in _OOM_ERRORS):
         return "rendering needs more memory than it may use"
     lines = errors.split("\n")
     cause = next((line for line in lines if line.startswith(("fatal error: ", "panic: "))), lines[-1])
@@ -210,9 +204,8 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
         case {"questions": list(questions), "expires": expires}:
             queries = tuple(map(tuple, questions))
             gaps = bool(message.get("blank")), tuple(message.get("unavailable", ()))
-            result = RenderResult(
-                message.get("objects", []), message.get("fault", ""), queries, expires, len(reply), *gaps
-            )
+            fault = message.get("fault", "")
+            result = RenderResult(message.get("objects", []), fault, queries, expires, len(reply), *gaps)
             crds = message.get("crds")
             return result._replace(
                 secrets=tuple(map(str, message.get("secrets", ()))),

@@ -74,7 +74,7 @@ class _AnswerCache:
         return None if self.over_limit else self.by_query.get(query)
 
     async def are_unchanged(self, digests: Mapping[Query, bytes]) -> bool:
-        """Repeats the queries in order, up to the first difference: after that, the templates may make other queries."""
+        """Repeats the queries in order, up to the first difference: after it, templates may make other queries."""
         for query, digest in digests.items():
             if await self.get(query) is None or self.digests[query] != digest:
                 return False

@@ -83,11 +83,8 @@ class FolderRenderer(NamedTuple):
             if is_inside(folder, other):
                 own = {name: own[name] for name in own if not is_inside(other, posixpath.join(folder, name))}
             tree |= with_kustomization(self.render(other, found, values, inside), other)
-        used = {
-            name: own[name]
-            for name in apply_ignore_file(own, IGNORE_FILE)
-            if posixpath.basename(name) not in (CONFIG_FILE, IGNORE_FILE)
-        }
+        included = apply_ignore_file(own, IGNORE_FILE)
+        used = {name: own[name] for name in included if posixpath.basename(name) not in (CONFIG_FILE, IGNORE_FILE)}
         rendered = self._render_files(folder, used, readable, config, merge_values(config.get("values", {}), values))
         return tree | {posixpath.join(folder, name): content for name, content in rendered.items()}
 
@@ -112,14 +109,11 @@ class FolderRenderer(NamedTuple):
         config: dict[str, Any],
         values: dict[str, Any],
     ) -> dict[str, bytes]:
-        """Returns the rendered files. Documentation and files of other tools are left as they are if rendering fails."""
+        """Returns the rendered files. Documentation and files of other tools are left unchanged if rendering fails."""
         suffix = config.get("templateSuffix", "")
         left = config.get("leftTemplateDelimiter", DELIMITERS[0]).encode()
-        sources = {
-            name: _convert_utf16(name.removesuffix(suffix), files[name], left)
-            for name in files
-            if name.endswith(suffix)
-        }
+        templates = (name for name in files if name.endswith(suffix))
+        sources = {name: _convert_utf16(name.removesuffix(suffix), files[name], left) for name in templates}
         texts = {name: content for name, content in sources.items() if b"\0" not in content}
         try:
             try:
@@ -150,10 +144,8 @@ class FolderRenderer(NamedTuple):
         if active:
             right = config.get("rightTemplateDelimiter", DELIMITERS[1])
             dialect = Dialect(self.job, self.context, readable, (left, right))
-            chart, origins = (
-                {"Chart.yaml": "{apiVersion: v2, name: folder, version: 1.0.0}", "templates/_names": ""},
-                {},
-            )
+            chart = {"Chart.yaml": "{apiVersion: v2, name: folder, version: 1.0.0}", "templates/_names": ""}
+            origins: dict[str, str] = {}
             for number, name in enumerate(names):
                 partial, quoted = f"templates/_{number}", json.dumps(name, ensure_ascii=False)
                 origins[partial] = posixpath.join(folder, name)
@@ -176,22 +168,16 @@ def _convert_utf16(name: str, content: bytes, left: bytes) -> bytes:
     converted = as_utf8(content)
     if converted is content or left not in converted:
         return content
-    return (
-        converted
-        if name.endswith((*KUSTOMIZATION_FILES, ".tpl")) or may_be_manifest(name, decode_text(content))
-        else content
-    )
+    is_template = name.endswith((*KUSTOMIZATION_FILES, ".tpl")) or may_be_manifest(name, decode_text(content))
+    return converted if is_template else content
 
 
 def _without_unrelated(files: Mapping[str, bytes], left: bytes) -> dict[str, bytes]:
     """Leaves out documents and the settings of other tools, unless a template or a kustomization mentions them."""
 
     def is_unrelated(name: str) -> bool:
-        settings = (
-            is_hidden(name)
-            and name.lower().endswith(MANIFEST_SUFFIXES)
-            and not may_be_manifest(name, as_text(files[name]))
-        )
+        hidden = is_hidden(name) and name.lower().endswith(MANIFEST_SUFFIXES)
+        settings = hidden and not may_be_manifest(name, as_text(files[name]))
         helper = re.search(rb"%b-?\s*define\b" % re.escape(left), files[name])
         return left in files[name] and (bool(_DOCUMENTATION.search(name)) or (settings and not helper))
 
@@ -200,11 +186,8 @@ def _without_unrelated(files: Mapping[str, bytes], left: bytes) -> dict[str, byt
         name for name in files if name not in others and (left in files[name] or name.endswith(KUSTOMIZATION_FILES))
     )
     mentions = b"\n".join(files[name] for name in users)
-    return {
-        name: content
-        for name, content in files.items()
-        if name not in others or as_bytes(posixpath.basename(name)) in mentions
-    }
+    unused = {name for name in others if as_bytes(posixpath.basename(name)) not in mentions}
+    return {name: content for name, content in files.items() if name not in unused}
 
 
 def _can_render_object(name: str, template: str, left: str) -> bool:

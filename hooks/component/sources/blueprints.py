@@ -138,12 +138,10 @@ async def _store_version(
     result = await objects.apply(BLUEPRINT_VERSION, snapshot, deadline)
     if not isinstance(result, KubeFailure | Stale):
         return None
-    subject = f"Blueprint {version.namespace}/{version.blueprint}"
+    name = f"Blueprint {version.namespace}/{version.blueprint}"
     if TOO_LARGE_ERROR.search(result.text):
-        return refused(
-            f"{subject} is too large to store a copy of this version: use several Blueprints ({result.text})"
-        )
-    text = f"cannot store a copy of this version of {subject}: {result.text}"
+        return refused(f"{name} is too large to store a copy of this version: use several Blueprints ({result.text})")
+    text = f"cannot store a copy of this version of {name}: {result.text}"
     return result._replace(text=text) if isinstance(result, KubeFailure) else KubeFailure(text)
 
 

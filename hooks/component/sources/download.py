@@ -64,9 +64,9 @@ class Downloader:
         async with AsyncExitStack() as slots:
             request = send_request(self._client, "GET", address.url, allowed=address.allowed)
             try:
-                async with asyncio.timeout(DOWNLOAD_TIMEOUT), request as responses:
-                    data = _check_response(address, responses) or await self._read_body(
-                        address, responses[-1], slots, namespace
+                async with asyncio.timeout(DOWNLOAD_TIMEOUT), request as chain:
+                    data = _check_response(address, chain) or await self._read_body(
+                        address, chain[-1], slots, namespace
                     )
             except ForbiddenUrlError as failure:
                 return refused(str(failure))

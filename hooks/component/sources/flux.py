@@ -90,9 +90,8 @@ def _read_version(source: FluxSource, live: Raw, last: SourceStatus | None = Non
     status = live.get("status") or {}
     parts = {name: (status.get("artifact") or {}).get(name) for name in ("url", "digest", "revision")}
     if problem := _unready_reason(live) or _describe_missing(parts):
-        return FailingSource(
-            missing(f"{source} {problem}: waiting for Flux"), outdated=not _is_only_fetch_failing(live, last)
-        )
+        outdated = not _is_only_fetch_failing(live, last)
+        return FailingSource(missing(f"{source} {problem}: waiting for Flux"), outdated=outdated)
     return _source_status(Artifact(**parts), live)
 
 
@@ -131,7 +130,7 @@ def _describe_missing(parts: Raw) -> str | None:
 
 
 def _is_only_fetch_failing(live: Raw, last: SourceStatus | None) -> bool:
-    """Says whether Flux has failed, and the last version is the newest that it has fetched for the present spec."""
+    """Says whether Flux has failed, and the last version is the newest that it has fetched for the current spec."""
     status, generation = live.get("status") or {}, live["metadata"].get("generation")
     conditions, artifact = conditions_by_type(status.get("conditions")), status.get("artifact")
     if not (last and last.artifact) or conditions.get("Ready", {}).get("status") != "False":

@@ -45,10 +45,8 @@ async def read_current(
     if not all(name.isascii() for name in headers.values()):
         return refused(f"{FIELD}.digestHeader or revisionHeader is no name of a header: use only ASCII characters")
     try:
-        async with (
-            asyncio.timeout(HEAD_TIMEOUT),
-            send_request(client, "HEAD", repository.url, header, allowed) as responses,
-        ):
+        request = send_request(client, "HEAD", repository.url, header, allowed)
+        async with asyncio.timeout(HEAD_TIMEOUT), request as responses:
             response = responses[-1]
     except ForbiddenUrlError as failure:
         return refused(f"{FIELD}: {failure}")

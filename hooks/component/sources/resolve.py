@@ -91,16 +91,12 @@ class SourceResolver:
 
         A rule for a kind that is not served would stop all its passes. In doubt there is none, and `is_polled` holds.
         """
-        source_name, source = _source_object(namespace, ref), flux.source_of(namespace, ref)
+        named, source = _source_object(namespace, ref), flux.source_of(namespace, ref)
         deadline = Deadline(self._clock.monotonic() + DISCOVERY_TIMEOUT)
         kind = await flux.find_served_kind(source.kind, self._objects, deadline) if source else BLUEPRINT
-        if source_name is None or not isinstance(kind, ApiResource):
+        if named is None or not isinstance(kind, ApiResource):
             return []
-        return [
-            RelatedRule(
-                apiVersion=kind.api_version, resource=kind.plural, namespace=source_name[0], names=[source_name[1]]
-            )
-        ]
+        return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=named[0], names=[named[1]])]
 
     async def aclose(self) -> None:
         """Ends the running downloads."""
@@ -139,10 +135,8 @@ class SourceResolver:
     ) -> SourceStatus | FailingSource | Fault:
         if throttle := self.throttles.check(namespace, ref):
             return FailingSource(throttle)
-        version = await http.read_current(repository, self._client, self._http_sources())
-        return (
-            FailingSource(self.throttles.record(namespace, ref, version)) if isinstance(version, Throttled) else version
-        )
+        found = await http.read_current(repository, self._client, self._http_sources())
+        return FailingSource(self.throttles.record(namespace, ref, found)) if isinstance(found, Throttled) else found
 
     async def _fall_back_to_last(
         self, namespace: str, spec: ComponentSpec, last: SourceStatus | None, failing: FailingSource, deadline: Deadline
@@ -151,19 +145,16 @@ class SourceResolver:
         found = await self._resolve_previous(namespace, spec, last, deadline) if last else None
         if not isinstance(found, FetchedSource) or found.status.artifact is None:
             return failing.fault
-        return found._replace(
-            stale=Staleness(failing.fault.text, found.status.artifact.revision or "", failing.outdated)
-        )
+        stale = Staleness(failing.fault.text, found.status.artifact.revision or "", failing.outdated)
+        return found._replace(stale=stale)
 
     async def _resolve_previous(
         self, namespace: str, spec: ComponentSpec, keep: SourceStatus, deadline: Deadline
     ) -> ResolveResult | None:
         artifact = keep.artifact
-        if (
-            artifact is None
-            or check_pin(spec, artifact)
-            or not _is_url_of_source(artifact.url or "", namespace, spec.sourceRef)
-        ):
+        if artifact is None or check_pin(spec, artifact):
+            return None
+        if not _is_url_of_source(artifact.url or "", namespace, spec.sourceRef):
             return None
         if spec.sourceRef.blueprint:
             return await blueprints.read_stored(artifact, namespace, self._objects, deadline)

@@ -55,10 +55,8 @@ def source_status(artifact: Artifact, *extra: Any) -> SourceStatus:
 
 def check_pin(spec: ComponentSpec, artifact: Artifact) -> Fault | None:
     """Returns a fault if the spec pins a digest or revision that the source does not have."""
-    for field, wanted, found in (
-        ("digest", spec.digest, artifact.digest),
-        ("revision", spec.revision, artifact.revision),
-    ):
+    pins = (("digest", spec.digest, artifact.digest), ("revision", spec.revision, artifact.revision))
+    for field, wanted, found in pins:
         if wanted and wanted != found:
             return missing(f"spec.{field} is {wanted}, but the source has {found}: waiting until they are equal")
     return None

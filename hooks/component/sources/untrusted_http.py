@@ -61,7 +61,7 @@ async def send_request(
 ) -> AsyncIterator[list[Response]]:
     """Yields the responses on the way, up to one that is no redirect or has the header `until`. Its body is unread.
 
-    The client must not follow redirects itself, because it would read their bodies without a limit. Raises `ForbiddenUrlError`.
+    The client must not follow redirects: it would read their bodies without a limit. Raises `ForbiddenUrlError`.
     """
     responses: list[Response] = []
     for _ in range(MAX_REDIRECTS + 1):

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
-from hooks.component.planning.offline import ClusterFacts, load_offline_component, read_manifests
+from hooks.component.planning.offline import ClusterFacts, load_offline, read_manifests
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
@@ -29,9 +29,9 @@ def joined(*objects: Any) -> str:
 async def preview(files: Files | None, *given: Any) -> Any:
     renderer = Renderer(WorkerPool([InProcess()]))
     manifests = read_manifests(read_objects({"mine.yaml": joined(*given)}))
-    return await (
-        await load_offline_component(manifests, files, ClusterFacts("v1.36.0", (), 1, b"seed", EPOCH))
-    ).preview(renderer)
+    return await (await load_offline(manifests, files, ClusterFacts("v1.36.0", (), 1, b"seed", EPOCH))).preview(
+        renderer
+    )
 
 
 async def test_the_blueprint_and_the_secrets_come_from_the_file():

@@ -38,9 +38,8 @@ async def run_delete_hooks(
     hooks = await _load_hooks(component, operation, name, rollout, ports) if has_hooks_to_run(component) else ()
     if isinstance(hooks, Fault | KubeFailure):
         return hooks
-    plan = await rollout.run_hooks(
-        component, HookEvent(name, operation.revision, hooks, component.uid, component.timeout)
-    )
+    event = HookEvent(name, operation.revision, hooks, component.uid, component.timeout)
+    plan = await rollout.run_hooks(component, event)
     return refused(plan.text) if isinstance(plan, KubeFailure) and plan.permanent and hooks else plan
 
 
@@ -58,9 +57,8 @@ async def _load_hooks(
     if stored is None and await namespace_is_terminating(component, ports, rollout.deadline):
         return _skip_hooks(component, event, component.namespace, ports)
     if stored is None:
-        return refused(
-            f"the Secret {hooks_secret_name(component)} with the {event} hooks is missing or changed: restore it"
-        )
+        secret = hooks_secret_name(component)
+        return refused(f"the Secret {secret} with the {event} hooks is missing or changed: restore it")
     component.redactor.learn(stored)
     return await _validate_hooks(component, stored, event, rollout)
 
@@ -81,7 +79,7 @@ async def _validate_hooks(
 
 
 def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) -> tuple[()]:
-    """Records an Event and returns no Helm hooks. Otherwise the Namespace and the Component could wait for each other."""
+    """Skips the Helm hooks with an Event. Otherwise the Namespace and the Component could wait for each other."""
     text = f"No {event} hook runs, because the Namespace {namespace} is gone or being deleted"
     ports.kube.record_event(component.raw, COMPONENT.kind, True, "HooksSkipped", text)
     return ()

@@ -10,10 +10,7 @@ from hooks.common.text import list_first
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run, run_delete_hooks
-from hooks.component.controllers.deletion.terminating_namespace import (
-    namespace_is_terminating,
-    remove_result_finalizers,
-)
+from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
 from hooks.component.engine.act.rollout import Rollout, find_foreign_instance
@@ -37,7 +34,7 @@ from hooks.component.engine.report.outcome import (
     deletion_pending,
     failed,
     fault_result,
-    hooks_outcome,
+    hook_outcome,
 )
 from hooks.component.model.faults import Fault
 from hooks.component.model.kinds import covers_kind
@@ -88,9 +85,8 @@ async def _delete_inventory(component: Component, propagation: Propagation, port
         now = ports.kube.now()
         return waiting._replace(inventory=tuple(mark_unneeded(item, now) for item in component.status.inventory))
     if component.foreign_finalizers:
-        return deletion_blocked(
-            f"the Component has the finalizers {list_first(component.foreign_finalizers)} of somebody else"
-        )
+        finalizers = list_first(component.foreign_finalizers)
+        return deletion_blocked(f"the Component has the finalizers {finalizers} of somebody else")
     if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):
         return DELETED
     if operation and operation.storedHooks:
@@ -128,12 +124,9 @@ async def _handle_failure(failure: KubeFailure, component: Component, ports: Por
         return failure
     namespace, remote = component.namespace, (component.raw.get("spec") or {}).get("kubeConfig")
     records = (*component.status.inventory, *component.hooks)
-    if (
-        not remote
-        and all(item.namespace == namespace for item in records)
-        and await namespace_is_terminating(component, ports, deadline)
-    ):
-        error = await remove_result_finalizers(component, ports, deadline)
+    all_inside = not remote and all(item.namespace == namespace for item in records)
+    if all_inside and await namespace_is_terminating(component, ports, deadline):
+        error = await release_finalizers(component, ports, deadline)
         return error if error and not error.permanent else DELETED
     return failed(f"{failure.text}. {ORPHAN_ADVICE}")
 
@@ -154,18 +147,13 @@ async def _run_stages(
         plan = await run_delete_hooks(component, operation, rollout, ports)
         if not isinstance(plan, Plan) or not plan.done:
             return _with_progress(_hooks_result(plan), operation)
-        component, operation = (
-            _protect_hook_crds(component._replace(hooks=plan.inventory)),
-            operation.with_stage(OperationStage.OBJECTS),
-        )
+        component = _protect_hook_crds(component._replace(hooks=plan.inventory))
+        operation = operation.with_stage(OperationStage.OBJECTS)
     if operation.stage is OperationStage.OBJECTS:
         result = await _delete_objects(component, rollout)
         if result is not DELETED:
-            return _with_progress(
-                result,
-                operation if isinstance(result, Outcome) and _has_started(result, component) else None,
-                component,
-            )
+            started = isinstance(result, Outcome) and _has_started(result, component)
+            return _with_progress(result, operation if started else None, component)
         component, operation = component.with_inventory(()), operation.with_stage(OperationStage.POST_HOOKS)
     plan = await run_delete_hooks(component, operation, rollout, ports)
     if not isinstance(plan, Plan) or not plan.done:
@@ -173,22 +161,15 @@ async def _run_stages(
     if not has_hooks_to_run(component):
         return DELETED
     # Stored first: the next pass removes the manifests of the hooks.
-    return DELETED._replace(
-        requeue_after=REQUEUE_NOW,
-        inventory=(),
-        hooks=plan.inventory,
-        operation=operation.with_stage(OperationStage.DONE),
-    )
+    done = operation.with_stage(OperationStage.DONE)
+    return DELETED._replace(requeue_after=REQUEUE_NOW, inventory=(), hooks=plan.inventory, operation=done)
 
 
 async def _await_confirmation(component: Component, rollout: Rollout, ports: Ports) -> Result | None:
     """Blocks the whole deletion if it could lose data, so that the application keeps running until the user decides."""
     confirmation = Confirmation("delete", component.uid)
-    if (
-        not can_lose_data(component)
-        or confirmation.is_given(component)
-        or await namespace_is_terminating(component, ports, rollout.deadline)
-    ):
+    is_safe = not can_lose_data(component) or confirmation.is_given(component)
+    if is_safe or await namespace_is_terminating(component, ports, rollout.deadline):
         return None
     data = await rollout.find_data(component)
     if isinstance(data, KubeFailure):
@@ -218,7 +199,7 @@ def _delete_operation(last: Operation | None) -> Operation:
 
 
 def _has_started(outcome: Outcome, component: Component) -> bool:
-    """Says whether the deletion has started. If it is blocked before its first step, a new depending Component counts."""
+    """False if the deletion is blocked before its first step: it can still wait for a new depending Component."""
     return outcome.reason is not Reason.DELETION_BLOCKED or has_hooks_to_run(component)
 
 
@@ -238,7 +219,7 @@ def _protect_hook_crds(component: Component) -> Component:
 def _hooks_result(plan: Plan | Fault | KubeFailure) -> Result:
     if isinstance(plan, Fault):
         return deletion_blocked(f"{plan.text}. {SKIP_HOOKS_ADVICE}")
-    return plan if isinstance(plan, KubeFailure) else hooks_outcome(plan, deleting=True)
+    return plan if isinstance(plan, KubeFailure) else hook_outcome(plan, deleting=True)
 
 
 def _with_progress(result: Result, operation: Operation | None, component: Component | None = None) -> Result:

@@ -16,7 +16,7 @@ async def namespace_is_terminating(component: Component, ports: Ports, deadline:
     return isinstance(namespace, dict) and is_deleting(namespace)
 
 
-async def remove_result_finalizers(component: Component, ports: Ports, deadline: Deadline) -> KubeFailure | None:
+async def release_finalizers(component: Component, ports: Ports, deadline: Deadline) -> KubeFailure | None:
     """Removes the finalizer from Jobs and Pods with the operator's own permissions. It would block the Namespace."""
     runs = [item for item in (*component.status.inventory, *component.hooks) if item.key[:2] in RUN_KINDS]
     if not runs:
@@ -32,12 +32,8 @@ async def remove_result_finalizers(component: Component, ports: Ports, deadline:
         live = resource and await ports.objects.get(resource, component.namespace, item.name, deadline)
         if isinstance(live, KubeFailure):
             return live
-        if (
-            resource
-            and live
-            and is_owned_by(live, owner)
-            and RESULT_FINALIZER in live["metadata"].get("finalizers", ())
-        ):
+        finalizers = live["metadata"].get("finalizers", ()) if live else ()
+        if resource and live and is_owned_by(live, owner) and RESULT_FINALIZER in finalizers:
             others = [name for name in live["metadata"]["finalizers"] if name != RESULT_FINALIZER]
             change = {"metadata": {"finalizers": others, "resourceVersion": live["metadata"]["resourceVersion"]}}
             result = await ports.objects.patch(resource, live, change, deadline)

@@ -50,10 +50,8 @@ def with_created_once(
 
 def _can_find(lookup: tuple[str, ...], key: Key) -> bool:
     subject, api_version, kind, namespace, name, _ = lookup
-    same_namespace = not namespace or key.namespace in (namespace, "")
-    return (
-        key[:2] == (api_version.rpartition("/")[0], kind) and same_namespace and (subject == "list" or name == key.name)
-    )
+    in_scope = not namespace or key.namespace in (namespace, "")
+    return key[:2] == (api_version.rpartition("/")[0], kind) and in_scope and (subject == "list" or name == key.name)
 
 
 def _possible_keys(manifest: Raw, component: Component) -> Iterator[Key]:

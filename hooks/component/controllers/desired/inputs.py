@@ -32,10 +32,9 @@ async def fetch_inputs(
 ) -> Inputs | Fault | KubeFailure:
     """Reads the source and the Secrets with the operator's own permissions."""
     assert component.spec is not None, "the caller has checked the spec"
-    sticky = component.sticky_source(ports.clock.now())
-    source = await ports.sources.resolve(
-        component.namespace, component.spec, deadline, sticky, component.status.sourceRef
-    )
+    kept = component.sticky_source(ports.clock.now())
+    last = component.status.sourceRef
+    source = await ports.sources.resolve(component.namespace, component.spec, deadline, kept, last)
     if not isinstance(source, FetchedSource):
         return source
     component.redactor.learn_texts(source.sensitive)

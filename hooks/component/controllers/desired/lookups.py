@@ -46,9 +46,8 @@ class QueryResolver(NamedTuple):
             return None, str(fault)
         if isinstance(value, KubeFailure):
             return (None, value.text) if value.permanent else value
-        value = (
-            truncate_depth(value) if is_too_deep(value, KEPT_DEPTH) else value
-        )  # the worker could not read the answer
+        if is_too_deep(value, KEPT_DEPTH):  # the worker could not read the answer
+            value = truncate_depth(value)
         self.redactor.learn(value)
         return value, ""
 
@@ -67,11 +66,9 @@ class QueryResolver(NamedTuple):
                 return await objects.version(self.deadline)
             case ("resources",):
                 served = await objects.resources(self.deadline, fresh=True)  # so that all replicas render the same
-                return (
-                    served
-                    if isinstance(served, KubeFailure)
-                    else api_resources(served.all_versions(), served.unavailable)
-                )
+                if isinstance(served, KubeFailure):
+                    return served
+                return api_resources(served.all_versions(), served.unavailable)
         return self._without_hidden(await self._query_cluster(*query))
 
     def _without_hidden(self, found: Any) -> Any:
@@ -93,11 +90,9 @@ class QueryResolver(NamedTuple):
             if not has_slot:
                 return no_slot_failure(remote.server)
             check = await remote.cluster_id()
-            found = (
-                check
-                if isinstance(check, KubeFailure)
-                else await catch_malformed(self._look_up(remote.objects(), *lookup))
-            )
+            found: Any = check
+            if not isinstance(check, KubeFailure):
+                found = await catch_malformed(self._look_up(remote.objects(), *lookup))
         # The status must show that the remote cluster is unreachable, because the user can repair that.
         return found._replace(permanent=not found.throttled) if isinstance(found, KubeFailure) else found
 
@@ -112,9 +107,8 @@ class QueryResolver(NamedTuple):
         if subject == "object":
             lacks_namespace = resource.namespaced and not namespace
             return None if lacks_namespace else await objects.get(resource, namespace, selector, self.deadline)
-        found = await objects.list(
-            resource, self.deadline, selector=selector, namespace=namespace, limit=MAX_LIST_ITEMS + 1
-        )
+        limit = MAX_LIST_ITEMS + 1
+        found = await objects.list(resource, self.deadline, selector=selector, namespace=namespace, limit=limit)
         if isinstance(found, list) and len(found) > MAX_LIST_ITEMS:
             raise BadInput(
                 f"there are more than {MAX_LIST_ITEMS} objects of the kind {kind}: name a Namespace or a selector"

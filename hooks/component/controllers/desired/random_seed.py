@@ -36,25 +36,20 @@ class RandomSeed:
         self._ports = ports
         self._deadline = deadline
         self._secret_label = f"the Secret {ports.namespace}/{KEY_SECRET}"
-        self._restored = [
-            token.removeprefix(RESTORED_PREFIX)
-            for token in confirmed_tokens(component)
-            if token.startswith(RESTORED_PREFIX)
-        ]
+        tokens = (token for token in confirmed_tokens(component) if token.startswith(RESTORED_PREFIX))
+        self._restored = [token.removeprefix(RESTORED_PREFIX) for token in tokens]
         self.expected = component.status.keyFingerprint or next(iter(self._restored), None)
-        """The fingerprint of the seed that made the present values, if it is known."""
+        """The fingerprint of the seed that made the current values, if it is known."""
         self.fingerprint: str | None = None
 
     async def read(self) -> bytes | KubeFailure:
         """Returns the seed. Raises BadInput if it is not the expected one, unless the user has confirmed that."""
         confirmation = Confirmation(NEW_KEY, self.expected)
         must_match = self.expected is not None and not confirmation.is_given(self._component)
-        otherwise = f"Or, to replace all generated passwords and keys, {confirmation.advice}"
+        advice = f"Or, to replace all generated passwords and keys, {confirmation.advice}"
         found = await self._ports.objects.get(SECRET, self._ports.namespace, KEY_SECRET, self._deadline)
         if found is None and must_match:  # a new key would be in the way of the backup
-            raise BadInput(
-                f"{self._secret_label} with the random key is missing: restore it from a backup. {otherwise}"
-            )
+            raise BadInput(f"{self._secret_label} with the random key is missing: restore it from a backup. {advice}")
         found = found or await self._create_key()
         if isinstance(found, KubeFailure):
             return found
@@ -67,7 +62,7 @@ class RandomSeed:
         if must_match and not verified and self._ports.knows_key():
             raise BadInput(
                 f"{self._secret_label} has another random key than the one that made the passwords of this Component "
-                f"(fingerprint {self.expected}): delete that Secret and restore it from a backup. {otherwise}"
+                f"(fingerprint {self.expected}): delete that Secret and restore it from a backup. {advice}"
             )
         uid = _uid_of(verified) if verified else self._component.uid
         self.fingerprint = self._sign(key, uid)

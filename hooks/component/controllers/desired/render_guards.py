@@ -118,10 +118,8 @@ def _would_overwrite(wanted: Any, other: Any, live: Any) -> bool:
     if not isinstance(wanted, dict | list):
         return bool(wanted != live)
     other_fields, live_fields = _children(other), _children(live)
-    return any(
-        _would_overwrite(value, other_fields.get(name), live_fields.get(name))
-        for name, value in _children(wanted).items()
-    )
+    fields = _children(wanted).items()
+    return any(_would_overwrite(value, other_fields.get(name), live_fields.get(name)) for name, value in fields)
 
 
 def _children(value: Any) -> dict[Any, Any]:

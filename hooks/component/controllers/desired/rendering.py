@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import partial
@@ -11,6 +12,7 @@ from typing import NamedTuple
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.parsing.text import normalize_text
 from hooks.common.times import parse_time
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.created_once import find_created_once, with_created_once
@@ -38,12 +40,11 @@ from hooks.component.engine.read.validation import DependentDefaults, check_argo
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
 from hooks.component.model.faults import Fault, invalid
-from hooks.component.model.spec import ComponentSpec, PostBuild
+from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
 from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import entry_folder, read_values_files, select_path
+from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
 from hooks.component.render.job import RenderJob
-from hooks.component.render.packaged_charts import is_packaged
 from hooks.component.render.process import RenderResult
 from hooks.component.sources.secrets import ReferencedData
 
@@ -106,19 +107,16 @@ async def render_and_validate(
 async def validate_stored(
     component: Component, operation: Operation, stored: StoredManifests, target: TargetCluster, deadline: Deadline
 ) -> Desired | Fault | KubeFailure:
-    """Validates the manifests of an earlier revision for a rollback. The policies are those of the present spec."""
+    """Validates the manifests of an earlier revision for a rollback. The policies are those of the current spec."""
     assert component.spec is not None, "the caller has checked the spec"
-    rendered, parts = (
-        RenderResult(stored.objects, crds=stored.crds),
-        split_hooks(stored.objects, chart=stored.crds is not None),
-    )
+    rendered = RenderResult(stored.objects, crds=stored.crds)
+    parts = split_hooks(stored.objects, chart=stored.crds is not None)
     defaults = read_defaults(component.spec, component.namespace, operation.version, component.annotations)
     if isinstance(defaults, Fault):
         return defaults
     defaults = defaults._replace(namespace=stored.namespace)
-    events = (
-        () if operation.stage is OperationStage.DONE else (operation.hook_event("pre"), operation.hook_event("post"))
-    )
+    done = operation.stage is OperationStage.DONE
+    events = () if done else (operation.hook_event("pre"), operation.hook_event("post"))
     active = parts._replace(hooks=[]) if component.spec.skipHooks else parts
     validated = await _validate(component, active, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
     if isinstance(validated, Fault | KubeFailure):
@@ -213,9 +211,8 @@ async def _validate(
         hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
         problem = check_pruning(others, objects, component.namespace)
         problem = problem or check_argo_hooks(inventory, objects, chart=rendered.crds is not None)
-        problem = problem or check_status_size(
-            component.raw, (*inventory, *component.hooks), (*objects, *hook_objects.values())
-        )
+        records = (*inventory, *component.hooks)
+        problem = problem or check_status_size(component.raw, records, (*objects, *hook_objects.values()))
         return problem or (inherit_digests(objects, inventory, defaults.component_digest), hooks)
     return fault
 
@@ -265,3 +262,15 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
         if last
         else None,
     )
+
+
+def is_packaged(source: SourceRef, files: Mapping[str, str | bytes], folder: str) -> bool:
+    """Recognizes the output of `helm package`: one top folder, and a Chart.yaml that is sorted and has no comments."""
+    top = folder.partition("/")[0]
+    if source.fluxHelmChart:
+        return bool(top)
+    chart = files.get(f"{top}/Chart.yaml") if source.httpRepository or source.fluxOciRepository else None
+    if chart is None or not all(is_inside(top, name) for name in files):
+        return False
+    keys = re.findall(r"(?m)^[^\s-][^:\n]*", normalize_text(chart))
+    return all(map(str.isalpha, keys)) and keys == sorted(keys)

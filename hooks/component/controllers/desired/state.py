@@ -40,12 +40,10 @@ async def render_desired(
     before, seed = component.raw["status"], RandomSeed(component, ports, deadline)
     status = before | attempt_fields(before, Attempt(inputs.digest, inputs.source.status), ports.clock.now())
 
-    async def render(continued: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
+    async def render(kept: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
         """Renders once. `continued` is an operation that continues even if the values or files have changed."""
-        override = (
-            {"operation": continued.model_dump(mode="json") | {"processingDigest": inputs.digest}} if continued else {}
-        )
-        visible = component._replace(raw=component.raw | {"status": status | override})
+        extra = {"operation": kept.model_dump(mode="json") | {"processingDigest": inputs.digest}} if kept else {}
+        visible = component._replace(raw=component.raw | {"status": status | extra})
         return await render_and_validate(visible, inputs, target, ports, deadline, seed)
 
     last = last_operation(component.status)
@@ -88,9 +86,8 @@ async def _render_first_operation(
         return release
     if release and release.installed:
         desired = await render(takeover_operation(release, revision, unchanged=True)) if release.values else None
-        if isinstance(desired, KubeFailure) or (
-            isinstance(desired, Desired) and desired.rendered.values == release.values
-        ):
+        unchanged = isinstance(desired, Desired) and desired.rendered.values == release.values
+        if desired is not None and (unchanged or isinstance(desired, KubeFailure)):
             return desired
         return await render(takeover_operation(release, revision, unchanged=False))
     desired = await render(None)

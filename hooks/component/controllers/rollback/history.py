@@ -50,11 +50,9 @@ async def record_revision(
     )
     if isinstance(stored, Fault | KubeFailure):
         entry = entry.model_copy(update={"message": one_line(stored.text, _MAX_TEXT_LENGTH)})
-        after = (
-            min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY)
-            if isinstance(stored, KubeFailure)
-            else outcome.requeue_after
-        )
+        after = outcome.requeue_after
+        if isinstance(stored, KubeFailure):
+            after = min(after or RETRY_DELAY, RETRY_DELAY)
         text = f"{outcome.message}. No rollback to this revision is possible: {entry.message}"
         outcome = outcome._replace(message=text, requeue_after=after)
     else:
@@ -76,10 +74,8 @@ async def trim_history(component: Component, result: Result, ports: Ports, deadl
         if entry is not needed and not (entry.secret and await ports.history.remove(component, entry.secret, deadline))
     ]
     history = component.status.history if result.history is None else result.history
-    remaining = tuple(entry for entry in history if not any(entry is old for old in deleted))
-    grown = any(entry.secret and entry not in component.status.history for entry in remaining)
-    if grown and surplus_revisions(
-        component._replace(status=component.status.model_copy(update={"history": remaining}))
-    ):
+    kept = tuple(entry for entry in history if not any(entry is old for old in deleted))
+    grown = any(entry.secret and entry not in component.status.history for entry in kept)
+    if grown and surplus_revisions(component._replace(status=component.status.model_copy(update={"history": kept}))):
         result = result._replace(requeue_after=REQUEUE_NOW)
-    return result._replace(history=remaining) if deleted else result
+    return result._replace(history=kept) if deleted else result

@@ -39,7 +39,7 @@ async def roll_back(
 ) -> Result | None:
     """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
     operation, request = component.status.operation, pending_rollback(component)
-    assert operation is not None, "`goes_back` has checked that"
+    assert operation is not None, "`should_roll_back` has checked that"
     current: Desired | Fault | KubeFailure | None = None if isinstance(inputs, Inputs) else inputs
     if isinstance(inputs, Inputs) and operation.processingDigest != inputs.digest:
         current = await render_desired(component, inputs, target, ports, deadline)
@@ -50,7 +50,7 @@ async def roll_back(
         if is_superseded(operation, component, current.rendered.inputs):
             return None
         operation = operation.model_copy(update={"processingDigest": component.status.processingDigest})
-    assert operation.rollback is not None, "without a request, `goes_back` has checked that"
+    assert operation.rollback is not None, "without a request, `should_roll_back` has checked that"
     outcome = await _apply_revision(component, operation, operation.rollback, target, ports, deadline)
     if isinstance(outcome, KubeFailure):
         return outcome

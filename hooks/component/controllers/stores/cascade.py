@@ -47,14 +47,12 @@ class CascadeDetector:
         if component.status.state is State.PROCESSING:  # these passes are frequent, and another one follows
             return None
         observed = component.status.observedGeneration > 0
-        found = (
-            await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline) if observed else None
-        )
-        lease = found or await self._objects.create(LEASES, _lease_manifest(component), deadline)
-        if isinstance(lease, KubeFailure) and lease.permanent:
-            return (
-                f"--cascade=orphan may delete objects without data until the operator can create a Lease: {lease.text}"
-            )
+        name = _lease_name(component)
+        found = await self._objects.get(LEASES, component.namespace, name, deadline) if observed else None
+        result = found or await self._objects.create(LEASES, _lease_manifest(component), deadline)
+        if isinstance(result, KubeFailure) and result.permanent:
+            advice = "--cascade=orphan may delete objects without data until the operator can create a Lease"
+            return f"{advice}: {result.text}"
         return None
 
     async def _add_entry(self, component: Component, deadline: Deadline) -> None:
@@ -100,11 +98,8 @@ def _has_entry(component: Component) -> bool:
 
 
 def _lease_manifest(component: Component) -> Raw:
-    meta = {
-        "name": _lease_name(component),
-        "namespace": component.namespace,
-        "ownerReferences": [component.owner_reference],
-    }
+    owners = [component.owner_reference]
+    meta = {"name": _lease_name(component), "namespace": component.namespace, "ownerReferences": owners}
     return {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": meta}
 
 

@@ -36,8 +36,8 @@ def pack_hooks(hooks: Sequence[Raw]) -> bytes | Fault:
     packed = zlib.compress(json.dumps(hooks).encode())
     if len(packed) > MAX_PACKED_BYTES:
         return invalid(
-            f"the hooks have {len(packed) >> 10} KiB when compressed, but the operator can store {MAX_PACKED_BYTES >> 10} KiB: "
-            "switch some off in the values, or set spec.skipHooks"
+            f"the hooks have {len(packed) >> 10} KiB when compressed, but the operator can store "
+            f"{MAX_PACKED_BYTES >> 10} KiB: switch some off in the values, or set spec.skipHooks"
         )
     return packed
 
@@ -57,7 +57,7 @@ class HookStore:
         return list(json.loads(zlib.decompress(packed))) if sha256(packed).hexdigest() == digest else None
 
     async def write(self, component: Component, hooks: Sequence[Raw], deadline: Deadline) -> str | Fault | KubeFailure:
-        """Stores the manifests and returns their digest. The previous version is kept, in case the new status is lost."""
+        """Stores the manifests; returns their digest. The previous version is kept in case the status is lost."""
         packed = pack_hooks(hooks)
         if isinstance(packed, Fault):
             return packed
@@ -77,7 +77,7 @@ class HookStore:
         return KubeFailure(text) if isinstance(result, Stale) else result._replace(text=text)
 
     async def set_owner(self, component: Component, deadline: Deadline) -> None:
-        """Sets the owner reference, so that the Secret is deleted even if a person removes the finalizer. Best effort."""
+        """Tries to set the owner reference, so that the Secret is deleted even if a person removes the finalizer."""
         found = await self._get(component, deadline)
         if isinstance(found, dict) and not found["metadata"].get("ownerReferences"):
             meta = found["metadata"] | {"ownerReferences": [component.owner_reference]}
@@ -97,11 +97,6 @@ class HookStore:
         if found:
             return await self._objects.replace(SECRET, found | {"data": data}, deadline)
         meta = {"name": hooks_secret_name(component), "namespace": component.namespace}
-        secret = {
-            "apiVersion": SECRET.api_version,
-            "kind": SECRET.kind,
-            "metadata": meta,
-            "type": SECRET_TYPE,
-            "data": data,
-        }
+        secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
+        secret |= {"type": SECRET_TYPE, "data": data}
         return await self._objects.create(SECRET, secret, deadline)

@@ -76,26 +76,20 @@ class HistoryStore:
         packed = await asyncio.to_thread(_pack, manifests, component.redactor)
         if len(packed) > MAX_PACKED_BYTES:
             return refused(
-                f"its manifests have {len(packed) >> 10} KiB when compressed, but a Secret has room for {MAX_PACKED_BYTES >> 10}: "
-                "divide them among several Components"
+                f"its manifests have {len(packed) >> 10} KiB when compressed, but a Secret has room for "
+                f"{MAX_PACKED_BYTES >> 10}: divide them among several Components"
             )
         name, data = next_secret_name(component), {_DATA_KEY: b64encode(packed).decode()}
         meta = {"name": name, "namespace": component.namespace, "ownerReferences": [component.owner_reference]}
-        secret = {
-            "apiVersion": SECRET.api_version,
-            "kind": SECRET.kind,
-            "metadata": meta,
-            "type": SECRET_TYPE,
-            "data": data,
-        }
+        secret: Raw = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
+        secret |= {"type": SECRET_TYPE, "data": data}
         found = await self._objects.get(SECRET, component.namespace, name, deadline)
         if isinstance(found, KubeFailure):
             return found
-        result = await (
-            self._objects.replace(SECRET, found | {"data": data}, deadline)
-            if found
-            else self._objects.create(SECRET, secret, deadline)
-        )
+        if found:
+            result = await self._objects.replace(SECRET, found | {"data": data}, deadline)
+        else:
+            result = await self._objects.create(SECRET, secret, deadline)
         if isinstance(result, dict):
             return name, sha256(packed).hexdigest()
         return KubeFailure(result.text) if isinstance(result, Stale) else result
@@ -128,9 +122,8 @@ def _pack(manifests: StoredManifests, redactor: Redactor) -> bytes:
     """
     packed = zlib.compress(json.dumps(manifests._asdict()).encode())
     others = [obj for obj in manifests.objects if not is_secret(obj) and obj["kind"] != CRD[1]]
-    if len(packed) <= MAX_PACKED_BYTES and (
-        secrets := redactor.secrets_in(others)
-    ):  # each pass finds out anew that it is too large
+    # The search is skipped for manifests that are too large, because each pass would repeat it.
+    if len(packed) <= MAX_PACKED_BYTES and (secrets := redactor.secrets_in(others)):
         return zlib.compress(json.dumps(manifests._asdict() | {"secrets": secrets}).encode())
     return packed
 

@@ -26,11 +26,7 @@ def is_same_chart(recorded: Any, source: Mapping[str, str | bytes]) -> bool | No
     """Says whether the chart in the source is the recorded one. Returns None if either cannot be read."""
     files = {name: _without_bom(content) for name, content in source.items()}
     try:
-        return (
-            _has_same_files(recorded, files)
-            and _has_same_metadata(recorded, files)
-            and _has_same_defaults(recorded, files)
-        )
+        return all(check(recorded, files) for check in (_has_same_files, _has_same_metadata, _has_same_defaults))
     except (KeyError, TypeError, ValueError, AttributeError, RecursionError, InvalidFileError):
         return None
 
@@ -43,11 +39,8 @@ def _has_same_files(recorded: Raw, files: Mapping[str, bytes]) -> bool:
     """Compares the files. Sources omit files such as pictures, so only a template counts as added or removed."""
     entries = (*(recorded["templates"] or ()), *(recorded.get("files") or ()))
     in_release = {entry["name"]: b64decode(entry.get("data") or "") for entry in entries}
-    if any(
-        files[name] != content
-        for name, content in in_release.items()
-        if name in files and not name.startswith("requirements.")
-    ):
+    common = (name for name in in_release if name in files and not name.startswith("requirements."))
+    if any(files[name] != in_release[name] for name in common):
         return False
     added, removed = apply_helmignore(files).keys() - in_release.keys(), in_release.keys() - files.keys()
     schemas = b64decode(recorded.get("schema") or ""), files.get("values.schema.json", b"")

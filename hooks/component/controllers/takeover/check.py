@@ -11,14 +11,13 @@ from collections.abc import Mapping
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.text import list_first, one_line
-from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.rollout import NewDependents, Rollout
 from hooks.component.engine.decide.drift import without_fields_of_controllers
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.managed_fields import FLUX_NAME_LABEL, RELEASE_NAME, is_managed_by_other_tool
 from hooks.component.engine.decide.records import build_record
-from hooks.component.engine.decide.shared_crds import uses_without_owning
+from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import check_adoption, is_deleting
 from hooks.component.engine.read.component import Component
@@ -26,9 +25,10 @@ from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.engine.report.diff import changed_fields, comparable_content
-from hooks.component.engine.report.outcome import STORE_FIRST, Outcome, Result, join_messages
+from hooks.component.engine.report.outcome import MUST_STORE, Outcome, Result, join_messages
 from hooks.component.model.names import OWNER_ID, PREFIX
-from hooks.component.model.status import Key, OperationStage, Phase, Reason, State, Takeover
+from hooks.component.model.status import Key, Operation, OperationStage, Phase, Reason, State, Takeover
+from hooks.component.render.process import RenderResult
 
 _TOOL_METADATA = frozenset(
     {
@@ -46,49 +46,41 @@ _MAX_ERROR_LENGTH = 300
 
 
 async def check_takeover(
-    component: Component, desired: Desired, existing: NewDependents, rollout: Rollout
+    component: Component, operation: Operation, rendered: RenderResult, existing: NewDependents, rollout: Rollout
 ) -> Component | Result:
     """Returns the Component with which the pass continues, or the result that ends the pass."""
-    operation, first = desired.operation, not component.status.inventory
+    first = not component.status.inventory
     managed = {key: live for key, live in existing.live.items() if is_managed_by_other_tool(live)}
     if not managed or (first and operation.takeover and operation.takeover.otherChart):
         return component
-    # In the first operation, all objects belong to the take-over. Helm does not mark those in `crds`, for example.
+    # In the first operation, all objects belong to the takeover. Helm does not mark those in `crds`, for example.
     compared = existing.live if first else managed
     # A release that has failed to install, or was uninstalled, has left only some objects.
-    complete = first and (operation.takeover is not None or desired.rendered.crds is None)
+    complete = first and (operation.takeover is not None or rendered.crds is None)
     missing = [dependent for key, dependent in existing.new.items() if complete and key not in existing.live]
-    differences = await gather_or_fail(
-        _describe_update(existing.new[key], live, existing, rollout) for key, live in compared.items()
-    )
+    updates = (_diff_update(existing.new[key], live, existing, rollout) for key, live in compared.items())
+    differences = await gather_or_fail(updates)
     if isinstance(differences, KubeFailure):
         return differences
     differences += [f"create {dependent.key}" for dependent in missing if not dependent.tracks_result]
     if not any(differences):
-        return _with_finished_jobs(component, missing) if _is_unchanged(desired) else component
-    confirmation = Confirmation("takeover", [desired.rendered.inputs, _confirmation_facts(compared)])
+        return _with_finished_jobs(component, missing) if _is_unchanged(operation) else component
+    confirmation = Confirmation("takeover", [rendered.inputs, _confirmation_facts(compared)])
     if not confirmation.is_given(component):
         return _blocked_outcome([text for text in differences if text], confirmation)
     if operation.takeover and first and operation.stage is OperationStage.DONE:
         # The release changes after all, so its upgrade hooks must run. The next pass renders for that upgrade.
-        upgrade = {
-            "stage": OperationStage.PRE_HOOKS,
-            "startedAt": None,
-            "takeover": Takeover(offset=operation.takeover.offset + 1),
-        }
-        return STORE_FIRST._replace(operation=operation.model_copy(update=upgrade))
+        takeover = Takeover(offset=operation.takeover.offset + 1)
+        upgrade = {"stage": OperationStage.PRE_HOOKS, "startedAt": None, "takeover": takeover}
+        return MUST_STORE._replace(operation=operation.model_copy(update=upgrade))
     return component
 
 
-async def _describe_update(
-    dependent: Dependent, live: Raw, existing: NewDependents, rollout: Rollout
-) -> str | KubeFailure:
+async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents, rollout: Rollout) -> str | KubeFailure:
     """Describes how the update would change the object, without field values. Returns an empty text for no change."""
     key, owner = dependent.key, existing.owner
     resource = existing.resources.find(key.group, key.kind, dependent.version)
-    untouched = (
-        dependent.create_only or is_paused(live) or is_deleting(live) or uses_without_owning(dependent, live, owner)
-    )
+    untouched = dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)
     if untouched or check_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
         return ""
     if resource is None or live["apiVersion"] != resource.api_version:
@@ -96,9 +88,8 @@ async def _describe_update(
     update = without_fields_of_controllers(with_live_values(dependent, live), live)
     # As in the real update: a Job that has no label at all would get those of its template.
     meta = update.body["metadata"]
-    update = update._replace(
-        body=update.body | {"metadata": meta | {"labels": meta["labels"] | {OWNER_ID: owner.label}}}
-    )
+    labels = meta["labels"] | {OWNER_ID: owner.label}
+    update = update._replace(body=update.body | {"metadata": meta | {"labels": labels}})
     after = await try_update(update, live, resource, rollout.objects, rollout.deadline)
     if isinstance(after, Stale):
         return KubeFailure(f"{key} has changed during the check of the take-over")
@@ -110,14 +101,12 @@ async def _describe_update(
 
 def _without_tool_metadata(obj: Raw) -> Raw:
     meta = obj["metadata"]
-    cleaned = {
-        part: {
-            name: value
-            for name, value in (meta.get(part) or {}).items()
-            if name not in _TOOL_METADATA and not name.startswith(PREFIX)
-        }
-        for part in ("labels", "annotations")
-    }
+
+    def is_kept(name: str) -> bool:
+        return name not in _TOOL_METADATA and not name.startswith(PREFIX)
+
+    parts = {part: meta.get(part) or {} for part in ("labels", "annotations")}
+    cleaned = {part: {name: values[name] for name in filter(is_kept, values)} for part, values in parts.items()}
     return {**obj, "metadata": meta | cleaned}
 
 
@@ -126,16 +115,14 @@ def _confirmation_facts(objects: Mapping[Key, Raw]) -> list[object]:
     versions: list[object] = []
     for _, live in sorted(objects.items()):
         spec = live.get("spec")
-        stable = {
-            "metadata": live["metadata"]["uid"],
-            "spec": spec | {"replicas": None} if isinstance(spec, dict) else spec,
-        }
+        unscaled = spec | {"replicas": None} if isinstance(spec, dict) else spec
+        stable = {"metadata": live["metadata"]["uid"], "spec": unscaled}
         versions.append(comparable_content(live) | stable)
     return versions
 
 
-def _is_unchanged(desired: Desired) -> bool:
-    return desired.operation.takeover is None or desired.operation.stage is OperationStage.DONE
+def _is_unchanged(operation: Operation) -> bool:
+    return operation.takeover is None or operation.stage is OperationStage.DONE
 
 
 def _with_finished_jobs(component: Component, missing: list[Dependent]) -> Component:

@@ -58,9 +58,8 @@ async def find_release(
 ) -> HelmRelease | KubeFailure | None:
     """Reads the release's last record. `namespaces` are the release's and the Component's, where Flux may store it."""
     for namespace in dict.fromkeys(namespaces):
-        found = await objects.list(
-            SECRET, deadline, selector=f"owner=helm,name={name}", namespace=namespace, metadata_only=True
-        )
+        selector = f"owner=helm,name={name}"
+        found = await objects.list(SECRET, deadline, selector=selector, namespace=namespace, metadata_only=True)
         if isinstance(found, KubeFailure) and not found.permanent:
             return found
         records = {} if isinstance(found, KubeFailure) else _by_revision(found)
@@ -73,9 +72,8 @@ async def find_release(
         record = await asyncio.to_thread(_unpack_record, secret) if isinstance(secret, dict) else {}
         if record.get("namespace", namespace) != namespaces[0]:
             continue
-        release = HelmRelease(
-            revision, states[revision] != "uninstalled" and any(state in _SUCCEEDED for state in states.values())
-        )
+        installed = states[revision] != "uninstalled" and any(state in _SUCCEEDED for state in states.values())
+        release = HelmRelease(revision, installed)
         same = await asyncio.to_thread(is_same_chart, record.get("chart"), files)
         if states[revision] != "deployed" or not same:
             return release._replace(other_chart=same is False)
@@ -116,16 +114,9 @@ async def is_installed(
 ) -> bool | KubeFailure:
     """Says whether an object of this release exists, other than those that a deletion leaves behind."""
     workloads = {(kind.group, kind.kind) for kind in WORKLOADS}
-    candidates = [
-        dependent
-        for dependent in dependents
-        if not dependent.moved
-        and dependent.key[:2] not in DATA_KINDS - {STATEFUL_SET}
-        and own_delete_policy(dependent.body) is None
-    ]
-    samples = sorted(candidates, key=lambda sample: sample.key[:2] not in workloads or sample.tracks_result)[
-        :SAMPLE_SIZE
-    ]
+    applied = (obj for obj in dependents if not obj.moved and obj.key[:2] not in DATA_KINDS - {STATEFUL_SET})
+    candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
+    samples = sorted(candidates, key=lambda obj: obj.key[:2] not in workloads or obj.tracks_result)[:SAMPLE_SIZE]
     found = await _read_live(samples, objects, deadline)
     if isinstance(found, KubeFailure):
         return False if found.permanent else found
@@ -144,9 +135,7 @@ async def find_helm_passwords(
     deadline: Deadline,
 ) -> tuple[KeptValue, ...] | KubeFailure:
     """Finds the keys of Helm's Secrets that would get new random values. `reseeded` was rendered with another seed."""
-    secrets = [
-        secret for secret in dependents if secret.key[:2] == (SECRET.group, SECRET.kind) and secret.key in reseeded
-    ]
+    secrets = [obj for obj in dependents if obj.key[:2] == (SECRET.group, SECRET.kind) and obj.key in reseeded]
     found = await _read_live(secrets, objects, deadline)
     if isinstance(found, KubeFailure):
         return found
@@ -156,9 +145,9 @@ async def find_helm_passwords(
         for key, text in (secret.body.get("data") or {}).items() if live and _belongs_to_helm(live) else ():
             if text != other.get(key) and ((live or {}).get("data") or {}).get(key, text) != text:
                 with suppress(ValueError, TypeError):  # the API server will name the value that is not base64
-                    replaces = value_fingerprint(seed, b64decode(text))
+                    digest = value_fingerprint(seed, b64decode(text))
                     kept.append(
-                        KeptValue(replaces=replaces, namespace=secret.key.namespace, name=secret.key.name, key=key)
+                        KeptValue(replaces=digest, namespace=secret.key.namespace, name=secret.key.name, key=key)
                     )
     return tuple(kept)
 

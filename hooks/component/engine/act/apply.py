@@ -142,11 +142,8 @@ class DependentWriter:
         if step.action is WriteAction.UPDATE:
             assert step.dependent is not None
             result = await self._update(step.dependent, step.live, resource)
-            if (
-                step.item.updatePolicy is UpdatePolicy.REPLACE
-                and isinstance(result, KubeFailure)
-                and DUPLICATE_KEY_ERROR in result.text
-            ):
+            replaces = step.item.updatePolicy is UpdatePolicy.REPLACE
+            if replaces and isinstance(result, KubeFailure) and DUPLICATE_KEY_ERROR in result.text:
                 # Drift is corrected with server-side apply, which rejects such a manifest.
                 return await self._update(step.dependent._replace(update=UpdatePolicy.REPLACE), step.live, resource)
             return result
@@ -161,7 +158,7 @@ class DependentWriter:
         if not self._create_namespaces:
             text = f"Namespace {namespace} does not exist: create it, or set spec.missingNamespacesPolicy to Create"
             return KubeFailure(text)
-        body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}  # without owner, so it stays
+        body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}  # no owner, so it is kept
         created = await self._objects.create(NAMESPACES, body, self._deadline)
         return created if isinstance(created, KubeFailure) else await self._create_once(dependent, resource)
 
@@ -169,9 +166,8 @@ class DependentWriter:
         body = self._with_ownership(dependent)
         if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
             return await self._objects.create(resource, body, self._deadline)
-        return await apply_with_null_retry(
-            self._objects.apply, resource, _with_resource_version(body, ABSENT_VERSION), self._deadline
-        )
+        fenced = _with_resource_version(body, ABSENT_VERSION)
+        return await apply_with_null_retry(self._objects.apply, resource, fenced, self._deadline)
 
     async def _update(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
         body = self._with_ownership(dependent)
@@ -205,9 +201,8 @@ class DependentWriter:
     async def _delete_or_patch(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
         """Deletes the object, removes the operator's finalizer, or patches its ownership metadata."""
         meta = live["metadata"]
-        deletes = step.action is WriteAction.DELETE or (
-            step.action is WriteAction.RELEASE and meta.get("deletionTimestamp")
-        )
+        releases = step.action is WriteAction.RELEASE and meta.get("deletionTimestamp")
+        deletes = step.action is WriteAction.DELETE or releases
         if deletes and (obstacle := await self._check_deletion(step, live, resource)):
             return obstacle
         if step.action is WriteAction.DELETE:
@@ -239,19 +234,14 @@ class DependentWriter:
         return found
 
     def _with_ownership(self, dependent: Dependent) -> Raw:
-        """Returns the manifest with owner ID and digest. A CRD, an APIService or a tracked Job or Pod gets a finalizer."""
+        """Adds the owner ID and digest. A CRD, an APIService, or a Job or Pod that is tracked also gets a finalizer."""
         meta = dependent.body["metadata"]
         annotations = {OWNER_ID: self._owner.text, DIGEST: dependent.digest}
-        metadata = {
-            **meta,
-            "labels": {**(meta.get("labels") or {}), OWNER_ID: self._owner.label},
-            "annotations": {**(meta.get("annotations") or {}), **annotations},
-        }
+        labels = {**(meta.get("labels") or {}), OWNER_ID: self._owner.label}
+        metadata = {**meta, "labels": labels, "annotations": {**(meta.get("annotations") or {}), **annotations}}
         if dependent.managed_types or dependent.tracks_result:
-            metadata["finalizers"] = [
-                *(meta.get("finalizers") or ()),
-                RESULT_FINALIZER if dependent.tracks_result else NAME,
-            ]
+            finalizer = RESULT_FINALIZER if dependent.tracks_result else NAME
+            metadata["finalizers"] = [*(meta.get("finalizers") or ()), finalizer]
         return {**dependent.body, "metadata": metadata}
 
 

@@ -43,9 +43,8 @@ async def check_namespace(
     """Reads the metadata of all objects in the Namespace. Returns None if the Namespace may be deleted."""
 
     def cannot_check(reason: str) -> Blocked:
-        return Blocked(
-            f"{key} is kept while the operator cannot check what is in it: {reason.rstrip('.')}. {_ORPHAN_ADVICE}"
-        )
+        cause = reason.rstrip(".")
+        return Blocked(f"{key} is kept while the operator cannot check what is in it: {cause}. {_ORPHAN_ADVICE}")
 
     resources = await objects.resources(deadline, fresh=True)
     if isinstance(resources, KubeFailure):
@@ -81,9 +80,8 @@ def _reason_to_keep(live: Raw, owner: OwnerId) -> str:
     if has_owner(live) and owner_of(live) != owner.text:
         return f"belongs to {describe_owner(live, owner)}"
     annotations = meta.get("annotations") or {}
-    was_kept = OWNER_ID in annotations and (
-        HOOK_RUN not in annotations or Key.of(live)[:2] in DATA_KINDS
-    )  # a hook leaves its Job
+    leftover_job = HOOK_RUN in annotations and Key.of(live)[:2] not in DATA_KINDS  # a Helm hook leaves its Job behind
+    was_kept = OWNER_ID in annotations and not leftover_job
     return "is kept" if was_kept or own_delete_policy(live) not in (None, DeletePolicy.DELETE) else ""
 
 

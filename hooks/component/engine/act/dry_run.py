@@ -9,8 +9,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.managed_fields import manual_protections, prepare_managed_fields
-from hooks.component.engine.decide.reclaimed_fields import without_reclaimed
+from hooks.component.engine.decide.managed_fields import manual_protections, prepare_managed_fields, without_reclaimed
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.policies import UpdatePolicy
 from hooks.kube.dynamic import DynamicClient, WriteResult

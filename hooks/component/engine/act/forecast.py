@@ -8,14 +8,8 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.protection import (
-    DeletePolicies,
-    DeleteReason,
-    DeleteVerdict,
-    delete_policies,
-    may_delete,
-)
-from hooks.component.engine.decide.shared_crds import uses_without_owning
+from hooks.component.engine.decide.protection import DeletePolicies, DeleteReason, Verdict, delete_policies, may_delete
+from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.waves import may_recreate
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.live import read_live_objects
@@ -46,11 +40,11 @@ async def forecast_writes(
     items = {item.key: item for item in component.status.inventory}
     verbs = {key: _predict_verb(obj, items.get(key), live.get(key), owner, policies) for key, obj in wanted.items()}
     in_sync = [key for key, verb in verbs.items() if verb == _IN_SYNC]
-    reapplied = await run_concurrently(_predict_reapply(wanted[key], resources, objects, deadline) for key in in_sync)
+    reapplied = await run_concurrently(_try_reapply(wanted[key], resources, objects, deadline) for key in in_sync)
     verbs.update(zip(in_sync, reapplied, strict=True))
     purpose = DeleteReason.DELETE if component.deleting else DeleteReason.PRUNE
     for key in (items.keys() - wanted.keys() - moved) & live.keys():
-        if is_owned_by(live[key], owner) and may_delete(purpose, items[key], live[key], policies) is DeleteVerdict.YES:
+        if is_owned_by(live[key], owner) and may_delete(purpose, items[key], live[key], policies) is Verdict.YES:
             verbs[key] = "delete"
     return {key: verb for key, verb in sorted(verbs.items()) if verb}
 
@@ -62,38 +56,26 @@ def _predict_verb(
     if item and item.digest == dependent.digest and item.phase in purged:
         if live is None or not is_owned_by(live, owner):
             return ""
-        return (
-            "delete"
-            if may_delete(DeleteReason.PURGE, item, live, policies, dependent.body) is DeleteVerdict.YES
-            else ""
-        )
+        verdict = may_delete(DeleteReason.PURGE, item, live, policies, dependent.body)
+        return "delete" if verdict is Verdict.YES else ""
     if live is None:
-        return (
-            ""
-            if dependent.tracks_result and item and (item.digest, item.phase) == (dependent.digest, Phase.READY)
-            else "create"
-        )
-    if (
-        uses_without_owning(dependent, live, owner)
-        or is_paused(live)
-        or (dependent.create_only and is_owned_by(live, owner))
-    ):
+        has_run = item and (item.digest, item.phase) == (dependent.digest, Phase.READY)
+        return "" if dependent.tracks_result and has_run else "create"
+    already_created = dependent.create_only and is_owned_by(live, owner)
+    if uses_shared_crd(dependent, live, owner) or is_paused(live) or already_created:
         return ""
     if not is_owned_by(live, owner):
         return "refuse to adopt" if check_adoption(live, owner, dependent.adoption) else "adopt"
     if (live["metadata"].get("annotations") or {}).get(DIGEST) != dependent.digest:
-        return (
-            "re-create"
-            if item and may_recreate(dependent, item, live, owner, policies) is DeleteVerdict.YES
-            else "update"
-        )
+        recreates = item and may_recreate(dependent, item, live, owner, policies) is Verdict.YES
+        return "re-create" if recreates else "update"
     return "" if dependent.digest == ONCE_DIGEST or dependent.tracks_result else _IN_SYNC
 
 
-async def _predict_reapply(
+async def _try_reapply(
     dependent: Dependent, resources: ApiResources, objects: DynamicClient, deadline: Deadline
 ) -> str:
-    """Uses a dry run to find drift and differences from SAP's render, because only the API server knows the defaults."""
+    """Finds drift and differences from SAP's render with a dry run: only the API server knows the defaults."""
     group, kind, namespace, name = dependent.key
     resource = resources.find(group, kind, dependent.version)
     before = resource and await objects.get(resource, namespace, name, deadline)

@@ -13,13 +13,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
-from hooks.component.engine.decide.protection import (
-    DeleteReason,
-    DeleteVerdict,
-    delete_policies,
-    loses_data,
-    may_delete,
-)
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, loses_data, may_delete
 from hooks.component.engine.decide.shared_crds import is_user
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
@@ -92,9 +86,7 @@ class Rollout(NamedTuple):
         needed = [item for item in component.hooks if item.key in hooks or not is_settled(item)]
         if not hooks and not needed:
             return Plan(component.hooks)
-        last = await self._converge(
-            component, needed, hooks, lambda records, snapshot: plan_hooks(records, event, snapshot)
-        )
+        last = await self._converge(component, needed, hooks, lambda items, state: plan_hooks(items, event, state))
         if isinstance(last, KubeFailure):
             return last
         return last._replace(inventory=tuple({item.key: item for item in (*component.hooks, *last.inventory)}.values()))
@@ -124,8 +116,9 @@ class Rollout(NamedTuple):
             return live
         if self.listener:
             self.listener.on_read(len(live))
-        create_namespaces = component.spec is not None and (
-            component.spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
+        spec = component.spec
+        create_namespaces = (
+            spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
         )
         writer = DependentWriter(objects, resources, owner, create_namespaces, kube, deadline)
         pvc_finder = PvcFinder(owner, dependents, resources, objects, deadline)
@@ -139,9 +132,8 @@ class Rollout(NamedTuple):
             if planned.faults:
                 found = (snapshot.live[key] for key in dependents if key in snapshot.live)
                 foreign = (obj for obj in found if is_foreign(obj, owner) and not is_user(obj, owner))
-                return planned._replace(
-                    faults=(*await _describe_deleted_owner(foreign, owner, kube, deadline), *planned.faults)
-                )
+                remarks = await _describe_deleted_owner(foreign, owner, kube, deadline)
+                return planned._replace(faults=(*remarks, *planned.faults))
             if not planned.steps:
                 cache.update(dependents.keys() - snapshot.live.keys() - {item.key for item in inventory})
                 return planned
@@ -149,10 +141,10 @@ class Rollout(NamedTuple):
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
             snapshot = snapshot._replace(live=_merge_live(snapshot.live, applied))
             written.update((step.item.key, step.action) for step in planned.steps)
-            faults = (
-                *applied.faults,
-                *(f"{key} {REVERTED_MESSAGE}" for (key, _), count in written.items() if count > MAX_REPEATED_WRITES),
+            reverted = (
+                f"{key} {REVERTED_MESSAGE}" for (key, _), count in written.items() if count > MAX_REPEATED_WRITES
             )
+            faults = (*applied.faults, *reverted)
             if faults or applied.waits:
                 waits, throttled = (*planned.waits, *applied.waits), writer.throttled
                 return Plan(tuple(inventory), waits=waits, faults=faults, throttled=throttled, applied=planned.applied)
@@ -198,16 +190,11 @@ class Rollout(NamedTuple):
         if isinstance(live, KubeFailure):
             return live
         owned = [(item, live[item.key]) for item in items if item.key in live and is_owned_by(live[item.key], owner)]
-        deleted = [
-            found
-            for item, found in owned
-            if may_delete(DeleteReason.DELETE, item, found, policies) is not DeleteVerdict.NO
-        ]
-        pvc_finder = PvcFinder(owner, (), resources, self.objects, self.deadline)
-        failure = await pvc_finder.find(found for found in deleted if not loses_data(found))
-        return failure or [
-            key for key in map(Key.of, deleted) if loses_data(live[key], pvc_finder.found.get(key, NO_PVCS))
-        ]
+        verdicts = ((found, may_delete(DeleteReason.DELETE, item, found, policies)) for item, found in owned)
+        deleted = [found for found, verdict in verdicts if verdict is not Verdict.NO]
+        finder = PvcFinder(owner, (), resources, self.objects, self.deadline)
+        failure = await finder.find(found for found in deleted if not loses_data(found))
+        return failure or [key for key in map(Key.of, deleted) if loses_data(live[key], finder.found.get(key, NO_PVCS))]
 
 
 def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
@@ -215,9 +202,8 @@ def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
 
     The deletion of a Component looks only at the kinds that usually do, which saves most deletions a request.
     """
-    deletions = (
-        step for step in planned.steps if step.action is WriteAction.DELETE and step.item.key not in snapshot.owned_pvcs
-    )
+    checked = snapshot.owned_pvcs
+    deletions = (step for step in planned.steps if step.action is WriteAction.DELETE and step.item.key not in checked)
     return [
         step.live
         for step in deletions
@@ -253,21 +239,16 @@ async def find_foreign_instance(
     live = await read_live_objects(crds, {}, owner, resources, objects, deadline)
     if isinstance(live, KubeFailure):
         return live
-    owned, policies = (
-        (item for item in crds if item.key in live and is_owned_by(live[item.key], owner)),
-        delete_policies(component),
-    )
-    deleted = [
-        item for item in owned if may_delete(DeleteReason.DELETE, item, live[item.key], policies) is DeleteVerdict.YES
-    ]
+    owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
+    policies = delete_policies(component)
+    deleted = [item for item in owned if may_delete(DeleteReason.DELETE, item, live[item.key], policies) is Verdict.YES]
     for item in deleted:
         unknown = any(managed.group in resources.unavailable for managed in item.managedTypes)
         if unknown and not live[item.key]["metadata"].get("deletionTimestamp"):
             return f"the server behind {item.key} does not say which objects it has: repair it, or delete {item.key}"
     types = [managed for item in deleted for managed in item.managedTypes]
-    others = ApiResources(
-        resource for resource in resources if resource.group != GROUP
-    )  # a wildcard does not mean the Component itself
+    # A wildcard does not mean the Component itself.
+    others = ApiResources(resource for resource in resources if resource.group != GROUP)
     for selected, served, text in (
         (types, resources, "its kind would go with this Component: delete that object, if you do not need its data"),
         (
@@ -289,15 +270,13 @@ async def _read_owner_and_kinds(
     cluster = await kube.cluster_id(deadline)
     if isinstance(cluster, KubeFailure):
         return cluster
-    resources = await _discover_kinds(component, objects, deadline)
+    resources = await _served_kinds(component, objects, deadline)
     if isinstance(resources, KubeFailure):
         return resources
     return owner_id(cluster, component.namespace, component.name), resources
 
 
-async def _discover_kinds(
-    component: Component, objects: DynamicClient, deadline: Deadline
-) -> ApiResources | KubeFailure:
+async def _served_kinds(component: Component, objects: DynamicClient, deadline: Deadline) -> ApiResources | KubeFailure:
     """Returns the served kinds. Only fresh discovery proves that a kind has no objects.
 
     If the Component defines kinds, they can appear and disappear at any time, so discovery is never cached.

@@ -56,11 +56,8 @@ def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | No
         return "is being deleted: delete this Component too, or change spec.dependencies"
     status = dependency.get("status") or {}
     attempted = (status.get("lastAttemptedDigest"), status.get("lastAttemptedRevision"))
-    if (
-        artifact
-        and qualified_source(dependency) == qualified_source(component)
-        and attempted != (artifact.digest, artifact.revision)
-    ):
+    same_source = artifact and qualified_source(dependency) == qualified_source(component)
+    if artifact and same_source and attempted != (artifact.digest, artifact.revision):
         return f"is not synced: it has the same source, and must apply revision {artifact.revision} first"
     return None if is_ready(dependency) else "is not ready"
 
@@ -68,9 +65,8 @@ def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | No
 def qualified_source(component: Raw) -> Raw:
     """Returns `spec.sourceRef` with explicit Namespaces: equal names in two Namespaces are two sources."""
     own, refs = ComponentName.of(component).namespace, (component.get("spec") or {}).get("sourceRef") or {}
-    return {
-        kind: (ref.get("namespace") or own, ref["name"]) if "name" in ref else ref for kind, ref in refs.items() if ref
-    }
+    used = {kind: ref for kind, ref in refs.items() if ref}
+    return {kind: (ref.get("namespace") or own, ref["name"]) if "name" in ref else ref for kind, ref in used.items()}
 
 
 def find_cycle(start: ComponentName, edges: Edges) -> list[ComponentName]:

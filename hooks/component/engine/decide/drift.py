@@ -37,10 +37,8 @@ _FOREIGN_FIELD = object()
 
 def due_correction(dependent: Dependent, item: Item, snapshot: Snapshot) -> Dependent | None:
     """Returns the correction if one is due now. An object that another Component has adopted is never corrected."""
-    live, paused = (
-        snapshot.live[dependent.key],
-        item.lastAppliedAt and snapshot.now < item.lastAppliedAt + CORRECTION_INTERVAL,
-    )
+    live = snapshot.live[dependent.key]
+    paused = item.lastAppliedAt and snapshot.now < item.lastAppliedAt + CORRECTION_INTERVAL
     due = dependent.corrects_drift and is_owned_by(live, snapshot.owner) and not paused
     return drift_correction(dependent, live) if due else None
 
@@ -48,13 +46,10 @@ def due_correction(dependent: Dependent, item: Item, snapshot: Snapshot) -> Depe
 def drift_correction(dependent: Dependent, live: Raw) -> Dependent | None:
     """Returns what to apply if the object has drifted: its manifest without the fields that controllers have taken."""
     entries = live["metadata"].get("managedFields") or ()
-    own, foreign = (
-        _merged_fields([entry for entry in entries if matches(entry)]) for matches in (is_own_entry, _is_controller)
-    )
+    own, foreign = (_merged_fields(list(filter(matches, entries))) for matches in (is_own_entry, _is_controller))
     detector = _DriftDetector()
-    body = detector.compare(
-        {name: value for name, value in dependent.body.items() if name != "status"}, live, own, foreign
-    )
+    manifest = {name: value for name, value in dependent.body.items() if name != "status"}
+    body = detector.compare(manifest, live, own, foreign)
     merges = dependent.update is UpdatePolicy.SSA_MERGE
     if not detector.drifted and (merges or not any(map(_is_added_by_hand, entries))):
         return None
@@ -120,10 +115,8 @@ class _DriftDetector:
         if isinstance(wanted, dict) and (own or foreign):
             return self._compare_map(wanted, live if isinstance(live, dict) else {}, own or {}, foreign or {})
         if isinstance(wanted, list) and (own or foreign):
-            return [
-                self._compare_item(item, live if isinstance(live, list) else [], own or {}, foreign or {})
-                for item in wanted
-            ]
+            items = live if isinstance(live, list) else []
+            return [self._compare_item(item, items, own or {}, foreign or {}) for item in wanted]
         self.drifted |= not _is_subset(wanted, live)
         return wanted
 

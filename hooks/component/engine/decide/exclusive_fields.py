@@ -16,16 +16,8 @@ from hooks.common.kube_types.objects import Raw
 FieldPath = tuple[str, ...]
 """The keys that lead to a field in `fieldsV1`."""
 
-_BUILTIN_GROUPS = (
-    "",
-    "apps",
-    "batch",
-    "policy",
-    "networking.k8s.io",
-    "apiextensions.k8s.io",
-    "admissionregistration.k8s.io",
-)
-"""In other groups, the names below can mean anything."""
+_GROUPS = ("", "apps", "batch", "policy", "networking.k8s.io", "apiextensions.k8s.io", "admissionregistration.k8s.io")
+"""The built-in API groups. In other groups, the field names below can mean anything."""
 _HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc", "sleep")
 _ONE_OF = {
     **dict.fromkeys(("livenessProbe", "readinessProbe", "startupProbe", "postStart", "preStop"), _HANDLERS),
@@ -49,7 +41,7 @@ _SKIPPED_FIELDS = ("metadata", "status", "data", "selector", "nodeSelector")
 
 def find_displaced(manifest: Raw, live: Raw) -> list[FieldPath]:
     """Returns the live fields that must be removed when the manifest is applied."""
-    return list(_walk("", manifest, live)) if manifest["apiVersion"].rpartition("/")[0] in _BUILTIN_GROUPS else []
+    return list(_walk("", manifest, live)) if manifest["apiVersion"].rpartition("/")[0] in _GROUPS else []
 
 
 def without_displaced(manifest: Raw, live: Raw) -> Raw:
@@ -79,11 +71,8 @@ def _walk(parent: str, wanted: Any, live: Any) -> Iterator[FieldPath]:
         for step, entry in {_list_key(entry): entry for entry in wanted}.items():
             yield from ((step, *path) for path in _walk(parent, entry, old.get(step)))
     elif isinstance(wanted, dict) and isinstance(live, dict) and parent not in _SKIPPED_FIELDS:
-        yield from (
-            (f"f:{name}",)
-            for name in _excluded_fields(parent, wanted, live)
-            if name in live and not _is_set(wanted, name)
-        )
+        excluded = _excluded_fields(parent, wanted, live)
+        yield from ((f"f:{name}",) for name in excluded if name in live and not _is_set(wanted, name))
         for name, value in wanted.items():
             yield from ((f"f:{name}", *path) for path in _walk(name, value, live.get(name)))
 

@@ -64,7 +64,7 @@ def is_untouched(component: Component, operation: Operation) -> bool:
     return bool(status.history) and status.history[-1].manifests == objects and not has_run
 
 
-def has_failed_persistently(component: Component, now: datetime) -> bool:
+def keeps_failing(component: Component, now: datetime) -> bool:
     """Says whether the stored status has shown an error for long enough."""
     since = next((entry.lastTransitionTime for entry in component.status.conditions if entry.status == "False"), None)
     return since is not None and now >= since + min(FAILURE_GRACE, component.timeout)
@@ -73,11 +73,8 @@ def has_failed_persistently(component: Component, now: datetime) -> bool:
 def rollback_operation(target: Revision, last: Operation, component: Component, automatic: bool) -> Operation:
     """Returns a rollback operation. It keeps the stored Helm hooks of the last operation until it stores its own."""
     status = component.status
-    failure = (
-        next((condition.message or "" for condition in status.conditions), "")[:_MAX_FAILURE_LENGTH]
-        if automatic
-        else None
-    )
+    message = next((condition.message or "" for condition in status.conditions), "")
+    failure = message[:_MAX_FAILURE_LENGTH] if automatic else None
     changes = {
         "type": OperationType.ROLLBACK,
         "stage": OperationStage.PRE_HOOKS,
@@ -89,7 +86,7 @@ def rollback_operation(target: Revision, last: Operation, component: Component, 
 
 
 def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
-    """Lets an unfinished rollback continue after `spec.skipHooks` was set, to get past a Helm hook that always fails."""
+    """Continues an unfinished rollback after `spec.skipHooks` was set, to get past a Helm hook that always fails."""
     rollback = operation.rollback
     if rollback is None or operation.stage is OperationStage.DONE:
         return operation
@@ -101,7 +98,7 @@ def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
 
 
 def is_superseded(operation: Operation, component: Component, inputs: str) -> bool:
-    """Says whether a change ends the rollback. `inputs` is the digest of the present values and files."""
+    """Says whether a change ends the rollback. `inputs` is the digest of the current values and files."""
     rollback = operation.rollback
     assert rollback is not None, "only a rollback gets here"
     return inputs != operation.digest or rollback.intent != _intent_digest(component, rollback.failure is not None)

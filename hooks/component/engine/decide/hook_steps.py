@@ -80,9 +80,8 @@ class _HookPlanner:
 
     def _is_current(self, item: Item) -> bool:
         run = _run_of(item)
-        return (
-            item.key in self._hooks and run.operation == self._event.operation and run.event in ("", self._event.name)
-        )
+        event = self._event
+        return item.key in self._hooks and run.operation == event.operation and run.event in ("", event.name)
 
     def _is_of_later_event(self, item: Item) -> bool:
         """Recognizes a running post hook in a migrated status, which has no stage and so restarts at the pre event."""
@@ -108,11 +107,8 @@ class _HookPlanner:
         else:  # it could start beside its successor
             kept = self._snapshot.policies.orphan or item.deletePolicy is not DeletePolicy.DELETE
             should_delete = item.key[:2] in RUN_KINDS and not active and not kept
-        if (
-            should_delete
-            and not is_deleting(live)
-            and may_delete_hook(item, live, self._snapshot.policies, finished=True)
-        ):
+        policies = self._snapshot.policies
+        if should_delete and not is_deleting(live) and may_delete_hook(item, live, policies, finished=True):
             return self._plan_step(WriteAction.DELETE, item, live)
         return None
 
@@ -206,11 +202,8 @@ class _HookPlanner:
     def _plan_unfinished(self, hook: Dependent, item: Item, live: Raw, state: ReadinessResult) -> Plan:
         if hook.tracks_result and state.readiness is Readiness.FAILED:
             expires = has_ttl(live) or helm.FAILED in _delete_policies(live)
-            failure = {
-                "result": HookResult.FAILED,
-                "message": one_line(state.text, _MAX_REASON_LENGTH),
-                "expires": expires,
-            }
+            message = one_line(state.text, _MAX_REASON_LENGTH)
+            failure = {"result": HookResult.FAILED, "message": message, "expires": expires}
             self._update_record(item, failure, status=Readiness.FAILED, failedIn=self._snapshot.version)
             return self._build_plan(store=True)
         if is_deleting(live):  # a person has stopped it, and it starts again
@@ -237,7 +230,7 @@ class _HookPlanner:
         return self._plan_step(WriteAction.UPDATE, started, live, hook)
 
     def _find_conflict(self, hook: Dependent, live: Raw) -> str | None:
-        """Describes an ownership conflict. A Job or Pod is deleted, not adopted, so an unowned one must be a Helm hook."""
+        """Describes an ownership conflict. An unowned Job or Pod would be deleted, so it must be a Helm hook."""
         unknown = not is_owned_by(live, self._snapshot.owner) and names.HOOK not in annotations_of(live)
         if hook.tracks_result and unknown and hook.adoption is not AdoptionPolicy.ALWAYS:
             return f"{hook.key} already exists, is no hook, and is in the way of the hook of that name: delete it"
@@ -249,11 +242,8 @@ class _HookPlanner:
 
     def _is_shared_crd(self, hook: Dependent, live: Raw) -> bool:
         """Says whether the Helm hook is a CRD that another Component owns. Only that Component updates it."""
-        return (
-            hook.key[:2] == CRD
-            and is_foreign(live, self._snapshot.owner)
-            and hook.adoption is not AdoptionPolicy.ALWAYS
-        )
+        owner = self._snapshot.owner
+        return hook.key[:2] == CRD and is_foreign(live, owner) and hook.adoption is not AdoptionPolicy.ALWAYS
 
     def _apply_delete_policies(self, hooks: Sequence[Dependent]) -> Plan | None:
         """Applies the delete policies from the last Helm hook to the first, as Helm does at the end of an event."""
@@ -265,21 +255,15 @@ class _HookPlanner:
             if live and has_own_finalizer(live):
                 return self._plan_step(WriteAction.RELEASE, item, live)
             requested = live is not None and (helm.SUCCEEDED if succeeded else helm.FAILED) in _delete_policies(live)
-            if (
-                live
-                and requested
-                and may_delete_hook(item, live, self._snapshot.policies, finished=True, manifest=hook.body)
-            ):
-                return (
-                    self._plan_wait(describe_deletion(live))
-                    if is_deleting(live)
-                    else self._plan_step(WriteAction.DELETE, item, live)
-                )
+            policies = self._snapshot.policies
+            if live and requested and may_delete_hook(item, live, policies, finished=True, manifest=hook.body):
+                if is_deleting(live):
+                    return self._plan_wait(describe_deletion(live))
+                return self._plan_step(WriteAction.DELETE, item, live)
             if succeeded:
                 exists = live is not None and not is_deleting(live)
-                self._update_record(
-                    item, {}, **({"phase": Phase.READY} if exists else {"phase": Phase.COMPLETED, "status": None})
-                )
+                changes: Raw = {"phase": Phase.READY} if exists else {"phase": Phase.COMPLETED, "status": None}
+                self._update_record(item, {}, **changes)
         return None
 
     def _failure_message(self, item: Item) -> str:
@@ -291,14 +275,11 @@ class _HookPlanner:
         if live is None or not is_owned_by(live, self._snapshot.owner):
             return None
         annotations = annotations_of(live)
-        return (
-            live
-            if (annotations.get(names.HOOK_RUN) == run.id if run.id else annotations.get(names.DIGEST) == item.digest)
-            else None
-        )
+        matches = annotations.get(names.HOOK_RUN) == run.id if run.id else annotations.get(names.DIGEST) == item.digest
+        return live if matches else None
 
     def _assess(self, item: Item, live: Raw) -> ReadinessResult:
-        """Returns the readiness. Helm waits only for Jobs and Pods, but a CRD must also be served before the next hook."""
+        """Returns the readiness. Helm waits only for Jobs and Pods, but the next hook may need a served CRD."""
         annotations = annotations_of(live)
         if item.key[:2] not in (*RUN_KINDS, CRD) and names.STATUS_HINT not in annotations:
             return CURRENT

@@ -38,16 +38,15 @@ def with_live_values(dependent: Dependent, live: Raw | None) -> Dependent:
         entries = reclaim_fields(live, dependent.update) or live["metadata"].get("managedFields") or ()
         applied = [entry for entry in entries if entry.get("operation") == "Apply"]
         own: Raw = reduce(merge_fields, (entry.get("fieldsV1") or {} for entry in applied if is_own_entry(entry)), {})
-        foreign: Raw = reduce(
-            merge_fields, (entry.get("fieldsV1") or {} for entry in applied if not is_own_entry(entry)), {}
-        )
+        others = (entry for entry in applied if not is_own_entry(entry))
+        foreign: Raw = reduce(merge_fields, (entry.get("fieldsV1") or {} for entry in others), {})
         for pointer in dependent.ignored:
             body = _omit_foreign(body, pointer, own, foreign)
     return dependent._replace(body=body)
 
 
 def ignore_irreversible(dependent: Dependent) -> Dependent:
-    """Ignores the fields that a rollback must not revert: sizes, versions, and CRD schemas (objects would lose fields)."""
+    """Ignores what a rollback must not revert: sizes, versions, and CRD schemas (objects would lose fields)."""
     pointer = _IRREVERSIBLE_FIELDS.get(dependent.key[:2])
     return dependent._replace(ignored=(*dependent.ignored, pointer)) if pointer else dependent
 
@@ -59,9 +58,7 @@ def _copy_live(wanted: Any, live: Any, pointer: Pointer) -> Any:
     step, rest = pointer[0], pointer[1:]
     if isinstance(live, dict) and isinstance(wanted, dict | None):
         fields = wanted or {}
-        copies = {
-            name: _copy_live(fields.get(name), live.get(name), rest) for name in (live if step == "*" else (step,))
-        }
+        copies = {key: _copy_live(fields.get(key), live.get(key), rest) for key in (live if step == "*" else (step,))}
         found = {name: value for name, value in copies.items() if value is not None}
         return fields | found if found else wanted
     if isinstance(live, list) and isinstance(wanted, list):
@@ -73,7 +70,7 @@ def _copy_live(wanted: Any, live: Any, pointer: Pointer) -> Any:
 
 
 def _matching_item(wanted: list[Any], index: int, live: list[Any]) -> Any:
-    """Finds the live item by name, and by position among items of that name. Others can insert items such as sidecars."""
+    """Finds the live item by name, and by position among items of that name. Others can insert sidecars."""
     name = _item_name(wanted[index])
     same_name = [item for item in live if _item_name(item) == name]
     position = sum(_item_name(item) == name for item in wanted[:index])
@@ -85,7 +82,7 @@ def _item_name(item: Any) -> Any:
 
 
 def _omit_foreign(value: Any, pointer: Pointer, own: Raw, foreign: Raw | None) -> Any:
-    """Returns the value without what other managers have applied at the pointer. `foreign` is their `fieldsV1` for it."""
+    """Returns the value without what other managers have applied at the pointer. `foreign` is their `fieldsV1`."""
     if not foreign:
         return _OMITTED if foreign == {} and not pointer and not own else value
     step, rest = pointer[0] if pointer else "*", pointer[1:]

@@ -9,6 +9,10 @@ The operator also takes fields that conflict with the new manifest (`exclusive_f
 
 from __future__ import annotations
 
+import json
+from collections.abc import Sequence
+from typing import Any
+
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.exclusive_fields import FieldPath, find_displaced
@@ -24,7 +28,7 @@ HELM_MANAGERS = ("helm", "helm-controller")
 FLUX_MANAGER = "kustomize-controller"
 """Helm and Flux lose their fields when a Component adopts the object, whatever its update policy is."""
 RELEASE_NAME = "meta.helm.sh/release-name"
-"""Marks an object of a Helm release. On any other, Helm's fields stay, as with SAP's operator."""
+"""Marks an object of a Helm release. On any other, Helm's fields are kept, as with SAP's operator."""
 PROTECTION_MANAGER = "kept-by-hand"
 """The manager that receives the protecting labels and annotations of an entry that is taken over."""
 PRE_TAKEOVER_MANAGER = "before-takeover"
@@ -77,7 +81,7 @@ def _claim_field(entries: list[Raw], path: FieldPath, api_version: str) -> list[
 
 
 def _without_path(fields: Raw, path: FieldPath) -> Raw:
-    """Removes a path. An emptied parent is removed too, because it would mean that the manager owns the parent itself."""
+    """Removes a path. An emptied parent is removed too: it would mean that the manager owns the parent itself."""
     step = path[0]
     if step not in fields or (path[1:] and not fields[step]):
         return fields
@@ -114,14 +118,12 @@ def manual_protections(live: Raw, part: str) -> dict[str, str]:
     """Returns the `labels` or `annotations` that protect the object, and that no manifest has given it."""
     meta = live["metadata"]
     entries = meta.get("managedFields") or ()
-    foreign = [
-        _fields_at(entry, "metadata", part) for entry in entries if entry.get("manager") not in (NAME, FLUX_MANAGER)
-    ]
+    others = [_fields_at(item, "metadata", part) for item in entries if item.get("manager") not in (NAME, FLUX_MANAGER)]
     return {
         name: value
         for name, value in (meta.get(part) or {}).items()
         if name in (DELETE_POLICY, *PROTECTING_KEYS)
-        and any(f"f:{name}" in fields for fields in foreign)
+        and any(f"f:{name}" in fields for fields in others)
         and _is_protected({"metadata": {part: {name: value}}})
     }
 
@@ -145,21 +147,15 @@ def reclaim_fields(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
         fields = merge_fields(fields, without_empty_metadata(entry.get("fieldsV1") or {}))
     if live.get("kind") == "Secret" and "f:stringData" in fields:  # what an apply has put there is stored in `data`
         plain = fields["f:stringData"]
-        fields = merge_fields(
-            {name: children for name, children in fields.items() if children is not plain}, {"f:data": plain}
-        )
+        fields = merge_fields({name: value for name, value in fields.items() if value is not plain}, {"f:data": plain})
     merged = {**(own or taken[-1]), "manager": NAME, "operation": "Apply", "fieldsV1": fields}
     others = [entry for entry in entries if entry is not own and entry not in taken]
     # An apply removes no field that another manager shares.
     protections = {f"f:{part}": manual_protections(live, part) for part in ("labels", "annotations")}
     protected: Raw = {part: {f"f:{name}": {} for name in names} for part, names in protections.items() if names}
     if protected:
-        keeper = {
-            **taken[-1],
-            "manager": PROTECTION_MANAGER,
-            "operation": "Update",
-            "fieldsV1": {"f:metadata": protected},
-        }
+        owned = {"f:metadata": protected}
+        keeper = {**taken[-1], "manager": PROTECTION_MANAGER, "operation": "Update", "fieldsV1": owned}
         others = [*(entry for entry in others if entry.get("manager") != PROTECTION_MANAGER), keeper]
     return [merged, *others]
 
@@ -169,9 +165,8 @@ def _preserve_scale_and_restart(entries: list[Raw], live: Raw) -> list[Raw]:
 
     def is_preserved(entry: Raw) -> bool:
         manager = str(entry.get("manager", ""))
-        return manager == "kubectl-rollout" or (
-            manager.startswith(KUBECTL_PREFIX) and entry.get("subresource") == "scale"
-        )
+        scales = entry.get("subresource") == "scale"
+        return manager == "kubectl-rollout" or (manager.startswith(KUBECTL_PREFIX) and scales)
 
     renamed = [entry | {"manager": PRE_TAKEOVER_MANAGER} if is_preserved(entry) else entry for entry in entries]
     spec = live.get("spec")
@@ -215,3 +210,43 @@ def _should_reclaim(entry: Raw, policy: UpdatePolicy, live: Raw) -> bool:
 def merge_fields(left: Raw, right: Raw) -> Raw:
     """Merges two sets of fields. In `fieldsV1`, a field is a key, and its value has the fields below it."""
     return {**left, **{key: merge_fields(left.get(key) or {}, children) for key, children in right.items()}}
+
+
+def without_reclaimed(applied: Raw, remaining: Sequence[Raw]) -> Raw:
+    """Removes from the result of an apply all fields that are owned only by managers that are not in `remaining`.
+
+    This predicts an update that reclaims fields. It needs two writes, and a second dry run would not see the first.
+    """
+    ids = {_manager_id(entry) for entry in remaining}
+    entries = applied["metadata"].get("managedFields") or ()
+    lost = [without_empty_metadata(entry.get("fieldsV1") or {}) for entry in entries if _manager_id(entry) not in ids]
+    kept = [entry.get("fieldsV1") or {} for entry in entries if _manager_id(entry) in ids]
+    preserving = (PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER)
+    kept += [entry["fieldsV1"] for entry in remaining if entry.get("manager") in preserving]
+    return dict(_prune_fields(applied, lost, kept))
+
+
+def _manager_id(entry: Raw) -> tuple[object, ...]:
+    return entry.get("manager"), entry.get("operation"), entry.get("subresource")
+
+
+def _prune_fields(value: Any, taken: list[Raw], kept: list[Raw]) -> Any:
+    if not any(taken) or not isinstance(value, dict | list):
+        return value
+    result = {}
+    for name, member in value.items() if isinstance(value, dict) else enumerate(value):
+        lost, retained = (
+            [subtree for fields in sets for step, subtree in fields.items() if _matches_member(step, name, member)]
+            for sets in (taken, kept)
+        )
+        if retained or not any(not subtree or "." in subtree for subtree in lost):
+            result[name] = _prune_fields(member, lost, retained)
+    return result if isinstance(value, dict) else list(result.values())
+
+
+def _matches_member(step: str, name: str | int, member: Any) -> bool:
+    """Says whether a key of `fieldsV1` means this member: by its name (f), its key fields (k) or its value (v)."""
+    kind, _, text = step.partition(":")
+    if kind == "k":
+        return isinstance(member, dict) and all(member.get(key) == value for key, value in json.loads(text).items())
+    return bool(member == json.loads(text)) if kind == "v" else (kind, text) == ("f", name)

@@ -13,7 +13,7 @@ def last_operation(status: ComponentStatus) -> Operation | None:
 
 
 def next_operation(status: ComponentStatus) -> Operation:
-    """Returns the operation that begins in the present revision, if the values or the files have changed."""
+    """Returns the operation that begins in the current revision, if the values or the files have changed."""
     last, revision = last_operation(status), status.revision or 1
     installed = last is not None and (last.type is not OperationType.INSTALL or last.stage is OperationStage.DONE)
     return Operation(

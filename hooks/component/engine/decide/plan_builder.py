@@ -18,17 +18,13 @@ class PlanBuilder:
         self._waits: list[str] = []
         self._faults: list[str] = []
         self.remarks: list[str] = []
-        self._types = (
-            *snapshot.additional_types,
-            *(managed for item in records.values() for managed in item.managedTypes),
-        )
+        defined = (managed for item in records.values() for managed in item.managedTypes)
+        self._types = (*snapshot.additional_types, *defined)
 
     def build(self, store: bool = False) -> Plan:
-        inventory = sorted(self._records.values(), key=lambda item: delete_key(item, self._types))
+        items = sorted(self._records.values(), key=lambda item: delete_key(item, self._types))
         steps = () if self._faults else tuple(self._steps)
-        return Plan(
-            tuple(inventory), steps, tuple(self._waits), tuple(self._faults), store, remarks=tuple(self.remarks)
-        )
+        return Plan(tuple(items), steps, tuple(self._waits), tuple(self._faults), store, remarks=tuple(self.remarks))
 
     @property
     def _has_work(self) -> bool:

@@ -1,7 +1,7 @@
 """Decides whether an object may be deleted. Pruning, deletion, purging and re-creation all ask `may_delete`.
 
 Two kinds of rules apply. The delete policies can keep any object: the live spec, the record of the last manifest, the
-present manifest and the live object each count, and the most careful one wins. The data rule then protects what no
+current manifest and the live object each count, and the most careful one wins. The data rule then protects what no
 manifest can bring back: data is deleted only if the user has removed it from the source, has deleted the Component, or
 has confirmed the deletion. An object counts as data if Kubernetes would delete PVCs with it.
 
@@ -42,7 +42,7 @@ class DeleteReason(Enum):
     RECREATE = auto()
 
 
-class DeleteVerdict(Enum):
+class Verdict(Enum):
     YES = auto()
     NO = auto()
     AFTER_CONSENT = auto()
@@ -62,7 +62,7 @@ class DeletePolicies(NamedTuple):
     keeps_history: bool = False
     rolls_back: bool = False
     finished: bool = False
-    """The stored status shows that the present operation has succeeded."""
+    """The stored status shows that the current operation has succeeded."""
 
 
 def delete_policies(component: Component) -> DeletePolicies:
@@ -87,22 +87,19 @@ def may_delete(
     policies: DeletePolicies,
     manifest: Raw | None = None,
     pvcs: OwnedPvcs = NO_PVCS,
-) -> DeleteVerdict:
+) -> Verdict:
     """Decides whether an owned object may be deleted. `manifest` is None if the manifests no longer have the object."""
     if _is_kept(reason, item, live, policies, manifest, pvcs):
-        return DeleteVerdict.NO
+        return Verdict.NO
     explicit = _is_explicit(reason, manifest)
     if user_annotations(live):
-        return DeleteVerdict.SHARED
-    if (
-        not _passes_data_rule(reason, item, live, policies, explicit, pvcs)
-        and consent_token(live) not in policies.confirmed
-    ):
-        return DeleteVerdict.AFTER_CONSENT
-    revocable = (
-        reason is DeleteReason.PRUNE and policies.keeps_history and not (policies.finished or policies.rolls_back)
-    )
-    return DeleteVerdict.AFTER_UPGRADE if revocable and loses_data(live, pvcs) else DeleteVerdict.YES
+        return Verdict.SHARED
+    is_safe = _passes_data_rule(reason, item, live, policies, explicit, pvcs)
+    if not is_safe and consent_token(live) not in policies.confirmed:
+        return Verdict.AFTER_CONSENT
+    settled = policies.finished or policies.rolls_back
+    revocable = reason is DeleteReason.PRUNE and policies.keeps_history and not settled
+    return Verdict.AFTER_UPGRADE if revocable and loses_data(live, pvcs) else Verdict.YES
 
 
 def _is_kept(
@@ -167,9 +164,8 @@ def with_protected_replicas(dependent: Dependent, live: Raw, policies: DeletePol
     if not isinstance(wanted, int) or not isinstance(current, int) or wanted >= current:
         return None
     annotations = annotations_of(live)
-    is_new = (
-        annotations[WANTED_REPLICAS] != str(wanted) if WANTED_REPLICAS in annotations else not is_scaled_by_others(live)
-    )
+    last_wanted = annotations.get(WANTED_REPLICAS)
+    is_new = last_wanted != str(wanted) if WANTED_REPLICAS in annotations else not is_scaled_by_others(live)
     if is_new and annotations.get(DIGEST) != dependent.digest and not policies.rolls_back:
         return None
     ignoring = dependent._replace(ignored=(*dependent.ignored, ("spec", "replicas")))
@@ -192,9 +188,7 @@ def may_delete_hook(
     if kind in RUN_KINDS:
         return True
     own = [own_delete_policy(source) for source in (live, manifest) if source]
-    kept = item.deletePolicy is not DeletePolicy.DELETE or any(
-        policy not in (None, DeletePolicy.DELETE) for policy in own
-    )
+    kept = any(policy not in (None, DeletePolicy.DELETE) for policy in (item.deletePolicy, *own))
     if kept or (policies.orphan and own[-1] is not DeletePolicy.DELETE):
         return False
     return kind not in CONTAINER_KINDS if finished else kind not in DATA_KINDS and not loses_data(live, pvcs)
@@ -227,6 +221,6 @@ def _is_explicit(reason: DeleteReason, manifest: Raw | None) -> bool:
 
 
 def _existed_before(item: Item, live: Raw, policies: DeletePolicies) -> bool:
-    """Says whether the object is older than the Component. The timestamps cover records that lack the flag `adopted`."""
+    """Says whether the object is older than the Component. Timestamps cover records without `adopted`."""
     created = parse_time(live["metadata"].get("creationTimestamp"))
     return item.adopted or bool(created and policies.created and created < policies.created)

@@ -9,13 +9,7 @@ from itertools import groupby
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
-from hooks.component.engine.decide.protection import (
-    DeleteReason,
-    DeleteVerdict,
-    consent_token,
-    describe_pvcs,
-    may_delete,
-)
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, describe_pvcs, may_delete
 from hooks.component.engine.decide.shared_crds import handover_patch, is_user, leave_patch
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.ownership import (
@@ -40,16 +34,15 @@ class PrunePlanner(PlanBuilder):
         self._settled_at: datetime | None = None
         self._unconfirmed: dict[Key, str] = {}
         self._postponed = False
-        self._containers = [
-            item for item in records.values() if item.since and (item.managedTypes or item.key[:2] == NAMESPACE)
-        ]
+        unneeded = (item for item in records.values() if item.since)
+        self._containers = [item for item in unneeded if item.managedTypes or item.key[:2] == NAMESPACE]
 
     def plan_pruning(self) -> Plan:
         """Plans the first wave of unneeded objects that still exist, and drops the records of those that are gone."""
         unneeded = [item for item in self._records.values() if item.since]
         for item in unneeded:
             live = self._snapshot.live.get(item.key)
-            if live and not is_deleting(live) and self._verdict(item, live) is DeleteVerdict.AFTER_CONSENT:
+            if live and not is_deleting(live) and self._verdict(item, live) is Verdict.AFTER_CONSENT:
                 self._unconfirmed[item.key] = consent_token(live)
                 self.remarks += self._consent_remarks(item, live)
         waves = sorted(unneeded, key=lambda item: delete_key(item, self._types))
@@ -76,7 +69,7 @@ class PrunePlanner(PlanBuilder):
         if live is None or is_foreign(live, owner):
             self._drop_record(item)
             return
-        if is_owned_by(live, owner) and self._verdict(item, live) is DeleteVerdict.NO:
+        if is_owned_by(live, owner) and self._verdict(item, live) is Verdict.NO:
             self._keep_containers(item)
         if has_own_finalizer(live) and (self._is_left_alone(item, live) or is_deleting(live)):
             self._remove_finalizer(item, live)
@@ -93,7 +86,7 @@ class PrunePlanner(PlanBuilder):
     def _delete_when_due(self, item: Item, live: Raw) -> None:
         if item.key in self._unconfirmed or (self._unconfirmed and item.key[:2] in CONTAINER_KINDS):
             pass  # a container may hold an object that waits for consent
-        elif self._verdict(item, live) is DeleteVerdict.AFTER_UPGRADE:
+        elif self._verdict(item, live) is Verdict.AFTER_UPGRADE:
             self._postponed = True
         elif item.key[:2] == NAMESPACE and (inner := next(self._remaining_in(item.name), None)):
             self._waits.append(f"{item.key} is deleted after {inner}")
@@ -104,30 +97,24 @@ class PrunePlanner(PlanBuilder):
         """Returns the metadata patch that leaves a shared CRD to the other Components that use it."""
         if not is_owned_by(live, self._snapshot.owner):
             return leave_patch(self._snapshot.owner) if is_user(live, self._snapshot.owner) else None
-        return (
-            handover_patch(live)
-            if self._verdict(item, live) is DeleteVerdict.SHARED and not is_deleting(live)
-            else None
-        )
+        is_shared = self._verdict(item, live) is Verdict.SHARED
+        return handover_patch(live) if is_shared and not is_deleting(live) else None
 
     def _is_left_alone(self, item: Item, live: Raw) -> bool:
         """Says whether the operator leaves the object as it is.
 
         The Component's own Namespace can only disappear after the Component.
         """
-        if (
-            self._snapshot.deleting
-            and is_deleting(live)
-            and item.key == (*NAMESPACE, "", self._snapshot.owner.namespace)
-        ):
+        snapshot = self._snapshot
+        if snapshot.deleting and is_deleting(live) and item.key == (*NAMESPACE, "", snapshot.owner.namespace):
             return True
-        return self._verdict(item, live) is DeleteVerdict.NO
+        return self._verdict(item, live) is Verdict.NO
 
-    def _verdict(self, item: Item, live: Raw) -> DeleteVerdict:
+    def _verdict(self, item: Item, live: Raw) -> Verdict:
         snapshot = self._snapshot
         purpose = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
         if not is_owned_by(live, snapshot.owner):
-            return DeleteVerdict.NO
+            return Verdict.NO
         return may_delete(purpose, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
 
     def _keep_containers(self, item: Item) -> None:

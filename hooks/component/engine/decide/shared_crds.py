@@ -23,8 +23,8 @@ def is_user(live: Raw, owner: OwnerId) -> bool:
     return SHARED_WITH_PREFIX + owner.label in user_annotations(live)
 
 
-def uses_without_owning(dependent: Dependent, live: Raw, owner: OwnerId) -> bool:
-    """Says whether another Component remains the CRD's owner. `always` adopts it only once, so that two do not fight."""
+def uses_shared_crd(dependent: Dependent, live: Raw, owner: OwnerId) -> bool:
+    """Says whether another Component remains the CRD's owner. `always` adopts it only once, to avoid a fight."""
     if not dependent.shared or not is_foreign(live, owner):
         return False
     return dependent.adoption is AdoptionPolicy.IF_UNOWNED or is_user(live, owner)
@@ -51,9 +51,7 @@ def handover_patch(live: Raw) -> Raw:
 
 def with_users(dependent: Dependent, live: Raw, owner: OwnerId) -> Dependent:
     """Returns the manifest for an update, which would otherwise remove the annotations of the users."""
-    annotations = {
-        name: text for name, text in user_annotations(live).items() if name != SHARED_WITH_PREFIX + owner.label
-    }
+    annotations = {key: text for key, text in user_annotations(live).items() if key != SHARED_WITH_PREFIX + owner.label}
     if dependent.shared and is_foreign(live, owner):
         annotations[SHARED_WITH_PREFIX + live["metadata"]["labels"][OWNER_ID]] = owner_of(live)
     return dependent.with_annotations(annotations) if annotations else dependent

@@ -21,7 +21,7 @@ from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.protection import (
     DeletePolicies,
     DeleteReason,
-    DeleteVerdict,
+    Verdict,
     consent_token,
     describe_pvcs,
     may_delete,
@@ -29,7 +29,7 @@ from hooks.component.engine.decide.protection import (
 )
 from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.records import update_records
-from hooks.component.engine.decide.shared_crds import is_user, join_patch, uses_without_owning, with_users
+from hooks.component.engine.decide.shared_crds import is_user, join_patch, uses_shared_crd, with_users
 from hooks.component.engine.decide.steps import RETRY_ADVICE, Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import (
     NO_PVCS,
@@ -61,16 +61,9 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     """Returns the next steps. An object is only created if the stored inventory already had a record that needs it."""
     recorded = {item.key for item in inventory if item.since is None}
     new = [dependent for key, dependent in snapshot.dependents.items() if key not in recorded]
-    existing = (
-        obj
-        for obj in new
-        if obj.key in snapshot.live and not uses_without_owning(obj, snapshot.live[obj.key], snapshot.owner)
-    )
-    refused = (
-        snapshot.live[obj.key]
-        for obj in existing
-        if check_adoption(snapshot.live[obj.key], snapshot.owner, obj.adoption)
-    )
+    live, owner = snapshot.live, snapshot.owner
+    existing = (obj for obj in new if obj.key in live and not uses_shared_crd(obj, live[obj.key], owner))
+    refused = (live[obj.key] for obj in existing if check_adoption(live[obj.key], owner, obj.adoption))
     if faults := describe_conflicts(refused, snapshot.owner):
         return Plan(tuple(inventory), faults=faults)
     records = update_records(inventory, snapshot)
@@ -92,9 +85,8 @@ class _WavePlanner(PlanBuilder):
         self._refused: list[Raw] = []
         self._unready: list[Item] = []
         self._due = [dependent for dependent in snapshot.dependents.values() if is_due(dependent, snapshot.until)]
-        self.interrupted = snapshot.until is not None and (
-            snapshot.until < 0 or len(self._due) < len(snapshot.dependents)
-        )
+        until = snapshot.until
+        self.interrupted = until is not None and (until < 0 or len(self._due) < len(snapshot.dependents))
         """Hooks must run before the other waves, and before anything is pruned."""
 
     def plan_next_wave(self) -> Plan | None:
@@ -114,9 +106,8 @@ class _WavePlanner(PlanBuilder):
             self._faults += describe_conflicts(self._refused, self._snapshot.owner)
             if self._has_work:
                 unready = tuple(self._unready) if len(self._unready) == len(self._waits) else ()
-                return self.build()._replace(
-                    held_back=self._describe_held_back(waves[len(reached) :], order), unready=unready
-                )
+                held_back = self._describe_held_back(waves[len(reached) :], order)
+                return self.build()._replace(held_back=held_back, unready=unready)
         return self.build(store=True) if self._schedule_purges(reached, last, final=not self.interrupted) else None
 
     def _describe_held_back(self, later: Sequence[Dependent], order: int) -> str:
@@ -125,16 +116,12 @@ class _WavePlanner(PlanBuilder):
         if not unwritten:
             return ""
         first = unwritten[0]
-        names = list_first(
-            [str(obj.key) for obj in unwritten if self._wave_and_stage(obj) == self._wave_and_stage(first)]
-        )
+        next_part = self._wave_and_stage(first)
+        names = list_first([str(obj.key) for obj in unwritten if self._wave_and_stage(obj) == next_part])
         if first.apply_order > order:
             return f"Held back until wave {order} is ready: {names}"
-        cause = (
-            "an APIService needs its server"
-            if self._wave_and_stage(first)[1] is WaveStage.LATE
-            else "this Component defines the kind"
-        )
+        is_late = next_part[1] is WaveStage.LATE
+        cause = "an APIService needs its server" if is_late else "this Component defines the kind"
         return (
             f"Held back until then, because {cause}: {names}. "
             f"If an object needs one of them to become ready, give that object a higher {APPLY_ORDER}"
@@ -196,7 +183,7 @@ class _WavePlanner(PlanBuilder):
             self._plan_finished_job(dependent, item, live)
         elif live is None:
             self._write(WriteAction.CREATE, Phase.CREATING, dependent)
-        elif uses_without_owning(dependent, live, snapshot.owner) and not is_deleting(live):
+        elif uses_shared_crd(dependent, live, snapshot.owner) and not is_deleting(live):
             self._use_shared_crd(dependent, item, live)
         elif is_deleting(live) and has_own_finalizer(live) and is_owned_by(live, snapshot.owner):
             self._remove_finalizer(item, live)
@@ -232,13 +219,13 @@ class _WavePlanner(PlanBuilder):
         """Updates the object. If it is to be re-created, but holds data, the update in place is tried instead."""
         snapshot, pvcs = self._snapshot, self._snapshot.pvcs_of(item.key)
         verdict = may_recreate(dependent, item, live, snapshot.owner, snapshot.policies, pvcs)
-        if verdict is DeleteVerdict.YES:
+        if verdict is Verdict.YES:
             self._write(WriteAction.DELETE, Phase.UPDATING, dependent, live)
             return
         if _live_digest(live) == dependent.digest or is_managed_by_other_tool(live):
             dependent = without_fields_of_controllers(dependent, live)
         self._write(WriteAction.UPDATE, Phase.UPDATING, dependent, live)
-        if verdict is DeleteVerdict.AFTER_CONSENT:
+        if verdict is Verdict.AFTER_CONSENT:
             advice = f"To delete it with its data and create it again, annotate the Component with {CONFIRM}="
             text = ". ".join(filter(None, (describe_pvcs(live, pvcs), advice + consent_token(live))))
             self._steps[-1] = self._steps[-1]._replace(consent=text)
@@ -268,12 +255,8 @@ class _WavePlanner(PlanBuilder):
             self._patch_metadata(item, live, join_patch(self._snapshot.owner))
 
     def _write(self, action: WriteAction, phase: Phase, dependent: Dependent, live: Raw | None = None) -> None:
-        written = {
-            "phase": phase,
-            "status": Readiness.IN_PROGRESS,
-            "lastAppliedAt": self._snapshot.now,
-            "failedIn": None,
-        }
+        now = self._snapshot.now
+        written = {"phase": phase, "status": Readiness.IN_PROGRESS, "lastAppliedAt": now, "failedIn": None}
         dependent = with_users(dependent, live, self._snapshot.owner) if live else dependent
         item = self._records[dependent.key].model_copy(update=written | {"due": False})
         self._steps.append(Step(action, item, apply_key(dependent, ()).priority, dependent, live))
@@ -291,14 +274,13 @@ class _WavePlanner(PlanBuilder):
         return once or (not item.due and self._snapshot.now < item.lastAppliedAt + dependent.reapply_interval)
 
     def _needs_adoption(self, item: Item, live: Raw) -> bool:
-        """Says whether the adoption policy applies: always for another owner, and for no owner until our first write."""
+        """Says whether the adoption policy applies: always for another owner, and without one until our first write."""
         return not is_owned_by(live, self._snapshot.owner) and (item.lastAppliedAt is None or has_owner(live))
 
     def _correct_or_assess(self, dependent: Dependent, live: Raw) -> None:
         """Corrects the drift of an object that is in sync, or records whether it is ready."""
-        if not ignores_drift(live) and (
-            corrected := due_correction(dependent, self._records[dependent.key], self._snapshot)
-        ):
+        item = self._records[dependent.key]
+        if not ignores_drift(live) and (corrected := due_correction(dependent, item, self._snapshot)):
             self._write(WriteAction.UPDATE, Phase.UPDATING, corrected, live)
         else:
             self._assess(live)
@@ -326,10 +308,7 @@ class _WavePlanner(PlanBuilder):
             self._remove_finalizer(item, live)
         elif is_deleting(live):
             self._waits.append(f"{item.key} is being deleted")
-        elif (
-            may_delete(DeleteReason.PURGE, item, live, self._snapshot.policies, dependent.body, pvcs)
-            is DeleteVerdict.YES
-        ):
+        elif may_delete(DeleteReason.PURGE, item, live, self._snapshot.policies, dependent.body, pvcs) is Verdict.YES:
             self._delete(item, Phase.COMPLETING, live)
         else:
             self._update_record(item.key, phase=Phase.COMPLETED, status=None)
@@ -337,19 +316,15 @@ class _WavePlanner(PlanBuilder):
 
 def may_recreate(
     dependent: Dependent, item: Item, live: Raw, owner: OwnerId, policies: DeletePolicies, pvcs: OwnedPvcs = NO_PVCS
-) -> DeleteVerdict:
+) -> Verdict:
     """Decides whether to delete the object before it is written. An adopted, kept or reapplied object is updated.
 
     A finished Job with a TTL is re-created, because Kubernetes would soon delete it anyway.
     """
     recreates = dependent.update is UpdatePolicy.RECREATE or (has_ttl(live) and _has_ended(live))
-    if (
-        not recreates
-        or _live_digest(live) == dependent.digest
-        or not is_owned_by(live, owner)
-        or is_managed_by_other_tool(live)
-    ):
-        return DeleteVerdict.NO
+    unchanged = _live_digest(live) == dependent.digest
+    if not recreates or unchanged or not is_owned_by(live, owner) or is_managed_by_other_tool(live):
+        return Verdict.NO
     return may_delete(DeleteReason.RECREATE, item, live, policies, dependent.body, pvcs)
 
 

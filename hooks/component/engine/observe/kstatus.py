@@ -295,11 +295,8 @@ def _assess_stateful_set(live: _LiveObject) -> ReadinessResult:
         return _require_all(*scaled, (updated >= newer, f"{updated} of {newer} replicas are updated"))
     current = live.number("status.currentReplicas")
     same = live.text("status.currentRevision") == live.text("status.updateRevision")
-    return _require_all(
-        *scaled,
-        (current >= wanted, f"{current} of {wanted} replicas have the current revision"),
-        (same, "its rollout has not ended"),
-    )
+    revised = (current >= wanted, f"{current} of {wanted} replicas have the current revision")
+    return _require_all(*scaled, revised, (same, "its rollout has not ended"))
 
 
 def _assess_daemon_set(live: _LiveObject) -> ReadinessResult:

@@ -77,11 +77,8 @@ async def read_live_objects(
     live |= singles
     ended = [managed for item in inventory if _is_deleted(item, live.get(item.key)) for managed in item.managedTypes]
     for (group, kind), version in versions.items():
-        if (
-            group in resources.unavailable
-            and (group, kind) not in served
-            and not covers_kind(ended, group, version, kind)
-        ):
+        unknown = group in resources.unavailable and (group, kind) not in served
+        if unknown and not covers_kind(ended, group, version, kind):
             return KubeFailure(f"the API server cannot say now whether it serves {kind} in {group}")
     return live
 
@@ -96,7 +93,7 @@ def _keys_to_get(
 ) -> Iterable[Key]:
     """Yields the objects whose absence from the lists proves nothing: new ones, and those that lost their label.
 
-    An unneeded object without our label always stays, but a CRD can still have our finalizer. An
+    An unneeded object without our label is always kept, but a CRD can still have our finalizer. An
     object that the operator has not written yet is not read again: its creation fails if it exists.
     """
     yield from (item.key for item in inventory if item.managedTypes and item.key not in dependents)

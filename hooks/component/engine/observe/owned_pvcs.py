@@ -66,7 +66,7 @@ class PvcFinder:
         return OwnedPvcs(tuple(owned), needed, unknown)
 
     async def _is_owned_by(self, pvc: Raw, uid: str) -> bool | KubeFailure:
-        """Says whether `uid` owns the PVC, even indirectly. Pods are ignored: the PVC of a Pod is an ephemeral volume."""
+        """Says whether `uid` owns the PVC, even indirectly. Pods are ignored: their PVCs are ephemeral volumes."""
         pending, visited = list(pvc["metadata"].get("ownerReferences") or ()), set()
         while pending:
             if any(reference["uid"] == uid for reference in pending):

@@ -100,8 +100,9 @@ def _conflict_message(names: list[str], other: str) -> str:
     exist, are, its, pronoun = ("exist", "are", "their", "one") if names[1:] else ("exists", "is", "its", "it")
     if other:
         return (
-            f"{list_first(names)} already {exist} and {are} owned by {other}: to move {pronoun}, give its manifest there the "
-            f"annotation {MOVED}, or set its annotation {ADOPTION_POLICY} to always, which overwrites it"
+            f"{list_first(names)} already {exist} and {are} owned by {other}: to move {pronoun}, "
+            f"give its manifest there the annotation {MOVED}, or set its annotation "
+            f"{ADOPTION_POLICY} to always, which overwrites it"
         )
     return (
         f"{list_first(names)} already {exist} without owner, and {its} adoption policy is never: "

@@ -57,7 +57,7 @@ def without_deletion(live: Raw) -> Raw:
 
 
 def _assess_hook_pod(status: Raw) -> ReadinessResult:
-    """Requires a Helm hook's Pod to succeed. For kstatus, a Pod is already Current while it runs, and after a failure."""
+    """Requires a Helm hook's Pod to succeed. For kstatus, a Pod is Current while it runs, and after a failure."""
     phase, cause = status.get("phase"), status.get("message") or status.get("reason")
     if phase == "Failed":
         return ReadinessResult(Readiness.FAILED, str(cause or "its phase is Failed"))

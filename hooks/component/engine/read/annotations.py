@@ -68,9 +68,8 @@ def own_delete_policy(obj: Raw) -> DeletePolicy | None:
         own = read_policy(DeletePolicy, str((obj["metadata"].get("annotations") or {}).get(DELETE_POLICY, "")))
     except ValueError:
         return DeletePolicy.ORPHAN
-    on_apply, on_delete = (
-        forbids_deletion(obj, deleting) or bool(own and own.keeps(deleting)) for deleting in (False, True)
-    )
+    keeps = (forbids_deletion(obj, deleting) or bool(own and own.keeps(deleting)) for deleting in (False, True))
+    on_apply, on_delete = keeps
     if on_apply:
         return DeletePolicy.ORPHAN if on_delete else DeletePolicy.ORPHAN_ON_APPLY
     return DeletePolicy.ORPHAN_ON_DELETE if on_delete else own

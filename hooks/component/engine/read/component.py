@@ -109,9 +109,8 @@ def read_component(raw: Raw) -> Component | UnreadableComponent:
     try:
         status = ComponentStatus.model_validate(raw.get("status") or {})
     except ValidationError as error:
-        text = (
-            f"the status cannot be read ({_invalid_fields(error, 'status')}): restore it from a backup, or correct it"
-        )
+        fields = _invalid_fields(error, "status")
+        text = f"the status cannot be read ({fields}): restore it from a backup, or correct it"
         return UnreadableComponent(raw, text)
     if hooks := tuple(item for item in status.inventory if item.hook):
         status = status.model_copy(update={"inventory": tuple(item for item in status.inventory if not item.hook)})

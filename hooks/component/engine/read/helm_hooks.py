@@ -22,10 +22,11 @@ from hooks.component.model.status import Key
 HOOK_WAVE = 101
 """Hooks without a weight come after the waves below -101, and before those above 101, as in SAP's operator."""
 DELETE_EVENTS = ("pre-delete", "post-delete")
-_HELM_KIND_ORDER = """PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodDisruptionBudget ServiceAccount Secret
-ConfigMap StorageClass PersistentVolume PersistentVolumeClaim CustomResourceDefinition ClusterRole ClusterRoleBinding
-Role RoleBinding Service DaemonSet Pod ReplicationController ReplicaSet Deployment HorizontalPodAutoscaler StatefulSet
-Job CronJob IngressClass Ingress APIService MutatingWebhookConfiguration ValidatingWebhookConfiguration"""
+_HELM_KIND_ORDER = """PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodDisruptionBudget ServiceAccount
+Secret ConfigMap StorageClass PersistentVolume PersistentVolumeClaim CustomResourceDefinition ClusterRole
+ClusterRoleBinding Role RoleBinding Service DaemonSet Pod ReplicationController ReplicaSet Deployment
+HorizontalPodAutoscaler StatefulSet Job CronJob IngressClass Ingress APIService MutatingWebhookConfiguration
+ValidatingWebhookConfiguration"""
 _KIND_RANK = {kind: rank for rank, kind in enumerate(_HELM_KIND_ORDER.split())}
 """Helm's order for hooks with the same weight and name. Other kinds follow by their name."""
 

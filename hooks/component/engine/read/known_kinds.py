@@ -75,9 +75,8 @@ def read_kind_definition(manifest: Manifest) -> KindDefinition | str | None:
         if group_kind == CRD:
             crd = _Crd.model_validate(spec)
             served = tuple(version.name for version in crd.versions if version.served)
-            return KindDefinition(
-                ManagedType(group=crd.group, version="*", kind=crd.names.kind), Scope(crd.scope), served
-            )
+            managed = ManagedType(group=crd.group, version="*", kind=crd.names.kind)
+            return KindDefinition(managed, Scope(crd.scope), served)
         if group_kind == API_SERVICE:
             service = _ApiService.model_validate(spec)
             return KindDefinition(ManagedType(group=service.group, version=service.version, kind="*"), Scope.UNKNOWN)

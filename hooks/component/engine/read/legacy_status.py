@@ -57,28 +57,19 @@ def infer_operation(component: Raw) -> Raw:
 
 def _is_operation_outdated(status: Raw) -> bool:
     """Says whether an operator that does not know `status.operation` has reconciled since that field was stored."""
-    operation, version = status.get("operation"), status.get("processingDigest")
-    if (
-        not isinstance(operation, dict)
-        or operation.get("type") == OperationType.DELETE
-        or not operation.get("revision")
-    ):
+    stored, version = status.get("operation"), status.get("processingDigest")
+    if not isinstance(stored, dict) or stored.get("type") == OperationType.DELETE or not stored.get("revision"):
         return False
-    done, current = operation.get("stage") == OperationStage.DONE, operation.get("processingDigest") == version
+    done, current = stored.get("stage") == OperationStage.DONE, stored.get("processingDigest") == version
     if status.get("state") == State.READY:
-        return not (done and current) or "rollback" in operation
-    ready_at, started_at = parse_time(status.get("lastAppliedAt")), parse_time(operation.get("startedAt"))
-    if (
-        operation.get("type") == OperationType.INSTALL
-        and not done
-        and ready_at
-        and (not started_at or ready_at > started_at)
-    ):
+        return not (done and current) or "rollback" in stored
+    ready_at, started_at = parse_time(status.get("lastAppliedAt")), parse_time(stored.get("startedAt"))
+    became_ready = ready_at and (not started_at or ready_at > started_at)
+    if stored.get("type") == OperationType.INSTALL and not done and became_ready:
         return True
     # Only a pass that stores the operation of a version also makes records with the digest of that version.
-    return not current and any(
-        str(item.get("digest")).endswith(f"@{version}") for item in status.get("inventory") or ()
-    )
+    inventory = status.get("inventory") or ()
+    return not current and any(str(item.get("digest")).endswith(f"@{version}") for item in inventory)
 
 
 def is_only_resumed(component: Raw, references: Mapping[str, str]) -> bool:
@@ -107,11 +98,8 @@ def convert_hook_records(
     """Returns the records that belong to hooks, with their runs. `hooks` has the kind and the name of each."""
     found = (item for item in inventory if (item.kind, item.name) in hooks and item.key not in objects)
     old = not last.digest  # then a patch can have given a hook any policy
-    return [
-        _convert_hook_record(item, last)
-        for item in found
-        if item.since is None and (old or item.reconcilePolicy in _HOOK_POLICIES)
-    ]
+    needed = (item for item in found if item.since is None)
+    return [_convert_hook_record(item, last) for item in needed if old or item.reconcilePolicy in _HOOK_POLICIES]
 
 
 def _convert_hook_record(item: Item, last: Operation) -> Item:

@@ -35,11 +35,8 @@ def check_spec_limits(spec: ComponentSpec) -> str:
         return f"spec.path has more than {MAX_PATH_LENGTH} characters: shorten it"
     for field, name in _referenced_names(spec):
         if "/" in name:
-            hint = (
-                "write the Namespace in the field namespace"
-                if "sourceRef" in field
-                else "name a Secret in this Namespace"
-            )
+            is_source = "sourceRef" in field
+            hint = "write the Namespace in the field namespace" if is_source else "name a Secret in this Namespace"
             return f"{field} is {format_value(name)}, but a name has no /: {hint}"
     kinds = [rule.group_kind for rule in spec.healthCheckExprs or ()]
     for index, kind in enumerate(kinds):

@@ -27,7 +27,7 @@ def has_moved(component: Component, location: ClusterLocation) -> bool:
 
 
 def is_cluster_secret(component: Component, name: str) -> bool:
-    """Says whether the objects were applied with this Secret. Another missing Secret, as after a typo, proves nothing."""
+    """Says whether the objects were applied with this Secret. A missing Secret after a typo proves nothing."""
     status = component.status
     return status.cluster != LOCAL and (status.clusterSecret or name).partition("/")[0] == name
 

@@ -66,9 +66,8 @@ class Manifest(NamedTuple):
 def read_manifest(raw: object, position: int) -> Manifest | list[str]:
     """Returns the manifest, or its faults. `position` is its number in the set, for objects without a name."""
     if not isinstance(raw, dict):
-        return [
-            f"the object at position {position} is {format_value(raw)}: write one with apiVersion, kind and metadata"
-        ]
+        text = format_value(raw)
+        return [f"the object at position {position} is {text}: write one with apiVersion, kind and metadata"]
     api_version, kind, meta = raw.get("apiVersion"), raw.get("kind"), raw.get("metadata")
     parts = _API_VERSION.fullmatch(api_version) if isinstance(api_version, str) else None
     group = "" if parts is None else parts[1] or ""
@@ -95,11 +94,12 @@ def _metadata_faults(meta: object) -> Iterator[str]:
     if meta.get("generateName"):
         yield "metadata.generateName is set: write metadata.name instead, since each pass needs the same object"
     elif not _is_name(meta.get("name")):
-        yield f"metadata.name is {format_value(meta.get('name'))}: write a text without / and %, in quotes if it is a number"
+        name = format_value(meta.get("name"))
+        yield f"metadata.name is {name}: write a text without / and %, in quotes if it is a number"
     if meta.get("namespace") not in (None, "") and not _has_namespace(meta):
         yield (
-            f"metadata.namespace is {format_value(meta['namespace'])}: write up to 63 lower-case letters, digits and hyphens, "
-            "in quotes if it is a number"
+            f"metadata.namespace is {format_value(meta['namespace'])}: "
+            "write up to 63 lower-case letters, digits and hyphens, in quotes if it is a number"
         )
     for field in ("labels", "annotations"):
         yield from _string_map_faults(f"metadata.{field}", meta.get(field))
@@ -114,7 +114,8 @@ def _string_map_faults(field: str, value: object, secret: bool = False) -> Itera
         return
     for key, item in value.items():
         if not isinstance(item, str) and item is not None:
-            yield f"{field} has {'no text' if secret else format_value(item)} for {format_value(key)}: write the value in quotes"
+            content = "no text" if secret else format_value(item)
+            yield f"{field} has {content} for {format_value(key)}: write the value in quotes"
 
 
 def _string_map(value: dict[str, str | None] | None) -> dict[str, str]:

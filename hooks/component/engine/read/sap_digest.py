@@ -61,9 +61,7 @@ def _as_go_value(field: str, value: Any) -> Any:
         return [_as_go_value(field, item) for item in value]
     if isinstance(value, dict):
         names = (name for name in _FIELD_ORDER.get(field, _REFERENCE_FIELDS).split() if value.get(name) is not None)
-        return GoStruct(
-            {name: _as_go_value(name, value[name]) for name in names if value[name] or name in _POINTER_FIELDS}
-        )
+        return GoStruct({key: _as_go_value(key, value[key]) for key in names if value[key] or key in _POINTER_FIELDS})
     if field in _DURATIONS:
         with suppress(ValueError):
             span = parse_duration(value)

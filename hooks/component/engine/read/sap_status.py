@@ -78,7 +78,7 @@ def keep_sap_source_digest(status: ComponentStatus, source: SourceStatus) -> Sou
 
 
 def effective_digest(component: Raw, status: ComponentStatus, references: Mapping[str, str]) -> str:
-    """Returns the digest of a Component: that of SAP's operator until the first change, so that the revision stays."""
+    """Returns the digest of a Component: that of SAP's operator until the first change, to keep the revision."""
     if status.releaseService == NAME:
         with suppress(RecursionError):  # from values with hundreds of levels
             if (digest := sap_digest(component, references)) == status.processingDigest:
@@ -87,7 +87,7 @@ def effective_digest(component: Raw, status: ComponentStatus, references: Mappin
 
 
 def inherit_digests(dependents: Iterable[Dependent], inventory: Iterable[Item], component: str) -> dict[Key, Dependent]:
-    """Returns the dependents by key, the unchanged ones with their stored digest. `component` is the present digest."""
+    """Returns the dependents by key, the unchanged ones with their stored digest. `component` is the current digest."""
     wanted = {obj.key: obj for obj in dependents}
     for item in inventory:
         if item.digest and (obj := wanted.get(item.key)) and item.standsFor in (component, obj.digest):

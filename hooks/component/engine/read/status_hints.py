@@ -46,7 +46,6 @@ def read_hints(text: str) -> StatusHints | HintFault:
             case "conditions", _, True:
                 hints = hints._replace(conditions=hints.conditions + conditions)
             case _:
-                return HintFault(
-                    f'the annotation {STATUS_HINT} contains "{one_line(hint, _MAX_QUOTE_LENGTH)}": {SYNTAX_ADVICE}'
-                )
+                quoted = one_line(hint, _MAX_QUOTE_LENGTH)
+                return HintFault(f'the annotation {STATUS_HINT} contains "{quoted}": {SYNTAX_ADVICE}')
     return hints

@@ -10,10 +10,10 @@ from typing import NamedTuple
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
-from hooks.component.engine.read import gitops_annotations
 from hooks.component.engine.read.annotations import AnnotationReader, own_delete_policy, read_interval
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import object_digest
+from hooks.component.engine.read.gitops_annotations import ARGO_HOOK, is_create_only, is_skipped, update_policy
 from hooks.component.engine.read.ignore_rules import pointers_for
 from hooks.component.engine.read.known_kinds import KindDefinition, KnownKinds, Scope, UnknownKind, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest, read_manifest
@@ -153,10 +153,10 @@ def check_argo_hooks(inventory: Sequence[Item], dependents: Sequence[Dependent],
     """
     recorded, faults = {item.key for item in inventory}, []
     for dependent in dependents:
-        events = annotation_values(dependent.body, gitops_annotations.ARGO_HOOK)
+        events = annotation_values(dependent.body, ARGO_HOOK)
         if not events or dependent.moved or dependent.key in recorded:
             continue
-        hook = f"{dependent.key} is a hook of Argo CD ({gitops_annotations.ARGO_HOOK}), but would be applied with all others"
+        hook = f"{dependent.key} is a hook of Argo CD ({ARGO_HOOK}), but would be applied with all others"
         if events - {"presync", "sync", "postsync"}:
             faults.append(f"{hook}: make it a delete or rollback hook of a chart ({names.HOOK}), or remove it")
         elif not chart and names.APPLY_ORDER not in annotations_of(dependent.body):
@@ -212,7 +212,7 @@ def _build_dependent(
         digest=digest,
         adoption=reader.policy(names.ADOPTION_POLICY, defaults.adoption),
         reconcile=reconcile,
-        update=reader.policy(names.UPDATE_POLICY, gitops_annotations.update_policy(body) or defaults.update),
+        update=reader.policy(names.UPDATE_POLICY, update_policy(body) or defaults.update),
         delete=own_delete_policy(body) or delete,
         apply_order=reader.order(names.APPLY_ORDER) or 0,
         delete_order=reader.order(names.DELETE_ORDER) or 0,
@@ -220,10 +220,10 @@ def _build_dependent(
         reapply_interval=reader.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
         managed_types=(definition.managed,) if definition else (),
         corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not tracks_result,
-        moved=reader.flag(names.MOVED) or gitops_annotations.is_skipped(body),
+        moved=reader.flag(names.MOVED) or is_skipped(body),
         tracks_result=tracks_result,
         ignored=pointers_for(key, defaults.ignored),
-        create_only=gitops_annotations.is_create_only(body),
+        create_only=is_create_only(body),
     )
     return dependent, reader.faults
 

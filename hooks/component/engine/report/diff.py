@@ -43,13 +43,11 @@ def diff_lines(before: Raw, after: Raw, redactor: Redactor) -> Iterator[str]:
             yield f"{sign} {path}: {_format_value(new if old is None else old, redactor)}"
         else:
             new_text = _format_value(new, redactor)
-            old_text = (
-                REDACTED if REDACTED in new_text else _format_value(old, redactor)
-            )  # no Secret may have the old value any more
+            # If the new value is a secret, so is the old value, even if no Secret has it any more.
+            old_text = REDACTED if REDACTED in new_text else _format_value(old, redactor)
             line = f"~ {path}: {old_text} → {new_text}"
-            yield from (
-                [line] if len(line) <= _MAX_LINE_LENGTH else [f"~ {path}:", f"    - {old_text}", f"    + {new_text}"]
-            )
+            fits = len(line) <= _MAX_LINE_LENGTH
+            yield from ([line] if fits else [f"~ {path}:", f"    - {old_text}", f"    + {new_text}"])
 
 
 def changed_fields(before: Raw, after: Raw) -> list[str]:
@@ -67,10 +65,8 @@ def _differences(path: str, old: Any, new: Any) -> Iterator[tuple[str, Any, Any]
         return
     for step in old_parts | new_parts:
         yield from _differences(path + step, old_parts.get(step), new_parts.get(step))
-    before, after = (
-        [step[1:-1] for step in members if step in old_parts and step in new_parts]
-        for members in (old_parts, new_parts)
-    )
+    common = old_parts.keys() & new_parts.keys()
+    before, after = ([step[1:-1] for step in parts if step in common] for parts in (old_parts, new_parts))
     if isinstance(new, list) and before != after:
         yield f"{path.removeprefix('.')} (order)", before, after
 

@@ -40,10 +40,10 @@ class Outcome(NamedTuple):
     requeue_at: datetime | None = None
     """Time of the next pass, if nothing can happen before."""
     inventory: tuple[Item, ...] | None = None
-    """The new inventory; None if it stays as it is."""
+    """The new inventory; None if it is unchanged."""
     hooks: tuple[Item, ...] | None = None
     operation: Operation | None = None
-    """The new records of hooks, and the new operation; None if they stay."""
+    """The new records of hooks, and the new operation; None if they are unchanged."""
     waits_for_objects: bool = False
     """Objects are applied, but not ready. This is the time that `spec.timeout` limits."""
     unready: tuple[Item, ...] = ()
@@ -66,7 +66,7 @@ class Outcome(NamedTuple):
     """The 429 that has ended the writes. The status still records those before it."""
     history: tuple[Revision, ...] | None = None
     rollback_request: str | None = None
-    """The new history, and the request for a rollback that is handled now; None if they stay."""
+    """The new history, and the request for a rollback that is handled now; None if they are unchanged."""
     resets_timeout: bool = False
 
 
@@ -79,7 +79,7 @@ RESTARTING = Outcome(
 CLUSTER_CHANGED = RESTARTING._replace(
     message="The objects in the previous cluster are left behind", inventory=(), hooks=()
 )
-STORE_FIRST = Outcome(
+MUST_STORE = Outcome(
     State.PROCESSING, Reason.PROCESSING, "The list of objects is stored before they are written", REQUEUE_NOW
 )
 DELETED = Outcome(State.DELETING, Reason.DELETION_PROCESSING, "All objects are deleted")
@@ -123,10 +123,9 @@ def check_cluster_change(component: Component, location: ClusterLocation) -> Out
         return None
     if refusal := check_move(component, location):
         return failed(refusal)
-    last = component.status.operation  # its Secret stays beside the Component, and must not be forgotten
-    return CLUSTER_CHANGED._replace(
-        operation=NO_OPERATION.model_copy(update={"storedHooks": last and last.storedHooks})
-    )
+    last = component.status.operation  # its hook Secret is in the local cluster, and must not be forgotten
+    stored = last and last.storedHooks
+    return CLUSTER_CHANGED._replace(operation=NO_OPERATION.model_copy(update={"storedHooks": stored}))
 
 
 def deletion_pending(text: str, after: float) -> Outcome:
@@ -162,26 +161,22 @@ def _describe_kept_data(plan: Plan, verb: str) -> str:
 def deletion_outcome(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that deleted objects."""
     if plan.done:
-        return (
-            deletion_blocked(_describe_kept_data(plan, "deleted"))._replace(inventory=plan.inventory)
-            if plan.unconfirmed
-            else DELETED
-        )
+        if not plan.unconfirmed:
+            return DELETED
+        return deletion_blocked(_describe_kept_data(plan, "deleted"))._replace(inventory=plan.inventory)
     return _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan)._replace(inventory=plan.inventory)
 
 
-def hooks_outcome(plan: Plan, deleting: bool = False) -> Outcome:
+def hook_outcome(plan: Plan, deleting: bool = False) -> Outcome:
     """Returns the outcome of a pass that ended among the hooks of an event."""
     if not deleting:
         return _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)._replace(hooks=plan.inventory)
     if plan.faults:
-        outcome = deletion_blocked(f"{join_messages(plan.faults).rstrip('.')}. {SKIP_HOOKS_ADVICE}")._replace(
-            throttled=plan.throttled
-        )
+        text = f"{join_messages(plan.faults).rstrip('.')}. {SKIP_HOOKS_ADVICE}"
+        outcome = deletion_blocked(text)._replace(throttled=plan.throttled)
     else:
-        outcome = _unfinished_outcome(
-            State.DELETING, Reason.DELETION_PROCESSING, plan._replace(held_back=SKIP_HOOKS_ADVICE)
-        )
+        advised = plan._replace(held_back=SKIP_HOOKS_ADVICE)
+        outcome = _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, advised)
     return outcome._replace(hooks=plan.inventory)
 
 
@@ -196,7 +191,7 @@ def _unfinished_outcome(state: State, reason: Reason, plan: Plan) -> Outcome:
     if plan.throttled:
         return Outcome(state, reason, capitalize(join_messages(plan.waits)), throttled=plan.throttled)
     if plan.must_store:
-        return STORE_FIRST._replace(state=state, reason=reason)
+        return MUST_STORE._replace(state=state, reason=reason)
     if plan.waits:
         text = ". ".join(filter(None, (capitalize(join_messages(plan.waits)).rstrip("."), plan.held_back)))
         return Outcome(state, reason, text, waits_for_objects=True, unready=plan.unready)

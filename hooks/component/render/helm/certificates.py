@@ -21,7 +21,7 @@ from hooks.component.render.job import RenderContext, RenderJob
 
 PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey | ed25519.Ed25519PrivateKey
 CertAndKey = dict[str, str]
-"""`Cert` and `PrivateKey` as PEM."""
+"""`Cert` and `Key` as PEM."""
 
 DAY = 86400
 BACKDATE_SECONDS = 300
@@ -58,9 +58,8 @@ class CertificateIssuer:
         if kind in ("", "rsa"):  # Helm uses 4096 bits, but the search for such primes can take longer than a render may
             return _to_pem(self._generate_rsa(3072))
         if kind == "ecdsa":
-            return _to_pem(
-                ec.derive_private_key(1 + self._stream.int_below(ec.SECP256R1().group_order - 1), ec.SECP256R1())
-            )
+            curve = ec.SECP256R1()
+            return _to_pem(ec.derive_private_key(1 + self._stream.int_below(curve.group_order - 1), curve))
         if kind == "ed25519":
             return _to_pem(ed25519.Ed25519PrivateKey.from_private_bytes(self._stream.read(32)))
         raise ValueError(f'the type "{kind}" is not supported: use rsa, ecdsa or ed25519')
@@ -94,13 +93,12 @@ class CertificateIssuer:
         for extension in _extensions(key, hosts, ca[0] if ca else None):
             builder = builder.add_extension(extension, isinstance(extension, x509.KeyUsage | x509.BasicConstraints))
         algorithm = None if isinstance(signer, ed25519.Ed25519PrivateKey) else hashes.SHA256()
-        signed = builder.sign(
-            signer, algorithm, ecdsa_deterministic=isinstance(signer, ec.EllipticCurvePrivateKey) or None
-        )
+        deterministic = isinstance(signer, ec.EllipticCurvePrivateKey) or None
+        signed = builder.sign(signer, algorithm, ecdsa_deterministic=deterministic)
         return {"Cert": signed.public_bytes(serialization.Encoding.PEM).decode(), "Key": _to_pem(key)}
 
     def _validity(self, days: int) -> tuple[datetime, datetime]:
-        """Returns the validity. It starts when the Component is created, and is renewed after two thirds of its length."""
+        """Returns the validity. It starts with the Component, and is renewed after two thirds of its length."""
         if not isinstance(days, int) or days < 1:  # type: ignore[redundant-expr]  # a template can pass anything
             raise ValueError("the number of days must be a whole number of at least 1")
         period = days * DAY * 2 // 3
@@ -126,9 +124,7 @@ def _extensions(
 ) -> list[x509.ExtensionType]:
     unused = ("content_commitment", "data_encipherment", "key_agreement", "crl_sign", "encipher_only", "decipher_only")
     usage = {"digital_signature": True, "key_encipherment": True, "key_cert_sign": hosts is None}
-    ca_ids = (
-        [entry.value for entry in ca.extensions if isinstance(entry.value, x509.SubjectKeyIdentifier)] if ca else []
-    )
+    ca_ids = [ext.value for ext in ca.extensions if isinstance(ext.value, x509.SubjectKeyIdentifier)] if ca else []
     return [
         x509.KeyUsage(**usage, **dict.fromkeys(unused, False)),
         x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH]),

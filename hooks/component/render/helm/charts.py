@@ -11,10 +11,11 @@ from typing import Any
 
 from hooks.common.parsing.text import as_utf8, decode_text, normalize_bytes, normalize_text
 from hooks.component.archive import unpack
+from hooks.component.model import names
+from hooks.component.model.helm import EVENTS, ROLLBACK_EVENTS, annotation_values
 from hooks.component.render.documents import is_blank, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text, files_below
-from hooks.component.render.helm.chart_hooks import translate_annotations
 from hooks.component.render.helm.dialect import SERVED_PREFIX, Dialect
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.helm.functions import api_versions
@@ -41,6 +42,7 @@ _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt
 """The templates that can render an object."""
 _CRDS = re.compile(r"(charts/[^/]+/)*crds/")
 _DRAFT = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
+_KNOWN_EVENTS = EVENTS | ROLLBACK_EVENTS | {"test", "test-success"}
 
 
 def chart_files(job: RenderJob) -> dict[str, bytes]:
@@ -75,12 +77,9 @@ def render_chart(
     texts = engine.render({**files, _VERSION_CHECK_PATH: _VERSION_CHECK_TEMPLATE}, values, options, dialect, origin)
     outputs = {path: text for path, text in texts.items() if not path.endswith("NOTES.txt")}
     crd_texts = {f"the output of {origin(path)}": f"{text}\n" for path, text in outputs.items() if _CRDS.match(path)}
-    manifests = {
-        f"the output of {origin(path)}": _trim_documents(text)
-        for path, text in outputs.items()
-        if not _CRDS.match(path)
-    }
-    # Subcharts often bring the same definition, and Helm creates the first.
+    templates = {path: text for path, text in outputs.items() if not _CRDS.match(path)}
+    manifests = {f"the output of {origin(path)}": _trim_documents(text) for path, text in templates.items()}
+    # Subcharts often bring the same CRD, and Helm creates the first.
     first: dict[tuple[str, str], dict[str, Any]] = {}
     for crd in read_objects(crd_texts):
         meta = crd.get("metadata")
@@ -118,9 +117,8 @@ def _prepare_chart(
     for path, content in files.items():
         if path.startswith("templates/"):
             if not path.startswith("templates/."):
-                text = dialect.rewrite(
-                    "/".join((*names, path)), as_text(as_utf8(content)), posixpath.join(folder, path)
-                )
+                source = as_text(as_utf8(content))
+                text = dialect.rewrite("/".join((*names, path)), source, posixpath.join(folder, path))
                 prepared[path] = _NOTES_WRAPPER % as_bytes(text) if path == "templates/NOTES.txt" else as_bytes(text)
         elif path == "values.schema.json" and content.strip():
             prepared[path] = _without_external_refs(posixpath.join(folder, path), content)
@@ -180,10 +178,31 @@ def _without_external_refs(path: str, content: bytes) -> bytes:
         return refers and not value.startswith("#") and not _DRAFT.fullmatch(value)
 
     try:
+        text = normalize_text(content)
         schema = json.loads(
-            normalize_text(content),
-            object_pairs_hook=lambda pairs: dict(pair for pair in pairs if not is_external(*pair)),
+            text, object_pairs_hook=lambda pairs: dict(pair for pair in pairs if not is_external(*pair))
         )
     except ValueError as error:
         raise BadInput(f"{path} is no valid JSON: {error}") from None
     return json.dumps(schema).encode()
+
+
+def translate_annotations(objects: list[dict[str, Any]], rollback_hooks: bool) -> list[dict[str, Any]]:
+    """Drops the Helm hooks that cannot run, and sets the delete policy. Helm also skips unknown events."""
+    kept, possible = [], EVENTS | ROLLBACK_EVENTS if rollback_hooks else EVENTS
+    for item in objects:
+        meta = item.get("metadata")
+        if isinstance(meta, dict) and isinstance(annotations := meta.get("annotations"), dict):
+            for name in annotations:
+                if name.startswith(names.PREFIX) and name not in (names.DISABLE_SUBSTITUTION, names.MOVED):
+                    raise BadInput(
+                        f"{item['kind']} {meta.get('name')}: a chart must not set the annotation {name}: "
+                        "add it with spec.postBuild.patches"
+                    )
+            events = annotation_values(item, names.HOOK)
+            if events and (events.isdisjoint(possible) or events - _KNOWN_EVENTS):
+                continue
+            if "keep" in annotation_values(item, names.RESOURCE_POLICY):
+                annotations[names.DELETE_POLICY] = "orphan"
+        kept.append(item)
+    return kept

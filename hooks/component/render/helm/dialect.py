@@ -75,11 +75,8 @@ class Dialect:
         self._random = seeded_random.RandomFunctions(job, context)
         own = functions.chart_functions(context) if files is None else functions.template_functions(context, files)
         self._functions = {**own, "rewrite": self._rewrite_text, "trace": _write_trace}
-        self._replacements = {
-            name: Replacement(f'list "{name}"', CALL + _CASTS.get(name, ""))
-            for name in own
-            if name != functions.CHECK_API_FUNCTION
-        }
+        exported = (name for name in own if name != functions.CHECK_API_FUNCTION)
+        self._replacements = {name: Replacement(f'list "{name}"', CALL + _CASTS.get(name, "")) for name in exported}
         revised = datetime.fromtimestamp(int(job.revised), UTC).isoformat()
         self._replacements |= {
             "tpl": Replacement("list", ' | include "operator:tpl"'),
@@ -103,12 +100,8 @@ class Dialect:
     def helpers(self) -> str:
         """The named templates that rewritten calls use."""
         custom = json.dumps(self._delimiters != DELIMITERS)
-        parts = {
-            "LEFT": _quote(self._delimiters[0]),
-            "WORDS": _quote(self._call_pattern),
-            "CALL": CALL,
-            "CUSTOM": custom,
-        }
+        left = self._delimiters[0]
+        parts = {"LEFT": _quote(left), "WORDS": _quote(self._call_pattern), "CALL": CALL, "CUSTOM": custom}
         return re.sub("|".join(parts), lambda found: parts[found[0]], _HELPERS)
 
     def rewrite(self, path: str, text: str, origin: str = "") -> str:
@@ -123,12 +116,10 @@ class Dialect:
                 place = _quote(f"{path} {counts[word]}")
                 return Replacement(f'list "{word}" {place} (include "operator:caller" $)', CALL + _CASTS.get(word, ""))
             if word.endswith(".APIVersions.Has"):
-                if self._is_chart and functions.unavailable_groups(
-                    self._context
-                ):  # otherwise the call is not worth its time
-                    return Replacement(
-                        f'list "{functions.CHECK_API_FUNCTION}"', f'{CALL} | print "{SERVED_PREFIX}" | {word}'
-                    )
+                # The check costs a call, so it is made only while an API group is down.
+                if self._is_chart and functions.unavailable_groups(self._context):
+                    head = f'list "{functions.CHECK_API_FUNCTION}"'
+                    return Replacement(head, f'{CALL} | print "{SERVED_PREFIX}" | {word}')
                 return Replacement(f'print "{SERVED_PREFIX}"', f" | {word}")
             return self._replacements.get(word)
 
@@ -145,9 +136,8 @@ class Dialect:
             if name not in seeded_random.FUNCTIONS:
                 return _call_checked(self._functions[name], arguments)
             place, caller, *values = arguments
-            return self._random.keep_helm_value(
-                _call_checked(self._random.bind(name, place, caller, values), tuple(values))
-            )
+            function = self._random.bind(name, place, caller, values)
+            return self._random.keep_helm_value(_call_checked(function, tuple(values)))
         except MemoryError:
             raise BadInput(f"{name}: the result is too large") from None
         except Exception as fault:  # noqa: BLE001 - a template can pass anything, and the engine waits for a response

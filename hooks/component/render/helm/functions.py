@@ -24,10 +24,8 @@ _GLOB = {"**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")", ",": "|"}
 
 
 def chart_functions(context: RenderContext) -> FunctionTable:
-    return _common_functions(context) | {
-        "lookup": partial(_helm_lookup, context),
-        CHECK_API_FUNCTION: partial(_check_api, context),
-    }
+    own: FunctionTable = {"lookup": partial(_helm_lookup, context), CHECK_API_FUNCTION: partial(_check_api, context)}
+    return _common_functions(context) | own
 
 
 def template_functions(context: RenderContext, files: Mapping[str, bytes]) -> FunctionTable:
@@ -159,10 +157,8 @@ def _to_go_names(value: Any) -> Any:
     if not isinstance(value, dict):
         return value
     special, maps = {"uid": "UID", "apiVersion": "APIVersion"}, ("labels", "annotations", "values", "substitute")
-    return {
-        special.get(key, key[:1].upper() + key[1:]): item if key in maps else _to_go_names(item)
-        for key, item in value.items()
-    }
+    items = ((key, item if key in maps else _to_go_names(item)) for key, item in value.items())
+    return {special.get(key, key[:1].upper() + key[1:]): item for key, item in items}
 
 
 def _list_files(files: Mapping[str, bytes], pattern: str) -> list[str]:

@@ -33,7 +33,7 @@ class RandomStream:
 
 @lru_cache(256)
 def _next_prime(start: int) -> int:
-    """Returns the next prime. One Fermat test is enough for a random number of this size; OpenSSL checks the key again."""
+    """Returns the next prime. One Fermat test suffices for large random numbers; OpenSSL checks the key again."""
     while True:
         candidates = bytearray([1]) * _WINDOW_SIZE
         for small in _small_primes():

@@ -82,22 +82,22 @@ def _rewrite_action(tokens: list[str], find_replacement: FindReplacement) -> str
     parts = []
     tails = [""]  # of the open command at each level of parentheses
     begins, previous = True, ""  # whether the next word is the first of a command
-    for token in tokens:
-        written = token
-        if token == "(":
+    for word in tokens:
+        written = word
+        if word == "(":
             tails.append("")
-        elif token in ("|", ")"):
-            written, tails[-1] = tails[-1] + token, ""
-            if token == ")" and len(tails) > 1:
+        elif word in ("|", ")"):
+            written, tails[-1] = tails[-1] + word, ""
+            if word == ")" and len(tails) > 1:
                 tails.pop()
-        elif begins and (new := find_replacement(token)):
-            written, tails[-1] = new.head, new.tail + new.printed * ("".join(tokens).strip() == token)
-        elif token[0].isalpha():  # a call without arguments, such as `printf "%s" name` or `component.Name`
-            name, dot, fields = token.partition(".")
+        elif begins and (new := find_replacement(word)):
+            written, tails[-1] = new.head, new.tail + new.printed * ("".join(tokens).strip() == word)
+        elif word[0].isalpha():  # a call without arguments, such as `printf "%s" name` or `component.Name`
+            name, dot, fields = word.partition(".")
             if new := find_replacement(name):
                 written = f"({new.head}{new.tail}){dot}{fields}"
         parts.append(written)
-        if not token.isspace():
-            begins = token in ("(", "|", "=") or token in _KEYWORDS or previous in _NAMING_KEYWORDS
-            previous = token
+        if not word.isspace():
+            begins = word in ("(", "|", "=") or word in _KEYWORDS or previous in _NAMING_KEYWORDS
+            previous = word
     return "".join([*parts, tails[-1]])

@@ -97,12 +97,10 @@ class RandomFunctions:
 
     def keep_helm_value(self, value: Any) -> Any:
         """Returns what Helm had generated in place of this value, as long as its Secret has it."""
-        locations = self._job.takeover[1] if self._job.takeover and isinstance(value, str) else {}
-        if not locations or not (
-            location := locations.get(value_fingerprint(self._context.ask("seed"), value.encode()))
-        ):
+        sources = self._job.takeover[1] if self._job.takeover and isinstance(value, str) else {}
+        if not sources or not (source := sources.get(value_fingerprint(self._context.ask("seed"), value.encode()))):
             return value
-        namespace, name, key = location
+        namespace, name, key = source
         secret = self._context.ask("object", "v1", "Secret", namespace, name, "") or {}
         found = b64decode((secret.get("data") or {}).get(key, "")).decode(errors="replace")
         return found if len(found) == len(value) else value  # otherwise the chart now puts something else there

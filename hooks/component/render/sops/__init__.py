@@ -25,10 +25,8 @@ def decrypt(
 ) -> dict[str, bytes]:
     """Returns all files, SOPS documents as plain text. `keys` is the data of the Secret. Raises BadInput."""
     ring = Keyring(keys, [] if plaintexts is None else plaintexts)
-    return {
-        name: _decrypt_file(name, content, ring) if _MARKER in as_utf8(content) else content
-        for name, content in files.items()
-    }
+    encrypted = (name for name, content in files.items() if _MARKER in as_utf8(content))
+    return {**files, **{name: _decrypt_file(name, files[name], ring) for name in encrypted}}
 
 
 def _decrypt_file(name: str, content: bytes, keys: Keyring) -> bytes:

@@ -22,9 +22,7 @@ KeyPath = tuple[str, ...]
 Scalar = str | bool | int | float | None
 
 _ENCRYPTED = re.compile(r"ENC\[AES256_GCM,data:([^,]*),iv:([^,]+),tag:([^,]+),type:(\w+)\]")
-_MAC_MISMATCH = (
-    "the MAC does not match, so the file was changed after encryption; restore it, and edit it only with sops"
-)
+_MAC_ERROR = "the MAC does not match, so the file was changed after encryption; restore it, and edit it only with sops"
 
 
 class Comment(str):
@@ -60,7 +58,7 @@ class DocumentCipher:
         if failure is None:
             stored = self._try_decrypt(self._metadata.get("mac", ""), self._metadata.get("lastmodified", ""))
             if not hmac.compare_digest(_mac_input(stored), self._digest.hexdigest().upper().encode()):
-                raise BadInput(_MAC_MISMATCH)
+                raise BadInput(_MAC_ERROR)
 
     def decrypt_value(self, stored: Scalar, path: KeyPath) -> Scalar:
         """Returns the plain value.
@@ -75,7 +73,7 @@ class DocumentCipher:
                 self._values.append(str(plain))
                 return plain
             if self._only_encrypted:  # otherwise the MAC decides whether this is a text that only looks encrypted
-                raise BadInput(_MAC_MISMATCH)
+                raise BadInput(_MAC_ERROR)
         if not self._only_encrypted:
             self._digest.update(_mac_input(stored))
         return stored

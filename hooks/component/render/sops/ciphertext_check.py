@@ -54,11 +54,8 @@ def _find_ciphertexts(value: Any, field: str, encoded: bool = False) -> Iterator
     """Yields each field with its ciphertext, except in documents that still have the metadata to decrypt them."""
     if isinstance(value, str):
         text = _decode_base64(value) if encoded else value
-        if (
-            "ENC[" in text
-            and (found := _CIPHERTEXT.search(text))
-            and not ("lastmodified" in text and _MAC.search(text))
-        ):
+        found = _CIPHERTEXT.search(text) if "ENC[" in text else None
+        if found and not ("lastmodified" in text and _MAC.search(text)):
             yield field, found[0]
     elif isinstance(value, list):
         for index, item in enumerate(value):

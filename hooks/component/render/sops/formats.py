@@ -80,9 +80,8 @@ def _decrypt_dotenv(text: str, keys: Keyring) -> str:
 
 def _decrypt_ini(text: str, keys: Keyring) -> str | None:
     entries = _ini_entries(text.rstrip() + "\n")
-    metadata = {
-        _unquote(entry["key"]): _unquote(entry["value"]) for name, entry in entries if name == "sops" and entry["key"]
-    }
+    fields = (entry for name, entry in entries if name == "sops" and entry["key"])
+    metadata = {_unquote(entry["key"]): _unquote(entry["value"]) for entry in fields}
     if not is_metadata(metadata):
         return None
     sections = {(section,) for section, _ in entries}
