@@ -22,7 +22,7 @@ from hooks.common.parsing.files import read_files
 from hooks.common.text import list_first
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model.faults import Fault
-from hooks.component.planning.offline import ClusterFacts, Preview, load_offline_component, read_manifests
+from hooks.component.planning.offline import ClusterFacts, Preview, load_offline, read_manifests
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
@@ -85,7 +85,7 @@ async def _preview(manifests: list[Manifest], files: SourceFolder | None, args: 
     # Somebody may apply the output. With a fixed seed, everybody would know its passwords.
     circumstances = ClusterFacts(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)
     async with aclosing(WorkerPool([WorkerProcess()])) as pool:
-        return await (await load_offline_component(manifests, files, circumstances)).preview(Renderer(pool))
+        return await (await load_offline(manifests, files, circumstances)).preview(Renderer(pool))
 
 
 class SourceFolder(Mapping[str, bytes]):
