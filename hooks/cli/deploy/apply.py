@@ -66,9 +66,8 @@ async def apply_bundle(
     last_applied = dig(blueprint, "metadata", "annotations", _LAST_APPLIED)
     if bundle.secret_files and isinstance(files_write.content, list) and last_applied:
         # kubectl apply has left a copy of the earlier files there.
-        files_write.content.append(
-            {"op": "remove", "path": f"/metadata/annotations/{_LAST_APPLIED.replace('/', '~1')}"}
-        )
+        annotation = _LAST_APPLIED.replace("/", "~1")
+        files_write.content.append({"op": "remove", "path": f"/metadata/annotations/{annotation}"})
     component_write = _build_write(paths[1], new_component, component, MANAGED_FIELDS)
     for write in (files_write, component_write):
         await _send_write(cluster, write, dryRun="All")
@@ -221,9 +220,8 @@ async def _send_write(cluster: ApiClient, write: WriteRequest, **query: str) -> 
         raise DeployError(f"cannot write the {write.kind}: {response.text}")
     text = to_failure(response).text
     if is_not_found(response, "namespaces"):
-        text = (
-            f"its Namespace does not exist. Run: kubectl create namespace {dig(json_body(response), 'details', 'name')}"
-        )
+        namespace = dig(json_body(response), "details", "name")
+        text = f"its Namespace does not exist. Run: kubectl create namespace {namespace}"
     elif 'unknown field "spec.binaryFiles"' in text:
         text = "the operator in this cluster is too old for binary files: upgrade it with its CRDs"
     elif 'unknown field "spec.secretFilesDigest"' in text:

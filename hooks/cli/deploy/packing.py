@@ -81,10 +81,8 @@ def _filter_ignored(reader: FolderReader, names: Sequence[str]) -> list[str]:
 
 def _manifest_candidates(names: Iterable[str]) -> list[str]:
     """Returns the files that may be manifests, and the unlistable folders, which may contain some."""
-    suffixes = (*MANIFEST_SUFFIXES, "/")
-    return [
-        name for name in names if name.lower().endswith(suffixes) or posixpath.basename(name) in KUSTOMIZATION_FILES
-    ]
+    endings = (*MANIFEST_SUFFIXES, "/")
+    return [name for name in names if name.lower().endswith(endings) or posixpath.basename(name) in KUSTOMIZATION_FILES]
 
 
 def _pack_manifests(location: Path, files: Mapping[str, bytes]) -> PackedFiles:

@@ -39,9 +39,8 @@ class _ProgressPrinter:
 
     def print_changes(self, live: Raw, now: float) -> None:
         rows, remediation = _inventory_rows(live), _describe_remediation(live)
-        error = (
-            dig(live, "status", "state") == State.ERROR and ready_condition(live).get("reason") != Reason.ROLLED_BACK
-        )
+        state = dig(live, "status", "state")
+        error = state == State.ERROR and ready_condition(live).get("reason") != Reason.ROLLED_BACK
         if (rows, remediation, error) != (self._rows, self._remediation, self._in_error):
             self.changed_at = now
         if remediation and remediation != self._remediation:
@@ -125,8 +124,6 @@ def _inventory_rows(live: Raw) -> InventoryRows:
 
 def _describe_changes(before: InventoryRows, after: InventoryRows) -> Iterator[str]:
     changed = [(*row[:2], key) for key, row in after.items() if row[1] and row != before.get(key)]
-    dropped = [
-        (row[0], "Removed", key) for key, row in before.items() if key not in after and row[0].startswith("wave")
-    ]
-    for wave, phase, key in (*changed, *dropped):
+    absent = [(row[0], "Removed", obj) for obj, row in before.items() if obj not in after and row[0].startswith("wave")]
+    for wave, phase, key in (*changed, *absent):
         yield f"{one_line(wave):<13} {one_line(phase):<10} {one_line(str(key))}"

@@ -34,9 +34,8 @@ def _check_keys(sources: SettingsSources) -> Iterator[Finding]:
     yield from (
         fail(f"settings of {sources.origin}: {error}", "correct it, then restart the hooks") for error in errors
     )
-    yield from (
-        warn(f"settings of {sources.origin}: {note}", "remove it or correct its name") for note in loaded.warnings
-    )
+    fix = "remove it or correct its name"
+    yield from (warn(f"settings of {sources.origin}: {note}", fix) for note in loaded.warnings)
     for key in REQUIRED_KEYS:
         if not sources.value(key) and key not in sources.unreadable:
             message = f"settings of {sources.origin}: {key} is not set, the default {_default_value(key)} applies"

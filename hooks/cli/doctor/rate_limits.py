@@ -55,12 +55,11 @@ def check_limits(workload: Workload, loads: Mapping[str, KindLoad]) -> list[Find
     problems = [finding for finding in checked if finding is not None]
     if problems:
         return problems
-    total, need = sum(load.objects for load in loads.values()), _required_qps(flags, loads)
+    count, need = sum(load.objects for load in loads.values()), _required_qps(flags, loads)
     rate = f"{flags.qps:g}" if flags.qps > 0 else "any number of"
-    text = f"{flags.workers} workers per kind and {rate} requests per second"
-    return [
-        ok(f"Metacontroller's limits suffice: {text}, of which {total} objects need {PASSES_PER_RESYNC * need:.1f}")
-    ]
+    limits = f"{flags.workers} workers per kind and {rate} requests per second"
+    needed = PASSES_PER_RESYNC * need
+    return [ok(f"Metacontroller's limits suffice: {limits}, of which {count} objects need {needed:.1f}")]
 
 
 _INVALID_FLAGS_FIX = "set valid numbers, such as --client-go-qps=500 --client-go-burst=1000 --workers=20"

@@ -68,9 +68,8 @@ async def check_server(cluster: ApiClient, direct: AsyncClient, url: str, worklo
     service = parse_service_url(url)
     if service is None:
         response = await fetch_url(direct, f"{url}/readyz")
-        findings, peers = check_readyz(
-            url, response, "check that the URL in the CompositeControllers leads to the hooks"
-        )
+        hint = "check that the URL in the CompositeControllers leads to the hooks"
+        findings, peers = check_readyz(url, response, hint)
         return ServerReport(findings, peers=peers)
     raw = await cluster.get(f"/api/v1/namespaces/{service.namespace}/services/{service.name}")
     if not isinstance(raw, dict):

@@ -69,20 +69,18 @@ async def _run_dry_runs(
             yield item, response
 
 
-async def _dry_run(
-    cluster: ApiClient, plural: str, item: Raw, live: Raw | None, delete: bool
-) -> Response | KubeFailure:
-    path = path_of(ARUBA_API, plural, item["metadata"]["namespace"], item["metadata"]["name"] if live else None)
+async def _dry_run(cluster: ApiClient, plural: str, obj: Raw, live: Raw | None, delete: bool) -> Response | KubeFailure:
+    path = path_of(ARUBA_API, plural, obj["metadata"]["namespace"], obj["metadata"]["name"] if live else None)
     query = {"dryRun": "All", "fieldValidation": "Strict"}
     if delete:
         response = await cluster.request(
             "DELETE", path, query={"dryRun": "All"}, content={"dryRun": ["All"]}, media=JSON
         )
     elif live:
-        patch = _with_removals(item, {"spec": last_applied(live).get("spec")})
+        patch = _with_removals(obj, {"spec": last_applied(live).get("spec")})
         response = await cluster.request("PATCH", path, query=query, content=patch, media=MERGE_PATCH)
     else:
-        new = {**item, "metadata": {**item["metadata"], "resourceVersion": ""}}  # as kubectl does for a backup
+        new = {**obj, "metadata": {**obj["metadata"], "resourceVersion": ""}}  # as kubectl does for a backup
         response = await cluster.request("POST", path, query=query, content=new, media=JSON)
     return response
 

@@ -148,9 +148,7 @@ async def run_probe(
 
 async def _probe_read_only(account: AccountReader, findings: ProbeFindings, args: Namespace) -> bool:
     requested = (args.project or "").lower()
-    projects = [
-        candidate for candidate in await account.list_projects() if requested in ("", candidate.live.id.lower())
-    ]
+    projects = [item for item in await account.list_projects() if requested in ("", item.live.id.lower())]
     if not projects:
         raise ProbeError("this API key sees no such project: check --project, or let --network create one")
     for project in projects[:MAX_PROJECTS]:

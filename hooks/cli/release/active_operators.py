@@ -33,7 +33,7 @@ async def _find_controllers(cluster: ApiClient, kind: Kind) -> list[ActiveOperat
     matching = [item for item in found or () if _is_parent_kind(kind, dig(item, "spec", "parentResource"))]
     names = [str(meta(item).get("name", "")) for item in matching]
     return [
-        ActiveOperator(f"CompositeController {name}", f"kubectl delete compositecontroller {name}") for name in names
+        ActiveOperator(f"CompositeController {item}", f"kubectl delete compositecontroller {item}") for item in names
     ]
 
 

@@ -105,10 +105,10 @@ def parse_object_names(catalog: Catalog, arguments: Sequence[str], default: str 
 
 
 def find_by_name(
-    views: Iterable[ObjectView], kind: str, name: str, namespace: str, *, unique: bool
+    objects: Iterable[ObjectView], kind: str, name: str, namespace: str, *, unique: bool
 ) -> list[ObjectView]:
     """Returns the objects with this name, or raises `CommandError` if there is none. An empty kind matches any."""
-    candidates = [obj for obj in views if kind in ("", obj.key.kind)]
+    candidates = [obj for obj in objects if kind in ("", obj.key.kind)]
     found = [obj for obj in candidates if obj.key.name == name]
     if not found:
         similar = get_close_matches(name, [obj.key.name for obj in candidates], 1)

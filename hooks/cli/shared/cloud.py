@@ -39,11 +39,10 @@ class RetryingCloud:
         self, settings: Settings, http: AsyncClient, clock: Clock, tenant: str, log: Callable[[str], None]
     ) -> None:
         limits = ClientLimits(rate=settings.rate_limit / settings.replicas)
-        keys = credential_source(lambda: settings, clock)
+        credentials = credential_source(lambda: settings, clock)
         shapes = BodyParser(kind.collection for kind in discover())
-        self._cloud = CloudClient(
-            lambda: cloud_urls(settings), keys, http, clock, system_random(), limits, shapes=shapes
-        )
+        rng = system_random()
+        self._cloud = CloudClient(lambda: cloud_urls(settings), credentials, http, clock, rng, limits, shapes=shapes)
         self._clock = clock
         self._tenant = tenant
         self._log = log

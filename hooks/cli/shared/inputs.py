@@ -61,8 +61,7 @@ def _list_files(folder: Path, note: NoteCallback, recursive: bool) -> Iterator[s
         elif any(child.suffix.lower() in SUFFIXES or child.name in KUSTOMIZATIONS for child in path.rglob("*")):
             skipped.append(str(path))
     if skipped:
-        note(
-            f"these folders are left out: {list_first(skipped)}. Name them with -f{'' if recursive else ', or add -R'}"
-        )
+        hint = "" if recursive else ", or add -R"
+        note(f"these folders are left out: {list_first(skipped)}. Name them with -f{hint}")
     if misspelt:
         note(f"kubectl needs an ending in lower case, so these files are left out: {list_first(misspelt)}")

@@ -55,10 +55,8 @@ class ObjectTree:
             top_level = [obj for obj in self._children[None] if isinstance(obj, ObjectView)]
             roots = (*top_level, *self._objects.values())  # Components that contain each other have no top
         else:  # a root that is below another root is shown there
-            positions = {
-                node.item.key: index for index, node in enumerate(self.walk()) if isinstance(node.item, ObjectView)
-            }
-            roots = sorted(roots, key=lambda obj: positions.get(obj.key, 0))
+            rank = {node.item.key: index for index, node in enumerate(self.walk()) if isinstance(node.item, ObjectView)}
+            roots = sorted(roots, key=lambda obj: rank.get(obj.key, 0))
         visited: set[ObjectKey] = set()
         for root in roots:
             stack = [] if root.key in visited else [TreeNode(root, None, ())]

@@ -94,7 +94,7 @@ async def list_workloads(cluster: ApiClient) -> list[Workload] | KubeFailure | N
 def find_go_operators(workloads: list[Workload]) -> list[Workload]:
     """Returns the Deployments of the Go operator, including those scaled to 0."""
     label, value = GO_LABEL
-    labelled = [
+    found = [
         item for item in workloads if value in (item.labels.get(label), dig(item.raw, "metadata", "labels", label))
     ]
-    return [workload for workload in labelled if any(GO_IMAGE in image for image in workload.images)]
+    return [workload for workload in found if any(GO_IMAGE in image for image in workload.images)]

@@ -138,15 +138,12 @@ def pull_secrets(pod: Raw) -> list[tuple[str, str]]:
 def required_config(pod: Raw) -> list[tuple[str, str]]:
     """Returns the Secrets and ConfigMaps without which its containers cannot start."""
     volumes = _list_at(pod, "spec", "volumes")
-    sources = [*volumes, *(item for volume in volumes for item in _list_at(volume, "projected", "sources"))]
+    refs = [*volumes, *(item for volume in volumes for item in _list_at(volume, "projected", "sources"))]
     for container in (*_list_at(pod, "spec", "initContainers"), *_list_at(pod, "spec", "containers")):
-        sources += [
-            *_list_at(container, "envFrom"),
-            *(var.get("valueFrom") or {} for var in _list_at(container, "env")),
-        ]
+        refs += [*_list_at(container, "envFrom"), *(var.get("valueFrom") or {} for var in _list_at(container, "env"))]
     return [
         (kind, name)
-        for source in sources
+        for source in refs
         for kind, field, part in _REFERENCES
         if (name := dig(source, field, part)) and not dig(source, field, "optional")
     ]

@@ -46,9 +46,8 @@ async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
     if kind == REPLICA_SET and (refusal := _true_condition(raw, "ReplicaFailure")):  # the others only record an Event
         return diagnosis._replace(reason=refusal.get("reason", ""), message=refusal.get("message", ""))
     if kind == DEPLOYMENT and dig(raw, "spec", "paused"):
-        return diagnosis._replace(
-            reason="Paused", advice=f"To continue, run: {_kubectl_command('rollout resume', key)}"
-        )
+        command = _kubectl_command("rollout resume", key)
+        return diagnosis._replace(reason="Paused", advice=f"To continue, run: {command}")
     causes = await _find_causes(context, obj)
     if isinstance(causes, KubeFailure):
         return diagnosis._replace(message=f"{diagnosis.message}. The search ends here, because {causes.text}")
@@ -139,9 +138,8 @@ async def _reference_causes(context: SearchContext, obj: Candidate, reason: str,
         key = ObjectKey(kind, obj.key.namespace, name, "")
         found = await context.reader.get(key)
         if found is None:
-            causes.append(
-                Diagnosis(key, NOT_FOUND, advice="Create it, or correct its name in the template of the Pod.")
-            )
+            advice = "Create it, or correct its name in the template of the Pod."
+            causes.append(Diagnosis(key, NOT_FOUND, advice=advice))
         elif isinstance(found, dict) and ("", kind) == PVC and not readiness_of(context, Candidate(key, found)).ready:
             causes.append(Candidate(key, found))
     return causes
@@ -151,9 +149,7 @@ async def _list_events(context: SearchContext, obj: Candidate, *, only_warnings:
     """Returns the Events about an object, the newest first. They only add detail, so a failed list is ignored."""
     found = await context.reader.list_related(ObjectKey("Event", obj.key.namespace or "default", "", ""), obj.raw)
     events = [] if isinstance(found, KubeFailure) else found
-    return sorted((item for item in events if item.get("type") == "Warning" or not only_warnings), key=_event_time)[
-        ::-1
-    ]
+    return sorted((obj for obj in events if obj.get("type") == "Warning" or not only_warnings), key=_event_time)[::-1]
 
 
 def _event_time(event: Raw) -> str:

@@ -191,12 +191,12 @@ class Collection:
         items, now = self._members(parent, request), self.world.now()
         for item in items:
             self.world.timeline.count_read(item, now)
-        visible = [item for item in items if self.world.is_listed(item)]
+        found = [item for item in items if self.world.is_listed(item)]
         if parent is not None and (self.world.quirks.deleted_listed or self.rules.deleted_state(self.world)):
-            visible += [
-                old for old in self.world.store if old.parent is parent and old.kind is self.kind and old.deleted
+            found += [
+                item for item in self.world.store if item.parent is parent and item.kind is self.kind and item.deleted
             ]
-        return visible
+        return found
 
     def _apply_filter(self, items: list[Resource], text: str | None) -> list[Resource]:
         if not text:

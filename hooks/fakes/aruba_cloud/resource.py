@@ -159,9 +159,8 @@ class ResourceStore:
 
     def descendants(self, parent: Resource) -> list[Resource]:
         """Returns the existing descendants, deepest first."""
-        return [
-            item for child in self._by_parent.get(parent.id, {}).values() for item in (*self.descendants(child), child)
-        ]
+        children = self._by_parent.get(parent.id, {}).values()
+        return [item for child in children for item in (*self.descendants(child), child)]
 
     def add(self, resource: Resource) -> None:
         self._all[resource.id] = resource

@@ -123,9 +123,7 @@ def _require_references(world: World, draft: CreateRequest) -> dict[str, Resourc
     """Returns what the registry uses; raises an error if something is missing, not ready, or in use."""
     reader = draft.properties
     project = draft.project
-    used = {
-        name: require_resource(world, project, kind, reader.uri(name), name) for name, kind in _REFERENCE_KINDS.items()
-    }
+    used = {key: require_resource(world, project, kind, reader.uri(key), key) for key, kind in _REFERENCE_KINDS.items()}
     vpc = used["subnet"].parent
     assert vpc is not None, "a subnet is in a VPC"
     if used["securityGroup"].parent is not vpc or last_segment(reader.uri("vpc") or vpc.id) != vpc.id:

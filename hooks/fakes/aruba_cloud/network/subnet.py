@@ -32,13 +32,8 @@ class SubnetRules(KindRules):
         dhcp = addresses.read_dhcp(properties, network or addresses.free_network(others))
         draft.check()
         network = network or addresses.free_network(others)
-        addressing = {"address": str(network), "gateway": str(network[1])}
-        return {
-            "type": kind,
-            "default": default,
-            "network": addressing,
-            "dhcp": _with_dhcp_defaults(dhcp, network, kind),
-        }
+        address = {"address": str(network), "gateway": str(network[1])}
+        return {"type": kind, "default": default, "network": address, "dhcp": _with_dhcp_defaults(dhcp, network, kind)}
 
     def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
         defaults.clear_other_defaults(world, resource)

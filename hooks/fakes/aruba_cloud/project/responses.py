@@ -30,8 +30,5 @@ def resource_entry(world: World, resource: Resource) -> Json:
     plan = resource.properties.get("billingPlan") or ({"billingPeriod": period} if period else None)
     links: Json = {"linkedResources": bodies.links(world, list(resource.links.values()))}
     merged = links | ({"billingPlan": plan} if plan else {})
-    return {
-        "metadata": bodies.metadata(world, resource, owned=True),
-        "status": bodies.status(resource),
-        "properties": merged,
-    }
+    metadata = bodies.metadata(world, resource, owned=True)
+    return {"metadata": metadata, "status": bodies.status(resource), "properties": merged}

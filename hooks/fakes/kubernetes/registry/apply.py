@@ -116,10 +116,8 @@ def _conflict_text(clashes: list[tuple[FieldManager, FieldPath]]) -> str:
 def merge_config(live: Any, config: Any, schema: Object) -> Any:
     """Merges `config` into `live`: maps and keyed lists are merged, other values replaced."""
     if isinstance(config, dict) and isinstance(live, dict) and schema.get("x-kubernetes-map-type") != "atomic":
-        combined = {
-            key: merge_config(live.get(key), item, field_schema(schema, key) or {}) for key, item in config.items()
-        }
-        return {**live, **combined}
+        new = {key: merge_config(live.get(key), item, field_schema(schema, key) or {}) for key, item in config.items()}
+        return {**live, **new}
     if isinstance(config, list) and isinstance(live, list) and is_granular(schema):
         return _merge_list(live, config, schema)
     return config

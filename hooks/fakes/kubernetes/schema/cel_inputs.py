@@ -20,10 +20,8 @@ class RuleInput(NamedTuple):
 
 def find_inputs(rules: Iterable[str]) -> list[RuleInput]:
     found = (match for rule in rules for match in _PATH.findall(rule))
-    inputs = {
-        RuleInput(root != "self", tuple(path.split(".")[1:]), bool(has and end)) for has, root, path, end in found
-    }
-    return sorted(inputs)
+    reads = {RuleInput(root != "self", tuple(path.split(".")[1:]), bool(has and end)) for has, root, path, end in found}
+    return sorted(reads)
 
 
 def fingerprint(inputs: list[RuleInput], new: Any, old: Any) -> str:
