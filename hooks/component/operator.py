@@ -96,12 +96,9 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     def all_events() -> bool:
         return current().events == "all"
 
-    recorder = Recorder(
-        counters,
-        ComponentEventRecorder(objects.transport, notifications, counters, all_events),
-        DependentEventRecorder(port, counters, redactor, all_events),
-        redactor,
-    )
+    component_events = ComponentEventRecorder(objects.transport, notifications, counters, all_events)
+    dependent_events = DependentEventRecorder(port, counters, redactor, all_events)
+    recorder = Recorder(counters, component_events, dependent_events, redactor)
     monitor, states = RenderMonitor(renderer), StateCollector(objects)
     for collector in (monitor, states, RemoteMonitor(remotes)):
         telemetry.metrics.registry.register(collector)

@@ -149,13 +149,9 @@ async def apply_component(component: Component, ports: Ports, deadline: Deadline
     if not isinstance(inputs, Inputs):
         return result or fault_result(inputs)
 
-    result = (
-        result
-        or _check_preconditions(component, inputs, dependencies, ports)
-        or await _run_in_cluster(
-            component, target, ports, partial(_render_and_apply, component, inputs, target, ports, deadline)
-        )
-    )
+    apply = partial(_render_and_apply, component, inputs, target, ports, deadline)
+    result = result or _check_preconditions(component, inputs, dependencies, ports)
+    result = result or await _run_in_cluster(component, target, ports, apply)
     assert result is not None, "only a rollback ends without one"
     if isinstance(result, Outcome) and (stale := inputs.source.stale):
         result = with_stale_source(result, stale.text, stale.revision, stale.outdated)

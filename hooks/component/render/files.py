@@ -64,8 +64,8 @@ def read_values_files(
     for index, entry in enumerate(paths):
         path = resolve_path("" if entry.startswith("/") else folder, entry.lstrip("/"))
         if path is None or path not in files:
-            where = "leads out of the source" if path is None else f'means "{path}", which is no file of the source'
-            raise BadInput(f'spec.valuesFiles[{index}] {where}: name a file relative to spec.path, or begin with "/"')
+            problem = "leads out of the source" if path is None else f'means "{path}", which is no file of the source'
+            raise BadInput(f'spec.valuesFiles[{index}] {problem}: name a file relative to spec.path, or begin with "/"')
         found += select_files(files, [path]).items()
     if sum(len(content) for _, content in found) > MAX_FOLDER_BYTES:
         raise BadInput(f"spec.valuesFiles have more than {MAX_FOLDER_BYTES >> 20} MiB: name smaller files")

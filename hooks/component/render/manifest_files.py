@@ -93,8 +93,8 @@ def suggest_folder(files: Mapping[str, bytes], folder: str) -> str | None:
 
 def _suggest_file_name(paths: list[str], folder: str) -> str | None:
     for path in paths:
-        if wrong := re.fullmatch(r"(chart|kustomization)\.ya?ml", path, re.IGNORECASE):
-            right = "Chart.yaml" if wrong[1].lower() == "chart" else KUSTOMIZATION_FILES[0]
+        if match := re.fullmatch(r"(chart|kustomization)\.ya?ml", path, re.IGNORECASE):
+            right = "Chart.yaml" if match[1].lower() == "chart" else KUSTOMIZATION_FILES[0]
             return f"if {posixpath.join(folder, path)} describes the folder, call it {right}"
     return None
 

@@ -172,8 +172,8 @@ class WorkerPool:
 
     async def aclose(self) -> None:
         """Ends the workers after their current jobs."""
-        async with AsyncExitStack() as held:
+        async with AsyncExitStack() as slots:
             for _ in self.workers:
-                await held.enter_async_context(self._limiter.acquire("", len(self.workers)))
+                await slots.enter_async_context(self._limiter.acquire("", len(self.workers)))
             for worker in self.workers:
                 await worker.aclose()

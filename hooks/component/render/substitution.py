@@ -41,7 +41,7 @@ def substitute(objects: list[Raw], variables: Mapping[str, str]) -> list[Raw]:
 
 def has_opted_out(obj: Raw) -> bool:
     """Says whether the object disables the substitution, with our annotation or in Flux's way."""
-    for_flux = [field_at(obj, "metadata", place, FLUX_SUBSTITUTE) for place in ("labels", "annotations")]
+    for_flux = [field_at(obj, "metadata", part, FLUX_SUBSTITUTE) for part in ("labels", "annotations")]
     return "disabled" in for_flux or bool(field_at(obj, "metadata", "annotations", DISABLE_SUBSTITUTION) == "true")
 
 

@@ -197,11 +197,11 @@ def _can_render_object(name: str, template: str, left: str) -> bool:
     return (may_be_manifest(name, text) or name in KUSTOMIZATION_FILES) and not helper and not is_blank(template)
 
 
-def _read_config(where: str, content: bytes) -> dict[str, Any]:
-    config = {name: value for name, value in read_map(where, content).items() if value}
+def _read_config(path: str, content: bytes) -> dict[str, Any]:
+    config = {name: value for name, value in read_map(path, content).items() if value}
     for name, value in config.items():
         if name not in _SETTINGS:
-            raise BadInput(f'{where}: the field "{name}" is unknown; the fields are {", ".join(_SETTINGS)}')
+            raise BadInput(f'{path}: the field "{name}" is unknown; the fields are {", ".join(_SETTINGS)}')
         if not isinstance(value, _SETTINGS[name]):
-            raise BadInput(f"{where}: {name} must be {_TYPE_NAMES[_SETTINGS[name]]}")
+            raise BadInput(f"{path}: {name} must be {_TYPE_NAMES[_SETTINGS[name]]}")
     return config

@@ -129,12 +129,9 @@ async def _store_version(
         binaryFiles=content.binaryFiles or None,
         secretFilesDigest=content.secretFilesDigest or None,
     )
-    snapshot = {
-        "apiVersion": BLUEPRINT_VERSION.api_version,
-        "kind": BLUEPRINT_VERSION.kind,
-        "metadata": {"namespace": version.namespace, "name": version.object_name},
-        "spec": spec.model_dump(exclude_none=True),
-    }
+    meta = {"namespace": version.namespace, "name": version.object_name}
+    snapshot: dict[str, object] = {"apiVersion": BLUEPRINT_VERSION.api_version, "kind": BLUEPRINT_VERSION.kind}
+    snapshot |= {"metadata": meta, "spec": spec.model_dump(exclude_none=True)}
     result = await objects.apply(BLUEPRINT_VERSION, snapshot, deadline)
     if not isinstance(result, KubeFailure | Stale):
         return None

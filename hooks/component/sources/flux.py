@@ -53,8 +53,8 @@ class FluxSource(NamedTuple):
 def source_of(namespace: str, ref: SourceRef) -> FluxSource | None:
     """Returns the source of Flux that a Component in this Namespace names."""
     for kind in KINDS:
-        if named := getattr(ref, kind.field):
-            return FluxSource(named.namespace or namespace, named.name, kind.name)
+        if target := getattr(ref, kind.field):
+            return FluxSource(target.namespace or namespace, target.name, kind.name)
     return None
 
 

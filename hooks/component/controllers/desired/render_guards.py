@@ -36,9 +36,9 @@ def check_complete(
         confirmation = Confirmation("empty", [component.uid, component.status.lastAppliedRevision, written])
         if not confirmation.is_given(component):
             path = component.spec.path if component.spec else None
-            where = f'spec.path "{path}" of the source' if path else "the source"
+            subject = f'spec.path "{path}" of the source' if path else "the source"
             return refused(
-                f"{where} has no manifest, so {_format_keys(lost)} would be removed: restore the files, or correct "
+                f"{subject} has no manifest, so {_format_keys(lost)} would be removed: restore the files, or correct "
                 f"spec.path. If this is intended, {confirmation.advice}"
             )
     changed = [item for item in needed if item.key in desired and desired[item.key].digest != item.digest]

@@ -41,19 +41,17 @@ async def render_desired(
     status = before | attempt_fields(before, Attempt(inputs.digest, inputs.source.status), ports.clock.now())
 
     async def render(kept: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
-        """Renders once. `continued` is an operation that continues even if the values or files have changed."""
+        """Renders once. `kept` is an operation that continues even if the values or files have changed."""
         extra = {"operation": kept.model_dump(mode="json") | {"processingDigest": inputs.digest}} if kept else {}
         visible = component._replace(raw=component.raw | {"status": status | extra})
         return await render_and_validate(visible, inputs, target, ports, deadline, seed)
 
     last = last_operation(component.status)
-    desired = await (
-        _render_first_operation(
-            component, status["revision"], partial(render, seed=seed.read), inputs, target, ports, deadline
-        )
-        if last is None
-        else render(last if inputs.only_resumed else None, seed.read)
-    )
+    if last is None:
+        seeded = partial(render, seed=seed.read)
+        desired = await _render_first_operation(component, status["revision"], seeded, inputs, target, ports, deadline)
+    else:
+        desired = await render(last if inputs.only_resumed else None, seed.read)
     if not isinstance(desired, Desired):
         return desired
     if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):

@@ -28,22 +28,18 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
         state=State.PROCESSING, requeue_after=REQUEUE_NOW, waits_for_objects=False, resets_timeout=True
     )
     if (retries := operation.retries + 1) <= policy.retries:
-        return processing._replace(
-            reason=Reason.RETRYING,
-            message=f"The upgrade is tried again ({retries} of {policy.retries}). {outcome.message}",
-            operation=operation.model_copy(update={"retries": retries}),
-        )
+        message = f"The upgrade is tried again ({retries} of {policy.retries}). {outcome.message}"
+        retried = operation.model_copy(update={"retries": retries})
+        return processing._replace(reason=Reason.RETRYING, message=message, operation=retried)
     history = component.status.history
     if not history:
         return outcome._replace(message=f"{outcome.message}. No rollback: no revision was ready with spec.rollback")
     stored = await ports.history.read_packed(component, history[-1], deadline)
     if not isinstance(stored, bytes):
         return outcome._replace(message=f"{outcome.message}. No rollback: {stored.text}")
-    return processing._replace(
-        reason=Reason.ROLLING_BACK,
-        message=f"Rolling back to revision {history[-1].revision}. {outcome.message}",
-        operation=rollback_operation(history[-1], operation, component, automatic=True),
-    )
+    message = f"Rolling back to revision {history[-1].revision}. {outcome.message}"
+    rollback = rollback_operation(history[-1], operation, component, automatic=True)
+    return processing._replace(reason=Reason.ROLLING_BACK, message=message, operation=rollback)
 
 
 def _has_advanced(component: Component, outcome: Outcome) -> bool:

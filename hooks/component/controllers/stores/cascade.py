@@ -58,13 +58,8 @@ class CascadeDetector:
     async def _add_entry(self, component: Component, deadline: Deadline) -> None:
         """Adds the `managedFields` entry. A failure is ignored, because the next pass tries again."""
         meta = component.raw["metadata"]
-        entry = {
-            "manager": _MANAGER,
-            "operation": "Apply",
-            "apiVersion": COMPONENT.api_version,
-            "fieldsType": "FieldsV1",
-            "fieldsV1": {"f:metadata": {"f:finalizers": {'v:"orphan"': {}}}},
-        }
+        entry: Raw = {"manager": _MANAGER, "operation": "Apply", "apiVersion": COMPONENT.api_version}
+        entry |= {"fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:finalizers": {'v:"orphan"': {}}}}}
         entries = [*(meta.get("managedFields") or ()), entry]
         change = {"metadata": {"managedFields": entries, "resourceVersion": meta["resourceVersion"]}}
         await self._objects.patch(COMPONENT, component.raw, change, deadline)

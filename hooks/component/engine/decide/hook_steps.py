@@ -127,19 +127,15 @@ class _HookPlanner:
         """Gives an ID to each hook that has not run for this event, and to those that are tried again."""
         current = {key: item for key, item in self._records.items() if self._is_current(item)}
         retry = any(map(self._should_retry, current.values()))
+
         # What a succeeded hook had made for the failed one, such as its account, was deleted with the failure.
-        due = [
-            hook
-            for hook in self._event.hooks
-            if (item := current.get(hook.key)) is None
-            or (
-                retry
-                and (
-                    _run_of(item).result is HookResult.FAILED
-                    or (item.phase is Phase.COMPLETED and not hook.tracks_result)
-                )
-            )
-        ]
+        def is_due(hook: Dependent) -> bool:
+            if (item := current.get(hook.key)) is None:
+                return True
+            was_deleted = item.phase is Phase.COMPLETED and not hook.tracks_result
+            return retry and (_run_of(item).result is HookResult.FAILED or was_deleted)
+
+        due = list(filter(is_due, self._event.hooks))
         for hook in due:
             item, live = self._records.get(hook.key), self._snapshot.live.get(hook.key)
             if item and live and has_own_finalizer(live) and self._object_of_run(item):

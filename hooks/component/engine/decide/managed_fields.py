@@ -119,13 +119,10 @@ def manual_protections(live: Raw, part: str) -> dict[str, str]:
     meta = live["metadata"]
     entries = meta.get("managedFields") or ()
     others = [_fields_at(item, "metadata", part) for item in entries if item.get("manager") not in (NAME, FLUX_MANAGER)]
-    return {
-        name: value
-        for name, value in (meta.get(part) or {}).items()
-        if name in (DELETE_POLICY, *PROTECTING_KEYS)
-        and any(f"f:{name}" in fields for fields in others)
-        and _is_protected({"metadata": {part: {name: value}}})
-    }
+    values = meta.get(part) or {}
+    names = (name for name in values if name in (DELETE_POLICY, *PROTECTING_KEYS))
+    manual = (name for name in names if any(f"f:{name}" in fields for fields in others))
+    return {name: values[name] for name in manual if _is_protected({"metadata": {part: {name: values[name]}}})}
 
 
 def _is_protected(obj: Raw) -> bool:

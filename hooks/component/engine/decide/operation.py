@@ -16,12 +16,9 @@ def next_operation(status: ComponentStatus) -> Operation:
     """Returns the operation that begins in the current revision, if the values or the files have changed."""
     last, revision = last_operation(status), status.revision or 1
     installed = last is not None and (last.type is not OperationType.INSTALL or last.stage is OperationStage.DONE)
-    return Operation(
-        type=OperationType.UPGRADE if installed else OperationType.INSTALL,
-        revision=revision,
-        startedAt=status.revisedAt,
-        takeover=last.takeover if last else None,
-    )
+    kind = OperationType.UPGRADE if installed else OperationType.INSTALL
+    takeover = last.takeover if last else None
+    return Operation(type=kind, revision=revision, startedAt=status.revisedAt, takeover=takeover)
 
 
 def expected_inputs(last: Operation, status: ComponentStatus) -> str:

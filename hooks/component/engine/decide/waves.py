@@ -151,13 +151,8 @@ class _WavePlanner(PlanBuilder):
 
         It is stored first: a pass that only sees that the object is gone would create it again.
         """
-        due = [
-            dependent.key
-            for dependent in reached
-            if dependent.purge_order is not None
-            and (final or dependent.purge_order <= order)
-            and self._records[dependent.key].phase is not Phase.COMPLETED
-        ]
+        purged = (obj.key for obj in reached if obj.purge_order is not None and (final or obj.purge_order <= order))
+        due = [key for key in purged if self._records[key].phase is not Phase.COMPLETED]
         for key in due:
             self._update_record(key, phase=Phase.SCHEDULED_FOR_COMPLETION)
         return bool(due)

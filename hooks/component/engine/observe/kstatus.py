@@ -221,13 +221,9 @@ def _assess_running_pod(live: _LiveObject) -> ReadinessResult:
     containers = _typed_field(live.obj, "status.containerStatuses", list)
     if isinstance(containers, ReadinessResult):
         return containers
-    crashing = [
-        str(container["name"])
-        for container in containers or ()
-        if isinstance(container, dict)
-        and "name" in container
-        and _field_at(container, "state.waiting.reason") == "CrashLoopBackOff"
-    ]
+    statuses = (entry for entry in containers or () if isinstance(entry, dict) and "name" in entry)
+    looping = (entry for entry in statuses if _field_at(entry, "state.waiting.reason") == "CrashLoopBackOff")
+    crashing = [str(entry["name"]) for entry in looping]
     if crashing:
         return _failed(f"these containers crash repeatedly: {', '.join(crashing)}")
     return in_progress("it is not ready")

@@ -44,14 +44,8 @@ def component_digest(component: Raw, references: Mapping[str, str]) -> str:
     `references` has a digest for each reference, by any name; it is empty if the object does not exist.
     """
     meta = component["metadata"]
-    return digest(
-        {
-            "generation": meta.get("generation"),
-            "annotations": meta.get("annotations") or {},
-            "spec": component.get("spec"),
-            "references": dict(references),
-        }
-    )
+    identity = {"generation": meta.get("generation"), "annotations": meta.get("annotations") or {}}
+    return digest({**identity, "spec": component.get("spec"), "references": dict(references)})
 
 
 def _parse_number(text: str) -> int | float:

@@ -23,12 +23,9 @@ CREATE_ONLY = {FLUX_SSA: "IfNotPresent"}
 
 def forbids_deletion(obj: Raw, deleting: bool) -> bool:
     """Says whether the object must be kept when its Component is deleted, or else when it is pruned."""
-    return (
-        "keep" in str(annotations_of(obj).get(RESOURCE_POLICY, "")).lower()
-        or _has_flux_value(obj, FLUX_PRUNE, "disabled")
-        or is_paused(obj)
-        or _has_argo_option(obj, deleting, "false")
-    )
+    helm_keeps = "keep" in str(annotations_of(obj).get(RESOURCE_POLICY, "")).lower()
+    flux_keeps = _has_flux_value(obj, FLUX_PRUNE, "disabled") or is_paused(obj)
+    return helm_keeps or flux_keeps or _has_argo_option(obj, deleting, "false")
 
 
 def requires_confirmation(obj: Raw, deleting: bool) -> bool:

@@ -26,12 +26,9 @@ def pointer_faults(rules: Iterable[IgnoredFields]) -> Iterator[str]:
 
 def pointers_for(key: Key, rules: Iterable[IgnoredFields]) -> tuple[Pointer, ...]:
     """Returns the fields of this object that the rules name."""
-    return tuple(
-        _parse_pointer(path, key)
-        for rule in rules
-        if all(getattr(rule, field) in (None, value) for field, value in key._asdict().items())
-        for path in rule.paths
-    )
+    fields = key._asdict().items()
+    matching = (rule for rule in rules if all(getattr(rule, field) in (None, value) for field, value in fields))
+    return tuple(_parse_pointer(path, key) for rule in matching for path in rule.paths)
 
 
 def _parse_pointer(path: str, key: Key) -> Pointer:

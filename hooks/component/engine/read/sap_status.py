@@ -51,8 +51,8 @@ def convert_sap_status(component: Raw) -> Raw:
 def _rendered_version(status: Raw) -> str | None:
     """Returns the digest of the Component if the inventory is certain to be from that version, not an older one."""
     digest: str | None = status.get("processingDigest")
-    named = any(str(item.get("digest")).endswith(f"@{digest}") for item in status.get("inventory") or ())
-    return digest if named or status.get("state") == State.READY or status.get("processingSince") else None
+    in_inventory = any(str(item.get("digest")).endswith(f"@{digest}") for item in status.get("inventory") or ())
+    return digest if in_inventory or status.get("state") == State.READY or status.get("processingSince") else None
 
 
 def _convert_record(stored: Raw, rendered: str | None) -> Raw:

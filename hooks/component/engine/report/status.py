@@ -40,11 +40,8 @@ def build_reply(
     changes["processingSince"] = since = None if deleting else _processing_since({**before, **changes}, outcome, now)
     if isinstance(component, Component):
         outcome = _apply_timeout(outcome, parse_time(since), component.timeout, now)
-    changes |= {
-        "observedGeneration": component.raw["metadata"].get("generation", 0),
-        "state": str(outcome.state),
-        "conditions": [_ready_condition(before, outcome, now)],
-    }
+    changes["observedGeneration"] = component.raw["metadata"].get("generation", 0)
+    changes |= {"state": str(outcome.state), "conditions": [_ready_condition(before, outcome, now)]}
     if outcome.fingerprint is not None:
         changes["keyFingerprint"] = outcome.fingerprint
     if outcome.location is not None:

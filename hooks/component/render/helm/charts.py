@@ -145,16 +145,16 @@ def _find_subcharts(files: Mapping[str, bytes], folder: str) -> dict[str, dict[s
     found: dict[str, dict[str, bytes]] = {}
     for path, content in files_below(files, "charts").items():
         entry, _, inner = path.partition("/")
-        where = posixpath.join(folder, "charts", entry)
+        location = posixpath.join(folder, "charts", entry)
         if entry.startswith(("_", ".")):
             continue
         if inner:
-            found.setdefault(where, {})[inner] = content
+            found.setdefault(location, {})[inner] = content
         elif entry.endswith(".tgz"):
             unpacked = unpack(content)
             if isinstance(unpacked, str):
-                raise BadInput(f"{where}: {unpacked}")
-            found[where] = {name.partition("/")[2]: data for name, data in unpacked.items() if "/" in name}
+                raise BadInput(f"{location}: {unpacked}")
+            found[location] = {name.partition("/")[2]: data for name, data in unpacked.items() if "/" in name}
     return found
 
 

@@ -147,8 +147,8 @@ class Dialect:
         return self.rewrite(sha256(as_bytes(text)).hexdigest(), text)
 
 
-def _write_trace(place: str) -> str:
-    Path(TRACE_FILE).write_bytes(as_bytes(place))
+def _write_trace(location: str) -> str:
+    Path(TRACE_FILE).write_bytes(as_bytes(location))
     return ""
 
 

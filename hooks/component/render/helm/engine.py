@@ -93,7 +93,9 @@ def _simplify_error(error: str, origin: Callable[[str], str | None]) -> str:
     """Reduces the engine's stack of calls to the user's innermost and outermost place, and the cause."""
     found = list(_ERROR_LOCATION.finditer(error))
     cause = " ".join(_ERROR_NOISE.sub("", error[found[-1].end() :] if found else error).split())
-    places = [f"{name}, line {match[2]}" for match in found if match[1] != HELPERS_PATH and (name := origin(match[1]))]
-    if not places:
+    locations = [
+        f"{name}, line {match[2]}" for match in found if match[1] != HELPERS_PATH and (name := origin(match[1]))
+    ]
+    if not locations:
         return cause
-    return f"{places[-1]}: {cause}" + (f" (called from {places[0]})" if places[0] != places[-1] else "")
+    return f"{locations[-1]}: {cause}" + (f" (called from {locations[0]})" if locations[0] != locations[-1] else "")
