@@ -47,7 +47,7 @@ RULES = {
     "the name is free just before the fence": (USER, [(create, "check_name_free", nothing)]),
     "the resource is the same just before the DELETE": (DATABASE, [(delete, "check_name_not_reused", nothing)]),
     "data that is found stays": (DATABASE, [(adopt, "creation_tag", always_own)]),
-    "only the time of the request counts": (USER, [(ownership, "_was_created_during_attempt", lambda *_: True)]),
+    "only the time of the request counts": (USER, [(ownership, "_fits_attempt_time", lambda *_: True)]),
 }
 
 

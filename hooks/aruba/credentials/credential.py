@@ -52,7 +52,7 @@ class CredentialSource(Protocol):
         """Reports that the token endpoint or the API rejected this credential; the source should read it again."""
 
 
-def credentials_failure(text: str) -> Failure:
+def no_credentials(text: str) -> Failure:
     """Returns the failure of a request that was not sent because there are no credentials."""
     return Failure(Cause.CREDENTIALS, text, sent=False)
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 import anyio
 from cachetools import LRUCache
 
-from hooks.aruba.credentials.credential import Credential, credentials_failure
+from hooks.aruba.credentials.credential import Credential, no_credentials
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.tenant import is_valid_tenant
@@ -81,9 +81,9 @@ class TenantCredentialCache:
 
     async def get_credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
         if not tenant:
-            return credentials_failure("no tenant is set, neither in spec.tenant nor in the Project")
+            return no_credentials("no tenant is set, neither in spec.tenant nor in the Project")
         if not is_valid_tenant(tenant):
-            return credentials_failure(f"{tenant[:127]!r} is not a valid tenant name")
+            return no_credentials(f"{tenant[:127]!r} is not a valid tenant name")
         entry = self._entries.get(tenant)
         if entry is None:
             entry = self._entries[tenant] = _Entry()
@@ -91,12 +91,10 @@ class TenantCredentialCache:
             self._start_lookup(tenant, entry)
         lookup = entry.lookup if entry.rejected or not self._is_usable(entry) else None
         if lookup is not None and not await wait_for_task(lookup, seconds):  # the lookup continues
-            return credentials_failure(f"the credentials could not be read within {seconds:.0f} s")
+            return no_credentials(f"the credentials could not be read within {seconds:.0f} s")
         if entry.credential is not None and self._is_usable(entry):
             return entry.credential
-        return credentials_failure(
-            f"no credentials for tenant {tenant}: {entry.error or 'the secret could not be read'}"
-        )
+        return no_credentials(f"no credentials for tenant {tenant}: {entry.error or 'the secret could not be read'}")
 
     def report_rejected(self, tenant: str, credential: Credential) -> None:
         """Makes the next `get_credential` read Vault again, unless it was read a moment ago."""

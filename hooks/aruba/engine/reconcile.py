@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import NamedTuple
 
-from hooks.aruba.engine.act.connection_secret import SecretResult, sync_secret
+from hooks.aruba.engine.act.connection_secret import SecretState, sync_secret
 from hooks.aruba.engine.act.dispatch import act
 from hooks.aruba.engine.act.outcome import Done
 from hooks.aruba.engine.act.stale_calls import have_same_policies, is_at_rest
@@ -123,7 +123,7 @@ async def _run_pass(
 
     outcome = diff.failure or await act(step, assessment, ports, deadline)
     connection = await sync_secret(step, assessment, ports, deadline) if isinstance(outcome, Done | Failure) else None
-    if not isinstance(connection, SecretResult):
+    if not isinstance(connection, SecretState):
         if step is Step.DONE and connection:  # after any other step, a failed check must not hide what the step did
             outcome = connection
         connection = None

@@ -28,7 +28,7 @@ def assign_names(found: Sequence[FoundResource], taken: Collection[tuple[str, st
     while clashing := _find_duplicates(names) | {key for key, name in names.items() if (key[0], name) in taken}:
         longest = max(len(resource_id) for _, resource_id in clashing)
         names = {
-            key: _with_id_suffix(proposed[key], key, length) if key in clashing else name for key, name in names.items()
+            key: _append_id(proposed[key], key, length) if key in clashing else name for key, name in names.items()
         }
         if length > longest:
             break
@@ -43,10 +43,10 @@ def propose_name(found: FoundResource) -> str:
         return name
     plain = unicodedata.normalize("NFKD", name.lower()).encode("ascii", "ignore").decode()
     slug = re.sub(r"[^a-z0-9]+", "-", plain)[:MAX_NAME_LENGTH].strip("-")
-    return slug or _with_id_suffix(found.kind.names.singular, found.key, MAX_NAME_LENGTH)
+    return slug or _append_id(found.kind.names.singular, found.key, MAX_NAME_LENGTH)
 
 
-def _with_id_suffix(base: str, key: ResourceKey, length: int) -> str:
+def _append_id(base: str, key: ResourceKey, length: int) -> str:
     suffix = re.sub(r"[^a-z0-9]", "", key[1])[-min(length, MAX_NAME_LENGTH // 2) :]
     return f"{base[: MAX_NAME_LENGTH - 1 - len(suffix)].strip('-.')}-{suffix}"
 

@@ -164,10 +164,8 @@ class ShadowObjects(KubePort):
 
     def stamp_deletions(self, now: str) -> list[ObjectKey]:
         """Sets the deletionTimestamps that were asked for. Returns the objects that got one."""
-        requested, self._unstamped = self._unstamped, []
-        fresh = [
-            key for key in requested if key in self._items and "deletionTimestamp" not in self._items[key]["metadata"]
-        ]
+        keys, self._unstamped = self._unstamped, []
+        fresh = [key for key in keys if key in self._items and "deletionTimestamp" not in self._items[key]["metadata"]]
         for key in fresh:
             self._write(key, self._items[key], {"deletionTimestamp": now})
         return fresh

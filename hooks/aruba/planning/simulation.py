@@ -32,7 +32,7 @@ from hooks.common.webhook_api.requests import Parent, SyncCall
 QUIET_PERIOD = 300
 """The simulation ends after these seconds without a change."""
 MAX_DURATION = 7200
-RESYNC_PERIOD = QUIET_PERIOD - 60
+MAX_RESYNC = QUIET_PERIOD - 60
 TICK = 0.01
 PASS_TIMEOUT = 22.0
 
@@ -169,9 +169,7 @@ class PlanSimulation:
         changed = self._objects.write_status(key, {**reply.status, "observedGeneration": parent.metadata.generation})
         # Metacontroller's resync shows a waiting object what has changed elsewhere, such as a name that became free.
         after = reply.resyncAfterSeconds or MAX_DURATION
-        return changed or self._objects.get(key) != item, after if _is_ready(reply.status) else min(
-            after, RESYNC_PERIOD
-        )
+        return changed or self._objects.get(key) != item, after if _is_ready(reply.status) else min(after, MAX_RESYNC)
 
     def _record_actions(self, key: ObjectKey, calls: list[Call], events: list[tuple[str, str]]) -> None:
         kind, item, messages = self._kinds[key[0]], self._objects.get(key) or {}, dict(events)

@@ -26,7 +26,7 @@ from hooks.common.kube_types.results import KubeFailure, Stale
 WAITING, UNAVAILABLE, CONFLICT = "WaitingForSecret", "SecretUnavailable", "SecretConflict"
 
 
-class SecretResult(NamedTuple):
+class SecretState(NamedTuple):
     """The state of the connection Secret. With a `reason`, the object is not Ready; a `text` alone is a note."""
 
     written: Written
@@ -41,9 +41,7 @@ class _MissingValue(NamedTuple):
     keep_old: bool = False
 
 
-async def sync_secret(
-    step: Step, assessment: Assessment, ports: Ports, deadline: Deadline
-) -> SecretResult | StaleCheck:
+async def sync_secret(step: Step, assessment: Assessment, ports: Ports, deadline: Deadline) -> SecretState | StaleCheck:
     """Brings the connection Secret up to date. Returns None if none is wanted, or if this pass may not write it."""
     active = assessment.goal is Goal.KEEP and assessment.references.spec is not None
     if assessment.kind.output is None or ports.outputs is None or not active:
@@ -53,7 +51,7 @@ async def sync_secret(
         return None
     if assessment.policies.observing:
         text = f"the mode is observe, so the operator does not write the Secret {name} of spec.connectionSecret"
-        return SecretResult(written, "" if written.version else WAITING, text) if name else None
+        return SecretState(written, "" if written.version else WAITING, text) if name else None
     name = "" if decide.is_obsolete(step, assessment, assessment.kind.output) else name
     writer = _SecretWriter(assessment, name, ports, ports.outputs, deadline)
     if not name:
@@ -73,7 +71,7 @@ class _SecretWriter:
         self._description = f"the Secret {self._namespace}/{self._name} of spec.connectionSecret"
         self._checked = False
 
-    async def record_name(self) -> SecretResult:
+    async def record_name(self) -> SecretState:
         """Adds the new name to the status, and drops the earlier names that have no Secret."""
         names = []
         for name in self._recorded.names:
@@ -81,14 +79,14 @@ class _SecretWriter:
             if self._may_be_ours(found):
                 names.append(name)
         written = self._recorded.model_copy(update={"names": (*names, self._name)})
-        return SecretResult(written, WAITING, f"the operator writes {self._description} next")
+        return SecretState(written, WAITING, f"the operator writes {self._description} next")
 
     def _may_be_ours(self, found: Raw | KubeFailure | None) -> bool:
         if isinstance(found, KubeFailure):  # without the permission, the operator never wrote this Secret
             return not found.permanent or bool(self._recorded.version)
         return found is not None and decide.is_ours(self._ctx, found)
 
-    async def write(self) -> SecretResult | StaleCheck:
+    async def write(self) -> SecretState | StaleCheck:
         live = await self._secrets.get(self._namespace, self._name, self._deadline)
         foreign = isinstance(live, dict) and not decide.is_ours(self._ctx, live)
         if isinstance(live, dict) and foreign and decide.may_take_ownership(self._ctx, live):
@@ -97,16 +95,16 @@ class _SecretWriter:
             return self._explain_failure(live)
         if live is not None and not decide.is_ours(self._ctx, live):
             text = f"{self._description} exists, and does not belong to this object: choose another name, or delete it"
-            return SecretResult(self._recorded, CONFLICT, text)
+            return SecretState(self._recorded, CONFLICT, text)
         values = decide.plain_values(self._ctx, self._output)
         if isinstance(values, str):
-            return SecretResult(self._recorded, WAITING, f"{self._description} is written as soon as {values}")
+            return SecretState(self._recorded, WAITING, f"{self._description} is written as soon as {values}")
         key = self._output.confidential
         if reason := decide.withheld_reason(self._ctx, key):
             return await self._store(live, values, Written(), f"{self._description} has no {key.key}, because {reason}")
         return await self._store_with_confidential(live, values, key)
 
-    async def _take_ownership(self, live: Raw) -> SecretResult | StaleCheck:
+    async def _take_ownership(self, live: Raw) -> SecretState | StaleCheck:
         """Takes ownership of the Secret, so that it is not deleted with the earlier object, and then writes it."""
         if stale := await self._check_fresh():
             return stale
@@ -118,7 +116,7 @@ class _SecretWriter:
 
     async def _store_with_confidential(
         self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download
-    ) -> SecretResult | StaleCheck:
+    ) -> SecretState | StaleCheck:
         """Stores the Secret with its confidential value, which is reused unless it was edited or needs a refresh."""
         intact = live if live is not None and decide.version_of(live) == self._recorded.version else {}
         names = [key.key, *(dict(key.more) if isinstance(key, Download) else ())]
@@ -134,19 +132,19 @@ class _SecretWriter:
         if not isinstance(new, _MissingValue):
             return new
         if old and new.keep_old:
-            return SecretResult(self._recorded, "", f"{self._description} keeps its last {key.key}, because {new.text}")
+            return SecretState(self._recorded, "", f"{self._description} keeps its last {key.key}, because {new.text}")
         text = f"{self._description} is not up to date, because {new.text}"
         return await self._store_without_confidential(live, values, key, text)
 
     async def _store_without_confidential(
         self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download, text: str
-    ) -> SecretResult | StaleCheck:
+    ) -> SecretState | StaleCheck:
         """Repairs the other keys and keeps the confidential key. A new Secret is only ever written complete."""
         if not (values and self._recorded.version):
-            return SecretResult(self._recorded, WAITING, text)
+            return SecretState(self._recorded, WAITING, text)
         present = ((live or {}).get("data") or {}).get(key.key)
         stored = await self._store(live, values | ({key.key: b64decode(present)} if present else {}), Written())
-        if isinstance(stored, SecretResult) and not stored.reason:
+        if isinstance(stored, SecretState) and not stored.reason:
             return stored._replace(reason=WAITING, text=text)
         return stored
 
@@ -173,7 +171,7 @@ class _SecretWriter:
 
     async def _store(
         self, live: Raw | None, values: dict[str, bytes], written: Written, note: str = ""
-    ) -> SecretResult | StaleCheck:
+    ) -> SecretState | StaleCheck:
         data = {key: b64encode(value).decode() for key, value in values.items()}
         stored: Raw | Stale | KubeFailure
         if live is not None and (live.get("data") or {}) == data:
@@ -198,7 +196,7 @@ class _SecretWriter:
         metadata = {"name": self._name, "namespace": self._namespace, "ownerReferences": owners}
         return {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": CONNECTION, "data": data}
 
-    async def delete_old_secrets(self, written: Written, note: str = "") -> SecretResult | StaleCheck:
+    async def delete_old_secrets(self, written: Written, note: str = "") -> SecretState | StaleCheck:
         """Deletes the Secrets with earlier names. A failed deletion does not prevent the object from being Ready."""
         names = [self._name] if self._name else []
         for name in (name for name in written.names if name != self._name):
@@ -214,7 +212,7 @@ class _SecretWriter:
                 if isinstance(deleted, KubeFailure) and deleted.permanent:
                     advice = role_binding_advice(self._namespace, deleted)
                 note = f"the earlier Secret {name} is not deleted yet: {advice or 'the operator retries'}"
-        return SecretResult(written.model_copy(update={"names": tuple(names)}) if names else Written(), "", note)
+        return SecretState(written.model_copy(update={"names": tuple(names)}) if names else Written(), "", note)
 
     async def _check_fresh(self) -> StaleCheck:
         """Checks, once per pass, that the webhook call is not stale."""
@@ -222,11 +220,11 @@ class _SecretWriter:
         self._checked = stale is None
         return stale
 
-    def _explain_failure(self, failure: KubeFailure, *, written: bool = False) -> SecretResult | KubeFailure:
+    def _explain_failure(self, failure: KubeFailure, *, written: bool = False) -> SecretState | KubeFailure:
         """Describes a failure. It hides the response to a write, because an admission webhook may quote the Secret."""
         if not failure.permanent:
             return failure._replace(text=f"cannot write {self._description}") if written else failure
         advice = role_binding_advice(self._namespace, failure)
         if written and "cannot " not in failure.text:  # it was not RBAC
             advice = "check the quota and admission policies of the Namespace, or delete the Secret if it is immutable"
-        return SecretResult(self._recorded, UNAVAILABLE, f"Kubernetes refuses to write {self._description}: {advice}")
+        return SecretState(self._recorded, UNAVAILABLE, f"Kubernetes refuses to write {self._description}: {advice}")

@@ -63,16 +63,14 @@ async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: 
     """Checks a call before a confidential value is read or a Secret is written, including the referenced statuses."""
     checks = [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
     used = assessment.kind.output.references if assessment.kind.output else ()
-    checks += [
-        _check_spec_and_status(ref, kube, deadline) for ref in assessment.references.objects if ref.field in used
-    ]
+    checks += [_check_unchanged(ref, kube, deadline) for ref in assessment.references.objects if ref.field in used]
     for stale in await kube.gather(checks):
         if stale is not None:
             return stale
     return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
 
 
-async def _check_spec_and_status(other: OtherObject, kube: KubePort, deadline: Deadline) -> StaleCheck:
+async def _check_unchanged(other: OtherObject, kube: KubePort, deadline: Deadline) -> StaleCheck:
     raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name, deadline)
     if isinstance(raw, KubeFailure):
         return raw

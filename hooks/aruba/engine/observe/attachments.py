@@ -32,23 +32,21 @@ class AttachedIds(NamedTuple):
     assumed: bool = True
 
 
-async def observe_attachments(
-    ctx: Context, observation: Observation, cloud: CloudPort, deadline: Deadline
-) -> Observation:
+async def observe_attachments(ctx: Context, observed: Observation, cloud: CloudPort, deadline: Deadline) -> Observation:
     """Adds to the resource the attachments that its response does not show."""
-    live = observation.live
+    live = observed.live
     if live is None or not ctx.kind.attachments:
-        return observation
+        return observed
     hidden = [field for field in ctx.kind.attachments if field.read(live) is None]
     found = {field.name: AttachedIds(_recorded_ids(ctx, field, live)) for field in hidden}
-    for field in hidden if observation.state is ResourceState.READY and ctx.goal is Goal.KEEP else ():
+    for field in hidden if observed.state is ResourceState.READY and ctx.goal is Goal.KEEP else ():
         attached = await _find_attached(ctx, field, live, cloud, deadline)
         if isinstance(attached, Failure):
             return Observation(ResourceState.UNREACHABLE, failure=attached)
         found[field.name] = attached
     ids = {name: item.ids for name, item in found.items()}
     assumed = frozenset(name for name, item in found.items() if item.assumed)
-    return observation._replace(live=live._replace(known={**live.known, **ids}, assumed=assumed))
+    return observed._replace(live=live._replace(known={**live.known, **ids}, assumed=assumed))
 
 
 def collection_of(ctx: Context, field: FieldSpec) -> str:

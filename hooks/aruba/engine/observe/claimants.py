@@ -104,9 +104,7 @@ async def find_claims(
     return claims
 
 
-def _claim_basis(
-    target: OtherObject, other: OtherObject, names: set[str], predecessor_exists: bool
-) -> ClaimBasis | None:
+def _claim_basis(target: OtherObject, other: OtherObject, names: set[str], old_exists: bool) -> ClaimBasis | None:
     if other.id.lower() == target.id.lower():
         return ClaimBasis.PREDECESSOR if other.handed_over else None  # `check_no_rival` decides other duplicates
     if other.moved_from == target.key:
@@ -126,7 +124,7 @@ def _claim_basis(
     if not names.isdisjoint(_cloud_names(other)) or unstamped(target.id).lower() in named_ids:
         return ClaimBasis.NAME
     never_active = Phase.ACTIVE not in conditions_by_type(other.status.get("conditions"))
-    unresolved = bool(other.annotation(MOVED_FROM)) and not predecessor_exists and never_active
+    unresolved = bool(other.annotation(MOVED_FROM)) and not old_exists and never_active
     return ClaimBasis.UNRESOLVED_MOVE if unresolved and other.namespace == target.namespace else None
 
 

@@ -159,9 +159,9 @@ def _compare_values(ctx: Context, live: Live) -> Diff:
         changes=() if reported else changes,
         drift=changes if reported else (),
         drifted=drifted,
-        immutable=(*moved, *_immutable_fields(kind, differing, desired, actual)),
+        immutable=(*moved, *_find_immutable(kind, differing, desired, actual)),
         defaulted=defaulted,
-        unmanaged=(*_unmanaged_links(ctx, differing, desired, actual), *foreign),
+        unmanaged=(*_find_unmanaged(ctx, differing, desired, actual), *foreign),
         wrong_parents=wrong_parents,
         waits=tuple(_attach_blockers(ctx, differing, actual)),
         digest=desired_digest,
@@ -192,14 +192,12 @@ def _unconfirmed_fields(ctx: Context, desired: Values, actual: Values, desired_d
     else:
         edited = ctx.origin is Origin.CREATED and ctx.parent.metadata.generation > 1
     for put in ctx.kind.changes if edited or previous.last_change else ():
-        if isinstance(put, Put) and not (
-            previous.change_accepted and previous.last_change == _change_digest(put, desired)
-        ):
+        if isinstance(put, Put) and not (previous.change_accepted and previous.last_change == _digest_of(put, desired)):
             names = [name for name in put.fields if actual[name] is None and desired[name] is not None]
             yield from (ctx.kind.by_name[name] for name in names)
 
 
-def _change_digest(change: Change, desired: Values) -> str:
+def _digest_of(change: Change, desired: Values) -> str:
     """Returns the digest of a request that sets values."""
     return digest({name: desired[name] for name in change.fields})
 
@@ -221,10 +219,8 @@ def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], desired_diges
     return desired_digest in ("", applied) if applied else ctx.origin is Origin.GO_OPERATOR
 
 
-def _immutable_fields(
-    kind: Kind, differing: list[FieldSpec], desired: Values, actual: Values
-) -> Iterator[ImmutableField]:
-    for field in differing:
+def _find_immutable(kind: Kind, fields: list[FieldSpec], desired: Values, actual: Values) -> Iterator[ImmutableField]:
+    for field in fields:
         if not _is_changeable(kind, field, desired, actual):
             yield ImmutableField(field.name, desired[field.name], actual[field.name])
 
@@ -276,7 +272,7 @@ def _plan_change(
         return
     names = tuple(f.name for f in fields)
     if not isinstance(change, Action):
-        yield PendingChange(change, names, _change_digest(change, desired))
+        yield PendingChange(change, names, _digest_of(change, desired))
         return
     field = fields[0]
     references = ctx.references.for_field(field.name)
@@ -307,11 +303,9 @@ def _attach_blockers(ctx: Context, differing: list[FieldSpec], actual: Values) -
             yield from (reference.problem for reference in references if reference.problem)
 
 
-def _unmanaged_links(
-    ctx: Context, differing: list[FieldSpec], desired: Values, actual: Values
-) -> Iterator[UnmanagedLink]:
+def _find_unmanaged(ctx: Context, fields: list[FieldSpec], desired: Values, actual: Values) -> Iterator[UnmanagedLink]:
     """Finds what somebody else attached: it is reported and left alone."""
-    for field in differing:
+    for field in fields:
         if field in ctx.kind.attachments:
             managed = as_set(desired[field.name]) | managed_ids(ctx, field)
             if extra := as_set(actual[field.name]) - managed:

@@ -69,20 +69,18 @@ async def read_live_state(
     namespaces = await read_namespaces(kind, call, settings, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
-    cluster_id = await kube.cluster_id(deadline)
-    if isinstance(cluster_id, KubeFailure):
+    cluster = await kube.cluster_id(deadline)
+    if isinstance(cluster, KubeFailure):
         if own_deletion_policy(call.parent.metadata) != "orphan":
-            return cluster_id
-        cluster_id = ""
+            return cluster
+        cluster = ""
     secret = await read_rotated_secret(kind, call.parent, kube, deadline)
     if secret.failure:
         return secret.failure
     move = await read_move(kind, call.parent, settings, kube, deadline)
     if isinstance(move, KubeFailure):
         return move
-    state = LiveState(
-        namespaces, installation=Installation(settings.cluster_name, cluster_id), secret=secret, move=move
-    )
+    state = LiveState(namespaces, installation=Installation(settings.cluster_name, cluster), secret=secret, move=move)
     if not (call.finalizing and call.parent.metadata.deleting):
         return await _read_references(kind, catalog, call, settings, state, kube, deadline)
     needed = set(_locating_fields(kind, catalog, call.parent, settings))

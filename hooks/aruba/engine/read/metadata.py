@@ -100,23 +100,21 @@ def _move_label(parent: Parent) -> dict[str, str | None]:
     return {} if parent.metadata.labels.get(MOVE_LABEL) == digest else {MOVE_LABEL: digest}
 
 
-def _user_labels(
-    kind: Kind, parent: Parent, references: ResolvedRefs, previous: PreviousStatus
-) -> dict[str, str | None]:
+def _user_labels(kind: Kind, parent: Parent, refs: ResolvedRefs, previous: PreviousStatus) -> dict[str, str | None]:
     """Returns the labels to add for objects in use, and to remove for others.
 
     None is removed while a reference is not resolved, or while a resource is attached that the spec no longer names:
     that resource's own DELETE waits until it is detached.
     """
     owner = kind.owner.name if kind.owner is not None else ""
-    used = {user_label(r.uid) for r in references.objects if r.field != owner and r.uid}
+    used = {user_label(r.uid) for r in refs.objects if r.field != owner and r.uid}
     present = {key for key, value in parent.metadata.labels.items() if key.startswith(USER_LABEL) and value == USED}
     changed: dict[str, str | None] = dict.fromkeys(sorted(used - present), USED)
     if present <= used:
         return changed
-    named = {reference.id.lower() for reference in references.objects}
+    named = {reference.id.lower() for reference in refs.objects}
     detached = all(previous.ids_of(field.id_field) <= named for field in kind.references)
-    if detached and previous.attaching <= named and all(reference.uid for reference in references.objects):
+    if detached and previous.attaching <= named and all(reference.uid for reference in refs.objects):
         changed.update(dict.fromkeys(sorted(present - used)))
     return changed
 

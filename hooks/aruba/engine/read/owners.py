@@ -54,16 +54,14 @@ async def read_ancestors(
     ids = kind.collection.ids(recorded_path(meta, kind.collection)) or recorded_parents(kind, previous) or {}
     references = {field.name: ref for field, ref in named_references(kind, parent.spec, meta.namespace, parent.status)}
     owners: list[Ancestor] = []
-    for placeholder in reversed(kind.collection.placeholders):
-        field = kind.parent_field(placeholder)
+    for segment in reversed(kind.collection.placeholders):
+        field = kind.parent_field(segment)
         assert field.to is not None, "a placeholder is filled by a reference"
         inner = owners[-1].object if owners else None
         named = references.get(field.name) or _bound_reference(previous, field.name)
         named = named or _inherited_reference(inner, field.name)
         other = OtherObject(catalog[field.to.kind], *(named or ("", "")), None)
-        owner = await _read_ancestor(
-            other, ids.get(placeholder, ""), meta.namespace or "", own_namespace, kube, deadline
-        )
+        owner = await _read_ancestor(other, ids.get(segment, ""), meta.namespace or "", own_namespace, kube, deadline)
         if isinstance(owner, KubeFailure):
             return owner
         owners.append(owner)

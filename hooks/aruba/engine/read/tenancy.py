@@ -223,12 +223,10 @@ def _check_grants(kind: Kind, parent: Parent, namespaces: Mapping[str, Grants]) 
 
 def _check_same_tenant(parent: Parent, references: ResolvedRefs, tenant: str) -> list[Violation]:
     found = []
-    for reference in references.objects:
-        other = _tenant_of(reference, parent, tenant)
-        if reference.raw is not None and other != tenant:
-            text = (
-                f"the reference to {reference} is not permitted: its tenant is {other!r}, but this one's is {tenant!r}"
-            )
+    for ref in references.objects:
+        other = _tenant_of(ref, parent, tenant)
+        if ref.raw is not None and other != tenant:
+            text = f"the reference to {ref} is not permitted: its tenant is {other!r}, but this one's is {tenant!r}"
             found.append(Violation("ReferenceMustStayInTenant", text, NOT_PERMITTED))
     return found
 

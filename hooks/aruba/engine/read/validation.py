@@ -96,24 +96,20 @@ def _check_consistency(kind: Kind, spec: Raw, references: ResolvedRefs, shared: 
         if field.many or field.overwrites or not isinstance(own, dict):  # a backup fits another volume too
             continue
         near = (o for o in others if not (kind.by_name[o.field].remote or kind.by_name[o.field].within))
-        differing = [o for o in near if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
-        differing = [
-            o for o in differing if not any(_leads_to(o, field, ref) for ref in references.for_field(field.name))
-        ]
-        if differing:
-            text = _describe_mismatch(field.name, _ref_key(own), differing)
-            yield Violation(_mismatch_rule(kind, _rule_stem(field), differing), text)
-            others = [other for other in others if other not in differing]
+        wrong = [o for o in near if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
+        wrong = [o for o in wrong if not any(_leads_to(o, field, ref) for ref in references.for_field(field.name))]
+        if wrong:
+            text = _describe_mismatch(field.name, _ref_key(own), wrong)
+            yield Violation(_mismatch_rule(kind, _rule_stem(field), wrong), text)
+            others = [other for other in others if other not in wrong]
     for name in shared:
         own = spec.get(name)
-        differing = [o for o in others if own and o.spec.get(name) and o.spec[name] != own]
+        wrong = [o for o in others if own and o.spec.get(name) and o.spec[name] != own]
         if name == "tenant" and any(o.kind.owner is None and o.spec.get(name) == own for o in others):
             continue  # the Project agrees with this object, so the others are wrong and report it themselves
-        if differing:
+        if wrong:
             reason = ("TenantMismatch",) if name == "tenant" else ()
-            yield Violation(
-                _mismatch_rule(kind, name, differing), _describe_mismatch(name, str(own), differing), *reason
-            )
+            yield Violation(_mismatch_rule(kind, name, wrong), _describe_mismatch(name, str(own), wrong), *reason)
 
 
 def _leads_to(other: OtherObject, field: FieldSpec, named: OtherObject) -> bool:

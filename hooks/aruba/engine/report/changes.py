@@ -77,14 +77,14 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         reason = "DetachBlocked" if assessment.diff.protected else "Drifted"
         refused = bool(assessment.diff.immutable)
         stalled = refused or bool(assessment.diff.protected)
-        return _active_progress(assessment, ". ".join(parts), "ChangeRefused" if refused else reason, "False", stalled)
+        return _active_report(assessment, ". ".join(parts), "ChangeRefused" if refused else reason, "False", stalled)
     if error := secret_error(assessment):
         text = f"The cloud keeps the last value, because {error}"
-        return _active_progress(assessment, text, "SecretUnavailable", "False", True)
+        return _active_report(assessment, text, "SecretUnavailable", "False", True)
     if assessment.attach_blockers:
         text = assessment.references.describe_wait(assessment.attach_blockers)
         if assessment.previous.was_active:
-            return _active_progress(assessment, text, "WaitingForReferences", "False")
+            return _active_report(assessment, text, "WaitingForReferences", "False")
         return PassReport(Phase.WAITING, Reason.SYNCHRONIZING, text, "WaitingForReferences")
     notes = [
         *_kind_notes(assessment),
@@ -96,7 +96,7 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         *_rename_notes(assessment),
         *_name_conflict_notes(assessment),
     ]
-    return _active_progress(assessment, capitalize("; ".join(notes)), "Available", "True")
+    return _active_report(assessment, capitalize("; ".join(notes)), "Available", "True")
 
 
 def _describe_immutable(assessment: Assessment) -> str:
@@ -240,14 +240,10 @@ def _name_conflict_notes(assessment: Assessment) -> Iterator[str]:
         yield f"the cloud also has {named} with the same name: delete the object that is not needed"
 
 
-def _active_progress(
-    assessment: Assessment, text: str, ready_reason: str, ready: str, stalled: bool = False
-) -> PassReport:
+def _active_report(assessment: Assessment, text: str, reason: str, ready: str, stalled: bool = False) -> PassReport:
     now = assessment.now
     age, uid = assessment.settings.listing_age, assessment.parent.metadata.uid
     after = (requeue.resync_times(age, assessment.path or "", uid, now)[1] - now).total_seconds() + 0.1
     if assessment.diff.protected:
         after = min(after, requeue.MAX_WAIT)  # no event tells when the protection ends
-    return PassReport(
-        Phase.ACTIVE, Reason.SYNCHRONIZED, text, ready_reason, ready, stalled=stalled, requeue_after=after
-    )
+    return PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, text, reason, ready, stalled=stalled, requeue_after=after)

@@ -34,9 +34,7 @@ def build_conditions(assessment: Assessment, report: PassReport, ended: datetime
     if report.ready_reason == "ChangeRefused" or "ChangeRefused" in previous.conditions:
         found["ChangeRefused"] = _change_refused_condition(report, generation)
     if report.ready_reason == "Suspended" or "Suspended" in previous.conditions:
-        found["Suspended"] = _suspended_condition(
-            report.message if report.ready_reason == "Suspended" else "", generation
-        )
+        found["Suspended"] = _build_suspended(report.message if report.ready_reason == "Suspended" else "", generation)
     others = [dict(item) for name, item in previous.conditions.items() if name not in found]
     now = format_time(ended)
     names = [name for name in CONDITION_ORDER if name in found]
@@ -61,7 +59,7 @@ def _change_refused_condition(report: PassReport, generation: int) -> Condition:
     return Condition("ChangeRefused", "False", "NothingRefused", "", generation)
 
 
-def _suspended_condition(message: str, generation: int) -> Condition:
+def _build_suspended(message: str, generation: int) -> Condition:
     status, reason = ("True", "AskedFor") if message else ("False", "NotSuspended")
     return Condition("Suspended", status, reason, message, generation)
 
@@ -88,5 +86,5 @@ def resumed_status(assessment: Assessment, status: Raw, ended: datetime) -> Raw:
 
 
 def _carry_suspended(assessment: Assessment, message: str, ended: datetime) -> dict[str, Any]:
-    condition = _suspended_condition(message, assessment.parent.metadata.generation)
+    condition = _build_suspended(message, assessment.parent.metadata.generation)
     return with_transition_time(condition, assessment.previous.conditions.get("Suspended"), format_time(ended))

@@ -53,7 +53,7 @@ def report_deleting(step: Step, assessment: Assessment, outcome: Outcome) -> Pas
         return _report_adopted(assessment, outcome)
     if step is Step.RETIRE:
         text = f"Waiting until the cloud has deleted the replaced resource {assessment.pending_replaced[0].id}"
-        return _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting", after=requeue.USUAL_FIRST_POLL)
+        return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting", after=requeue.USUAL_FIRST_POLL)
     if step is Step.DONE or (isinstance(outcome, Done) and outcome.gone):
         return _report_deleted(assessment)
     if step is Step.DELETE:
@@ -82,10 +82,8 @@ def _report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport:
         return _report_deleted(assessment)
     if isinstance(outcome, Done) and outcome.rival:
         text = f"{outcome.rival} also wants this resource, but is younger and withdraws. No action is needed"
-        return _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting", after=2.0)
-    return _progress(
-        assessment, Reason.SHALL_SYNCHRONIZE, "Found the resource; deleting it next", "Deleting", after=0.05
-    )
+        return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting", after=2.0)
+    return _report(assessment, Reason.SHALL_SYNCHRONIZE, "Found the resource; deleting it next", "Deleting", after=0.05)
 
 
 def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
@@ -107,7 +105,7 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
         return _report_unreachable(assessment, assessment.observation.failure)
     if assessment.situation.resource is ResourceState.AMBIGUOUS and assessment.observation.live is not None:
         text = f"The deletion waits. {describe_ambiguity(assessment, assessment.observation.live)}{ORPHAN_ADVICE}"
-        progress = _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, "Ambiguous", after=requeue.MAX_WAIT)
+        progress = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Ambiguous", after=requeue.MAX_WAIT)
         return progress._replace(stalled=True)
     return _report_waiting_for_cloud(assessment)
 
@@ -119,10 +117,10 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
         retrying = assessment.previous.next_attempt is not None and state_class is not StateClass.DELETING
         if state_class is StateClass.FAILED or retrying:
             return report_unchanged(assessment)  # the result of the last DELETE is not visible yet
-        return _progress(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting")
+        return _report(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting")
     if assessment.situation.resource is ResourceState.IN_PROGRESS:
         text = f"The cloud reports {state or 'no state yet'}; waiting until the resource can be deleted"
-        return _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
+        return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
     if assessment.situation.resource is ResourceState.FAILED and assessment.previous.delete_accepted:
         return _report_cloud_failure(assessment)
     objection_ended = assessment.previous.condition("Ready").get("reason") in (BLOCKED, DELAYED)
@@ -130,8 +128,8 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
         return report_unchanged(assessment)
     if assessment.situation.history in (History.NEW, History.INTENT_RECORDED, History.CREATED):
         text = "Waiting for the result of an earlier create request, so that no resource is left behind"
-        return _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, "CreateOutcomeUnknown")
-    return _progress(assessment, Reason.SHALL_SYNCHRONIZE, "Starting the deletion", "Deleting")
+        return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "CreateOutcomeUnknown")
+    return _report(assessment, Reason.SHALL_SYNCHRONIZE, "Starting the deletion", "Deleting")
 
 
 def _report_cloud_failure(assessment: Assessment) -> PassReport:
@@ -141,7 +139,7 @@ def _report_cloud_failure(assessment: Assessment) -> PassReport:
     backoff = requeue.backoff(elapsed, assessment.parent.metadata.uid, MAX_RESEND_BACKOFF)
     wait = max(requeue.CHANGE_VISIBLE_AFTER, backoff)
     text = f"{_describe_cloud_failure(assessment)}. Repair the resource in the cloud{ORPHAN_ADVICE}"
-    failed = _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, "CloudFailed", after=requeue.MAX_WAIT)
+    failed = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "CloudFailed", after=requeue.MAX_WAIT)
     return failed._replace(stalled=True, backoff=wait, show_retry_time=True)
 
 
@@ -149,10 +147,10 @@ def _report_accepted(assessment: Assessment) -> PassReport:
     """Reports an accepted DELETE. An earlier failure remains in the status until the cloud shows another state."""
     after = 0.0 if assessment.kind.states is States.EXISTS else requeue.USUAL_FIRST_POLL
     if not _has_started(assessment) or assessment.previous.condition("Ready").get("reason") != "CloudFailed":
-        return _progress(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting", restart=True, after=after)
+        return _report(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting", restart=True, after=after)
     cause = _describe_cloud_failure(assessment)
     text = f"{cause}. The operator sent the deletion again. Repair the resource in the cloud{ORPHAN_ADVICE}"
-    return _progress(assessment, Reason.SYNCHRONIZING, text, "CloudFailed", restart=True, after=after)._replace(
+    return _report(assessment, Reason.SYNCHRONIZING, text, "CloudFailed", restart=True, after=after)._replace(
         stalled=True
     )
 
@@ -177,7 +175,7 @@ def _has_started(assessment: Assessment) -> bool:
     return Phase.DELETING in assessment.previous.conditions
 
 
-def _progress(
+def _report(
     assessment: Assessment,
     reason: Reason,
     text: str,
@@ -195,32 +193,30 @@ def _report_objections(assessment: Assessment) -> PassReport:
     """Reports why nothing is deleted. Changes of an owner start no pass, so the first requeues are short."""
     first, causes = assessment.objections[0], "; ".join(objection.text for objection in assessment.objections)
     if first.effect is ObjectionEffect.ORPHAN:
-        return _progress(assessment, Reason.SHALL_SYNCHRONIZE, f"{ORPHANED_PREFIX}{first.text}", "Deleting", after=0.05)
+        return _report(assessment, Reason.SHALL_SYNCHRONIZE, f"{ORPHANED_PREFIX}{first.text}", "Deleting", after=0.05)
     if first.effect is ObjectionEffect.DELAY:
         until = max(objection.until or assessment.now for objection in assessment.objections)
         text = f"The deletion waits until {format_time(until)}, because {causes}. No action is needed"
         delay = (until - assessment.now).total_seconds() + 0.01
-        return _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=delay)
+        return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=delay)
     advice = f"To remove the object and keep the resources, set {DELETE_POLICY}: orphan on it"
     text = f"The deletion waits: {causes}. {advice}"
-    progress = _progress(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=status_retry_delay(assessment))
+    progress = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=status_retry_delay(assessment))
     return progress._replace(stalled=True)
 
 
-def _report_blocked(
-    assessment: Assessment, prefix: str, blockers: tuple[OtherObject, ...], ready_reason: str
-) -> PassReport:
+def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherObject, ...], reason: str) -> PassReport:
     """Reports the objects that block the deletion. The timeout restarts when one of them is gone or makes progress."""
     text = prefix + list_first([f"{obj} (Failed)" if obj.phase == Phase.FAILED else str(obj) for obj in blockers])
-    recent = _was_recently_reported(assessment, ready_reason)
+    recent = _was_recently_reported(assessment, reason)
     failed = "(Failed)" in previous_message(assessment) or any(other.phase == Phase.FAILED for other in blockers)
-    if recent and ready_reason == "ChildrenExist" and not failed:
+    if recent and reason == "ChildrenExist" and not failed:
         text = previous_message(assessment) or text
     return PassReport(
         Phase.DELETING,
         Reason.SHALL_SYNCHRONIZE,
         text,
-        ready_reason,
+        reason,
         restart_clock=not _has_started(assessment)
         or (
             not recent

@@ -156,10 +156,8 @@ def report_unreachable(assessment: Assessment, failure: Failure) -> PassReport |
         ready_reason = "CreateOutcomeUnknown" if unknown else rule.reason
         return PassReport(phase, reason, text, ready_reason, failure=failure, requeue_after=after)
     ready = assessment.previous.condition("Ready")
-    fulfilled = (
-        ready.get("status") == "True" and ready.get("observedGeneration") == assessment.parent.metadata.generation
-    )
-    if fulfilled and failure.cause in (Cause.THROTTLED, Cause.TRANSIENT):
+    current = ready.get("status") == "True" and ready.get("observedGeneration") == assessment.parent.metadata.generation
+    if current and failure.cause in (Cause.THROTTLED, Cause.TRANSIENT):
         return report_unchanged(assessment, after)
     ready_status = "Unknown" if _was_applied(assessment) else "False"
     return PassReport(phase, reason, text, rule.reason, ready_status, requeue_after=after)

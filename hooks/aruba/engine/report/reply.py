@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import MappingProxyType
 
-from hooks.aruba.engine.act.connection_secret import WAITING, SecretResult
+from hooks.aruba.engine.act.connection_secret import WAITING, SecretState
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import ReferenceState, Step
@@ -63,7 +63,7 @@ _INACTIVE_REPORTERS = MappingProxyType(
 
 
 def build_reply(
-    step: Step, assessment: Assessment, outcome: Outcome, ended: datetime, secret: SecretResult | None = None
+    step: Step, assessment: Assessment, outcome: Outcome, ended: datetime, secret: SecretState | None = None
 ) -> Reply:
     """Returns the new status, or a 429 that leaves the status alone and asks for another call.
 
@@ -228,7 +228,7 @@ def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> Pa
     )
 
 
-def with_secret_result(report: PassReport, secret: SecretResult | None) -> PassReport:
+def with_secret_result(report: PassReport, secret: SecretState | None) -> PassReport:
     """Makes `Ready` depend on the Secret. A problem of the resource itself takes precedence."""
     if secret is None or not secret.text or report.ready != "True":
         return report
@@ -240,7 +240,7 @@ def with_secret_result(report: PassReport, secret: SecretResult | None) -> PassR
     )
 
 
-def with_secret_record(status: Raw, secret: SecretResult | None) -> Raw:
+def with_secret_record(status: Raw, secret: SecretState | None) -> Raw:
     if secret is None:
         return status
     others = {name: value for name, value in status.items() if name != "connection"}

@@ -56,7 +56,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     if assessment.observation.ready is not None or step is Step.RECORD_INTENT:
         status["differingFields"] = [] if step is Step.RECORD_INTENT else assessment.diff.unresolved_fields
     status["replaces"] = _replaced_paths(step, assessment, outcome)
-    status.update(_resource_fields(step, assessment, outcome, report, live))
+    status.update(_cloud_fields(step, assessment, outcome, report, live))
     status["boundReferences"] = next_bindings(assessment.kind, assessment.references, assessment.previous, status)
     status.update(_secret_fields(step, assessment, outcome))
     if step is Step.ADOPT and isinstance(outcome, Done) and not outcome.rival:
@@ -141,9 +141,7 @@ def _applied_spec(step: Step, assessment: Assessment) -> str:
     return assessment.diff.digest if differs or not assessment.attach_blockers else ""
 
 
-def _resource_fields(
-    step: Step, assessment: Assessment, outcome: Outcome, report: PassReport, live: Live | None
-) -> Raw:
+def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: PassReport, live: Live | None) -> Raw:
     """Returns the ID and what the cloud shows. A failure never removes an ID."""
     account = outcome.account if isinstance(outcome, Done) else ""
     if step is Step.RECORD_INTENT:
@@ -242,10 +240,8 @@ def _kind_fields(assessment: Assessment, live: Live) -> Raw:
 
 def _owned_item_fields(assessment: Assessment) -> Raw:
     live = assessment.observation.ready
-    fields = assessment.kind.keyed
-    return (
-        {f.made_field: [" ".join(item) for item in item_records(assessment, f, live)] for f in fields} if live else {}
-    )
+    keyed = assessment.kind.keyed
+    return {f.made_field: [" ".join(item) for item in item_records(assessment, f, live)] for f in keyed} if live else {}
 
 
 def _scalar(value: Any) -> str | int | None:
