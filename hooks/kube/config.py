@@ -31,7 +31,7 @@ def connect(
 ) -> AsyncClient:
     """Returns a client with the server as its base URL. Without a kubeconfig, it uses the pod's service account.
 
-    `lean`: only `Wire` uses the client, so the cheaper `ApiServerClient` will do. Raises `KubeconfigError` with the reason.
+    `lean`: only `KubeTransport` uses the client, so the cheaper `ApiServerClient` will do. Raises `KubeconfigError`.
     """
     return client_for(
         read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster_config(environ, account), user_agent, lean=lean

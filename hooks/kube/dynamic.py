@@ -33,7 +33,7 @@ ABSENT_VERSION = "1"
 """The resourceVersion that no existing object has: an apply with it creates the object, or is refused with 409."""
 
 STATUS_BYTES = 2**21
-"""Memory for the statuses that `outlines` keeps."""
+"""Memory for the statuses that `list_with_status` keeps."""
 
 HELD_BY_PREDECESSOR = ("already allocated", "exceeded quota")
 """Phrases in the rejection of a dry run that the object's predecessor can cause, as long as it exists."""
@@ -145,7 +145,7 @@ class DynamicClient:
     async def apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         """Applies the object server-side and takes over fields of other managers.
 
-        `metadata.resourceVersion` fences the write; with `ABSENT_VERSION`, the object is created or the answer is `Stale`.
+        `metadata.resourceVersion` fences the write; `ABSENT_VERSION` creates the object or gives `Stale`.
         """
         query = {"fieldManager": self._manager, "force": "true"}
         return await self._write("PATCH", resource, obj, deadline, query=query, content=obj, media=APPLY_PATCH)
@@ -203,7 +203,7 @@ class DynamicClient:
     async def delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
         """Deletes exactly the object that was read: with its uid and resourceVersion.
 
-        Returns None if it is gone, or the object if it still waits for its finalizers. Its dependents are deleted later.
+        Returns None if it is gone, or the object if it waits for finalizers. Its dependents are deleted later.
         """
         meta = obj["metadata"]
         options = {

@@ -91,7 +91,7 @@ class KubeTransport:
         media: str = JSON,
         headers: Mapping[str, str] | None = None,
     ) -> Response | KubeFailure:
-        """Returns the response with any status, or a failure if there is none. `resource` is the resource in metrics."""
+        """Returns the response with any status, or a failure if there is none. `resource` labels the metrics."""
         remaining = deadline.remaining(self._clock.monotonic())
         if remaining <= 0:
             return KubeFailure("no time was left to call the Kubernetes API")

@@ -60,7 +60,7 @@ def _assignment_lines(name: str, default: Any) -> Iterator[str]:
 
 
 def render_schema(banner: str, table: Iterable[ChartValue]) -> str:
-    """Returns values.schema.json, which rejects values that are not in the table. It requires none: see `template_defaults`."""
+    """Returns values.schema.json, which rejects unknown values. It requires none, because of `template_defaults`."""
     root: Schema = {"$comment": banner, "$schema": "http://json-schema.org/draft-07/schema#", **_closed_object()}
     for value in table:
         *parents, name = value.path.split(".")

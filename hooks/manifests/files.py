@@ -52,7 +52,8 @@ def operator_files(banner: str, folders: OutputFolders, operator: OperatorManife
 
 
 def _readme(banner: str, contents: str) -> str:
-    return f"<!-- {banner} -->\n{contents}\n\n{banner} Run `make generate` after a change there.\n"
+    source = banner.partition(" from ")[2].partition(":")[0]
+    return f"<!-- {banner} -->\n{contents}\n\nDo not edit these files: `make generate` writes them from {source}.\n"
 
 
 def _crd_files(banner: str, operator: OperatorManifests) -> dict[str, str]:

@@ -25,7 +25,7 @@ def accept_all(_headers: Headers) -> str | None:
 
 
 class AccessPolicy(NamedTuple):
-    """Authenticates callers, and tells `/readyz` about problems with that: `unready` and `notes` are as in `Health`."""
+    """Authenticates callers, and reports its problems to `/readyz` like `HealthChecks`."""
 
     authorise: Authorise = accept_all
     unready: Reasons = no_reasons

@@ -148,7 +148,7 @@ class LimitedConnection(HttpToolsProtocol):
 
     @property
     def busy(self) -> bool:
-        """Whether the caller is waiting for the server, as in a pass or a watch. Such a connection does not time out."""
+        """Whether the caller is waiting for the server, as in a pass or a watch. It then does not time out."""
         return not (self._receiving or self.cycle.response_complete or self.flow.write_paused)
 
     def check_timeout(self) -> None:

@@ -58,7 +58,7 @@ class WebhookHandler:
         return result.response
 
     async def _handle_customize(self, controller: Controller, webhook: str, request: Request) -> _Result:
-        """Answers a customize call. The limit `in-flight` does not apply, because a failure loses the event (mc §4.4)."""
+        """Answers a customize call. No in-flight limit applies, because a failure loses the event (mc §4.4)."""
         with closing(BodyReader(request, controller, webhook, self._limiter)) as body:
             call = await body.read(CustomizeCall)
             if isinstance(call, Rejection):

@@ -21,7 +21,7 @@ class HealthSource(Protocol):
 
 
 class PeerHealth:
-    """The state of another system by its last response: `unknown` before the first call, then `record_success` or `failing`."""
+    """The state of another system by its last response: `unknown` before the first call, then `ok` or `failing`."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock

@@ -25,7 +25,7 @@ def busy_response(retry_after: float, reason: str) -> Response:
 
 
 def reply_response(webhook: str, reply: SyncReply | RetryLater) -> Response:
-    """Returns the response for a reply. Only finalize replies have `finalized`: see `hooks.common.webhook_api.replies`."""
+    """Returns the response for a reply. Only finalize replies have `finalized`: see `webhook_api.replies`."""
     if isinstance(reply, RetryLater):
         return busy_response(reply.retry_after, reply.reason)
     if webhook == "finalize" and not isinstance(reply, FinalizeReply):

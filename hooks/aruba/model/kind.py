@@ -302,7 +302,7 @@ class Kind:
     precious: bool = False
     """Requires an annotation on the object itself before a lost resource is created again. No default suffices."""
     patience: timedelta = timedelta()
-    """How long after the start of a phase a cloud job that is still running counts as progress. See `changes_by_itself`."""
+    """How long after a phase starts a running cloud job counts as progress. See `changes_by_itself`."""
     cel: tuple[tuple[str, str, str], ...] = ()
     """Additional CEL rules for `spec`: rule, message, field path."""
     replace: Replace = Replace(())  # noqa: RUF009 - a tuple cannot change

@@ -20,8 +20,8 @@ from hooks.server import assembly
 async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
     """Runs Kubernetes, Metacontroller and the operator; yields their endpoints when all are ready.
 
-    Raises ValueError for invalid settings, `Unusable` for an invalid kubeconfig, `ForeignClusterError` for a cluster with other
-    objects of the operator, and OSError if a directory or port is not available.
+    Raises ValueError for invalid settings, `KubeconfigError` for an invalid kubeconfig, `ForeignClusterError` for a
+    cluster with other objects of the operator, and OSError if a directory or port is not available.
     """
     clock = SystemClock()
     async with AsyncExitStack() as resources:

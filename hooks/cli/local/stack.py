@@ -75,7 +75,7 @@ async def open_cluster(
     """Starts the small Kubernetes API, or connects to the given cluster. `group` is the operator's API group.
 
     `no_orphans` says why the small API refuses `--cascade=orphan`, as an admission policy does in a cluster.
-    Raises `Unusable` for an invalid kubeconfig, and `ForeignClusterError` for a cluster with other objects of the operator.
+    Raises `KubeconfigError` for an invalid kubeconfig, and `ForeignClusterError` for a cluster that is in use.
     """
     options.state_dir.mkdir(parents=True, exist_ok=True)
     refusals = {group: no_orphans}

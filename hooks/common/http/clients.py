@@ -1,4 +1,4 @@
-"""Clients of the HTTP library that also offer a `ConnectionPool`. Callers work with other clients too, but more slowly."""
+"""Clients of the HTTP library that also offer a `ConnectionPool`. Other clients work too, but more slowly."""
 
 from __future__ import annotations
 

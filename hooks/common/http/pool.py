@@ -118,7 +118,7 @@ class ConnectionPool:
             self._idle.pop().close()
 
     def _idle_connection(self, check_closed: bool) -> _Connection | None:
-        """Returns a usable idle connection. `check_closed` spends a system call, for a request that cannot be repeated."""
+        """Returns a usable idle connection. `check_closed` costs a system call; it is for requests with effects."""
         while self._idle:
             connection = self._idle.pop()
             if connection.is_usable(self._idle_time) and not (check_closed and connection.is_readable()):

@@ -37,11 +37,8 @@ def with_transition_time(condition: Condition, before: Mapping[str, Any] | None,
 
 def _clean_message(message: str) -> str:
     """Returns short printable text unchanged, with its repeated spaces."""
-    return (
-        message
-        if len(message) <= MAX_CONDITION_MESSAGE and message.isprintable()
-        else one_line(message, MAX_CONDITION_MESSAGE)
-    )
+    is_clean = len(message) <= MAX_CONDITION_MESSAGE and message.isprintable()
+    return message if is_clean else one_line(message, MAX_CONDITION_MESSAGE)
 
 
 def conditions_by_type(conditions: Any) -> dict[str, dict[str, Any]]:

@@ -27,7 +27,7 @@ def _has_content(row: str) -> bool:
 
 
 def json_documents(text: str, line: int = 1) -> list[tuple[int, str]]:
-    """Returns the JSON documents in a text as YAML, with their first lines. The list is empty if the text is no JSON."""
+    """Returns the JSON documents in a text as YAML, with their first lines. Text that is no JSON has none."""
     documents: list[tuple[int, str]] = []
     previous = end = 0
     while (blanks := _BLANKS.match(text, end)) and (start := blanks.end()) < len(text):
@@ -48,7 +48,7 @@ def _string_to_yaml(string: re.Match[str]) -> str:
 
 
 def _escape_for_yaml(found: re.Match[str]) -> str:
-    """Converts one character or escape. YAML lacks escapes for slashes and surrogates, and needs some that JSON lacks."""
+    """Converts a character. YAML lacks escapes for slashes and surrogates, and needs some that JSON lacks."""
     if len(found[0]) == 1:
         return f"\\u{ord(found[0]):04x}"
     return str(json.loads(f'"{found[0]}"')) if found[0] == "\\/" or len(found[0]) > 2 else found[0]

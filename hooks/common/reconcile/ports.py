@@ -34,7 +34,7 @@ class KubePort(Protocol):
     async def patch_if_equal(
         self, plural: str, expected_object: Raw, metadata: Raw, deadline: Deadline
     ) -> Patched | KubeFailure | None:
-        """Sets fields of the metadata if the live object has all values of `expected_object`, where None stands for no value.
+        """Sets metadata fields if the live object has all values of `expected_object`; None stands for no value.
 
         Returns None if it changed nothing: the object differs, or the API server cannot compare it in this way.
         """

@@ -1,6 +1,6 @@
 """The metrics that all operators have, for Prometheus.
 
-Label values come from fixed lists. If a label has more than `MAX_LABEL_VALUES` values, further ones are counted as `other`.
+Label values come from fixed lists. Values of a label beyond `MAX_LABEL_VALUES` are counted as `other`.
 """
 
 from __future__ import annotations

@@ -19,11 +19,11 @@ class Lagging:
         self.logins.append(self.clock.monotonic())
         return VaultLease(str(len(self.logins)), 3600, renewable=False)
 
-    def valid(self, access: VaultConfig, token: str) -> bool:
+    def is_token_valid(self, access: VaultConfig, token: str) -> bool:
         return int(token) > self.revoked and self.clock.monotonic() - self.logins[int(token) - 1] >= 2
 
-    def read(self, access: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
-        if not self.valid(access, token):
+    def read_api_key(self, access: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
+        if not self.is_token_valid(access, token):
             raise ReadDeniedError("permission denied")
         return "client", "example"
 
@@ -46,14 +46,14 @@ def test_a_revoked_token_is_no_outage_if_another_thread_has_replaced_it_meanwhil
     reader.look_up("a")
     clock.off += 3
     assert reader.look_up("a").outcome is LookupOutcome.OK
-    vault.revoked, read = 1, vault.read
+    vault.revoked, read = 1, vault.read_api_key
 
     def overtaken(access: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
-        vault.read = read
+        vault.read_api_key = read
         reader.look_up("b")
         clock.off += 3
         assert reader.look_up("b").outcome is LookupOutcome.OK
         return read(access, token, tenant)
 
-    vault.read = overtaken
+    vault.read_api_key = overtaken
     assert (reader.look_up("a").outcome, len(vault.logins)) == (LookupOutcome.OK, 2)

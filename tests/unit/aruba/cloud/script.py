@@ -194,7 +194,7 @@ class ByTenant:
     def __init__(self, pairs: dict[str, tuple[str, str]]) -> None:
         self.pairs = pairs
 
-    async def credential(self, tenant: str, seconds: float | None = None) -> Credential:
+    async def get_credential(self, tenant: str, seconds: float | None = None) -> Credential:
         return Credential(*self.pairs[tenant])
 
 

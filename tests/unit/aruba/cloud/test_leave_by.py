@@ -94,7 +94,7 @@ async def test_a_write_is_not_sent_if_its_token_arrives_too_late(delay, sent):
 
 async def test_a_write_is_not_sent_if_its_credential_arrives_too_late():
     class Slow:
-        async def credential(self, tenant, seconds):
+        async def get_credential(self, tenant, seconds):
             await asyncio.sleep(3.0)
             return await source.get_credential(tenant, seconds)
 

@@ -194,7 +194,7 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
     class Slow:
         running = True
 
-        async def ask(self, request, seconds):
+        async def send(self, request, seconds):
             return WorkerStopped(TOO_SLOW, place)
 
     monkeypatch.chdir(tmp_path)

@@ -78,7 +78,7 @@ class Curious:
         self.jobs = 0
         self._job = None
 
-    async def ask(self, request, seconds):
+    async def send(self, request, seconds):
         message = marshal.loads(request)  # noqa: S302 - the pool wrote it
         if self._job is None:
             self._job, self._questions = RenderJob(*message), []

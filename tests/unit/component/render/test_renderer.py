@@ -72,7 +72,7 @@ class Scripted:
     async def start(self):
         self.running = True
 
-    async def ask(self, request, seconds):
+    async def send(self, request, seconds):
         job = RenderJob(*marshal.loads(request))  # noqa: S302 - the pool wrote it
         await asyncio.sleep(seconds if job.name == "endless" else 0.5)
         if job.name == "endless":
