@@ -58,7 +58,7 @@ class Server:
         return f"{self._scheme}://{host}:{self.port}"
 
     async def start(self) -> None:
-        """Starts to serve. Does not use uvicorn's `run_servers`, because that installs signal handlers."""
+        """Starts to serve. Does not use uvicorn's `serve`, because that installs signal handlers."""
         config = self._server.config
         config.load()
         self._server.lifespan = config.lifespan_class(config)

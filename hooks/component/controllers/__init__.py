@@ -18,7 +18,7 @@ from hooks.component.controllers.backoff import BackoffTracker
 from hooks.component.controllers.blueprint import BlueprintController
 from hooks.component.controllers.customize import customize
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.reconcile import reconcile
+from hooks.component.controllers.reconcile import reconcile_component
 from hooks.component.controllers.sap_takeover import SapTakeover
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 
@@ -32,7 +32,7 @@ def build_controllers(ports: Ports) -> Mapping[str, Controller]:
     backoff = BackoffTracker(ports.clock)
 
     async def webhook(call: SyncCall, deadline: Deadline) -> Reply:
-        return await reconcile(call, ports, backoff, deadline)
+        return await reconcile_component(call, ports, backoff, deadline)
 
     component = Controller(
         COMPONENT.plural,

@@ -61,7 +61,7 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import SourceStatus
 
 
-async def reconcile(call: SyncCall, ports: Ports, backoff: BackoffTracker, deadline: Deadline) -> Reply:
+async def reconcile_component(call: SyncCall, ports: Ports, backoff: BackoffTracker, deadline: Deadline) -> Reply:
     """Applies what the Component asks for, or deletes it together with the Component."""
     component = backoff.remaining_throttle(call.parent) or await _read_live(call.parent, ports, backoff, deadline)
     if isinstance(component, RetryLater):

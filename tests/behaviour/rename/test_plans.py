@@ -64,6 +64,6 @@ def test_the_plan_of_a_component_warns_too(annotations, warnings):
         ObjectChange(Wave(False, 0), ChangeVerb.CREATE, Key.of(new), after=new),
         ObjectChange(Wave(True, 0), ChangeVerb.DELETE, Key.of(VOLUME), VOLUME),
     ]
-    planned = SimpleNamespace(name="default/app", rights="", changes=changes, obstacles=(), notes=(), possible=True)
+    planned = SimpleNamespace(name="default/app", acting_as="", changes=changes, obstacles=(), notes=(), possible=True)
     notes = components.build_report([planned], [], hider=None).data["notes"]
     assert ["arubacloud.com/moved-from: shop" in note for note in notes] == [True] * warnings

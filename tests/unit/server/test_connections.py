@@ -117,7 +117,7 @@ async def test_slow_callers_are_dropped():
 @pytest.mark.parametrize("encrypted", [False, True])
 async def test_strangers_push_out_only_each_other(encrypted):
     tls, trust = certified() if encrypted else (None, None)
-    async with port(tls=tls, strangers=3) as connect:
+    async with port(tls=tls, untrusted=3) as connect:
         metacontroller, denied = await connect(SYNC, trust), await connect(STRANGE + b"\r\n", trust)
         assert (await metacontroller.ask(), await denied.ask()) == (200, 401)
         silent = [await connect() for _ in range(10)]
@@ -129,7 +129,7 @@ async def test_strangers_push_out_only_each_other(encrypted):
 
 
 async def test_accepted_connections_are_limited_too():
-    async with port(accepted=2) as connect:
+    async with port(trusted=2) as connect:
         lines = [await connect() for _ in range(3)]
         assert [await line.ask(SYNC) for line in lines] == [200] * 3
         await lines[0].closed()
@@ -144,7 +144,7 @@ async def test_a_watch_is_not_pushed_out():
         await go.wait()
         await send({"type": "http.response.body", "body": b"event"})
 
-    async with port(app, strangers=2) as connect:
+    async with port(app, untrusted=2) as connect:
         watch = await connect(PROBE)
         await watch.reader.readline()
         silent = [await connect() for _ in range(2)]

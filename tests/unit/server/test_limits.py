@@ -47,7 +47,7 @@ async def test_the_limit_applies_to_calls_that_arrive_together():
 
 
 async def test_a_delayed_reply_has_neither_a_place_nor_memory():
-    world = World(ServerLimits(in_flight=1, memory=6), delay=lambda _call, _reply: asyncio.sleep(3))
+    world = World(ServerLimits(in_flight=1, memory=6), reply_delay=lambda _call, _reply: asyncio.sleep(3))
     delayed = []
     for number in range(3):
         delayed.append(asyncio.ensure_future(world.post("sync", call(vpc(f"u-{number}")))))
