@@ -5,8 +5,6 @@ chosen command is imported. Its text `EXAMPLES` ends its help; write `%(prog)s` 
 `args.program` is the name under which the program was called, such as `kubectl aruba`.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import sys

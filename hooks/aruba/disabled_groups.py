@@ -3,8 +3,6 @@
 The operator keeps serving them. Otherwise it would not see that a database uses an address, or belongs to a Project.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from hooks.aruba.model.catalog import Catalog

@@ -1,7 +1,5 @@
 """Metrics and `/readyz` entries about the systems that the operator calls: Kubernetes, the cloud, tokens and Vault."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from hooks.aruba.credentials.vault_reader import LookupOutcome

@@ -1,7 +1,5 @@
 """The names under which the Aruba operator is installed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from hooks.aruba.model.kind import Kind

@@ -1,7 +1,5 @@
 """The settings of the Aruba operator. Its environment variables begin with `ARUBA_`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta

@@ -4,8 +4,6 @@ The scripts ask `aruba-hooks __complete WORDS`, so they stay valid after an upgr
 `kubectl_complete-NAME` in the same way.
 """
 
-from __future__ import annotations
-
 from argparse import SUPPRESS, Action, ArgumentParser, Namespace
 from collections.abc import Sequence
 from types import MappingProxyType

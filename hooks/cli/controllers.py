@@ -3,8 +3,6 @@
 They replace those in metacontroller/, which call a Service inside the cluster by plain HTTP.
 """
 
-from __future__ import annotations
-
 import ssl
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, Namespace

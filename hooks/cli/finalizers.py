@@ -3,8 +3,6 @@
 The chart runs it before `helm uninstall`, which stops if the exit code is not 0.
 """
 
-from __future__ import annotations
-
 from argparse import ArgumentParser, Namespace
 from collections.abc import Mapping
 from functools import partial

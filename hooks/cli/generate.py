@@ -3,8 +3,6 @@
 `make check` calls it with `--check`, which fails if a file differs.
 """
 
-from __future__ import annotations
-
 import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator, Mapping

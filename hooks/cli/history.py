@@ -1,7 +1,5 @@
 """`history`: prints the revisions that a Component has kept."""
 
-from __future__ import annotations
-
 import json
 from argparse import ArgumentParser, Namespace
 

@@ -1,7 +1,5 @@
 """`manifests`: prints or writes the files that the package carries, so that nobody needs a checkout."""
 
-from __future__ import annotations
-
 import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterable, Iterator, Sequence

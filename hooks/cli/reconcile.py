@@ -1,7 +1,5 @@
 """`reconcile`: makes the operator read the cloud, or apply the objects of a Component, and retry now."""
 
-from __future__ import annotations
-
 from argparse import Namespace
 
 from hooks.cli.shared import operator_requests

@@ -1,7 +1,5 @@
 """`resume`: lets the operator continue with suspended objects."""
 
-from __future__ import annotations
-
 from argparse import Namespace
 
 from hooks.cli.shared import operator_requests

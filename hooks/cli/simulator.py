@@ -1,7 +1,5 @@
 """`simulator`: runs the simulated Aruba Cloud with its token endpoint on a loopback port."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import logging

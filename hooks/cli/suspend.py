@@ -1,7 +1,5 @@
 """`suspend`: stops the operator's work on objects."""
 
-from __future__ import annotations
-
 from argparse import Namespace
 
 from hooks.cli.shared import operator_requests

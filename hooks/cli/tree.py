@@ -1,7 +1,5 @@
 """`tree`: prints objects with phase and reason, dependents below their owners."""
 
-from __future__ import annotations
-
 import json
 import sys
 from argparse import ArgumentParser, Namespace

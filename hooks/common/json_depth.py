@@ -1,7 +1,5 @@
 """Measures and cuts the levels of JSON. The API server stores 10,000, and Python's parsers read far fewer."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Any

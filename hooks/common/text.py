@@ -1,7 +1,5 @@
 """Cleans text from other systems for conditions, Events and log lines."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """RFC 3339 times and Go durations, as objects and settings contain them."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime, timedelta
 

@@ -4,8 +4,6 @@
 sees them, and it mistakes a damaged header for the end of the archive.
 """
 
-from __future__ import annotations
-
 import io
 import tarfile
 import zlib

@@ -1,7 +1,5 @@
 """Shares a limited number of slots, such as render workers, fairly among Namespaces."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections.abc import AsyncIterator, Iterator

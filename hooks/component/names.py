@@ -1,7 +1,5 @@
 """The names under which the Component operator is installed."""
 
-from __future__ import annotations
-
 from hooks.component.model.names import GROUP, VERSION
 from hooks.manifests import OperatorNames
 

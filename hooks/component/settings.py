@@ -1,7 +1,5 @@
 """The settings of the Component operator. Its environment variables begin with `COMPONENT_`."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import ClassVar
 

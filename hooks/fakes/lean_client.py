@@ -1,7 +1,5 @@
 """An HTTP client for calls between the fakes, where the library's layers cost more than the response."""
 
-from __future__ import annotations
-
 import json
 from functools import lru_cache
 from typing import Any, cast

@@ -5,8 +5,6 @@ disconnect. Bodies are streamed, so a watch arrives line by line. After `cut`, a
 calls are dropped and cancelled, as if the process was killed.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, MutableMapping
 from typing import Any

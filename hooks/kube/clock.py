@@ -1,7 +1,5 @@
 """The API server's time, so that all replicas calculate the same age of an object's annotations (protocol §6)."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
 from functools import lru_cache

@@ -3,8 +3,6 @@
 A caller joins only a request that has not been sent yet. Its result is thus as recent as that of its own request.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Hashable, Sequence
 from typing import Generic, TypeVar

@@ -1,7 +1,5 @@
 """Connects to the API server with a kubeconfig or with the pod's service account."""
 
-from __future__ import annotations
-
 import os
 import ssl
 import tempfile

@@ -1,7 +1,5 @@
 """Finds out which kinds the API server serves."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 

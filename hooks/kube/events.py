@@ -4,8 +4,6 @@ The name of an Event contains a hash of its text. If another replica records the
 Event increases.
 """
 
-from __future__ import annotations
-
 import hashlib
 from datetime import datetime
 from typing import Any, NamedTuple

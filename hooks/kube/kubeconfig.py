@@ -3,8 +3,6 @@
 Unsupported fields are rejected, because ignoring them could lead to the wrong server or the wrong user.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 from contextlib import suppress

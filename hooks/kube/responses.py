@@ -1,7 +1,5 @@
 """Classifies the API server's responses."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

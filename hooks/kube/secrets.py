@@ -1,7 +1,5 @@
 """Reads and writes single Secrets. Each write applies only to the version that the caller has seen."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hooks.common.deadline import Deadline

@@ -1,7 +1,5 @@
 """Sends messages to one server in the background, with limited memory."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import Awaitable, Callable

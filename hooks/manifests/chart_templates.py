@@ -7,8 +7,6 @@ A chart's own templates define `<operator>.validate`, `.rules`, `.controllers`, 
 `.volumes` and `.secretSources`. Each one that renders begins with `<operator>.defaults`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 

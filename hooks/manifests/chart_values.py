@@ -1,7 +1,5 @@
 """The values that the charts of all operators have. The shared templates read them."""
 
-from __future__ import annotations
-
 from hooks.common.kube_types.objects import Raw
 from hooks.manifests.chart_values_files import ChartValue
 from hooks.manifests.controllers import RESYNC_PERIOD

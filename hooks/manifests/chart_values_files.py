@@ -1,7 +1,5 @@
 """Generates values.yaml, values.schema.json and README.md of a Helm chart from a table of values."""
 
-from __future__ import annotations
-
 import json
 import textwrap
 from collections.abc import Iterable, Iterator

@@ -4,8 +4,6 @@ Called for the generated manifests, and by local mode with its own base URL. Nev
 finalizers contain them.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from hooks.manifests.names import OperatorNames

@@ -1,7 +1,5 @@
 """Builds a CustomResourceDefinition from the description of a kind."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hooks.manifests.schema import VALIDATIONS, Schema

@@ -1,7 +1,5 @@
 """Writes the files that every operator has: CRDs, controllers, RBAC, reference pages and samples."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from posixpath import relpath
 from typing import Any, NamedTuple

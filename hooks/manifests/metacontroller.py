@@ -4,8 +4,6 @@ Helm must know the kind CompositeController before it reads the templates. Only 
 and only that of a subchart can be switched off.
 """
 
-from __future__ import annotations
-
 from hooks.common.kube_types.objects import Raw
 from hooks.manifests.chart_values import BOOLEAN, NAME, STRING
 from hooks.manifests.chart_values_files import ChartValue

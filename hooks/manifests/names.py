@@ -1,7 +1,5 @@
 """Names of an operator's installation. `controllers` and `rbac` build their manifests with them."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

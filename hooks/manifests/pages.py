@@ -1,7 +1,5 @@
 """Writes the reference page of a kind, in Markdown, and the tables of such pages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 

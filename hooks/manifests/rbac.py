@@ -1,7 +1,5 @@
 """Builds the minimal RBAC objects for Metacontroller and for the webhooks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from hooks.common.kube_types.objects import Raw

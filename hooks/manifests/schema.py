@@ -4,8 +4,6 @@ Structural schemas have neither `null` nor `$ref`, so an optional field becomes 
 that a CRD does not support raise ValueError, because the API server would drop or reject them later.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from pydantic import BaseModel

@@ -1,7 +1,5 @@
 """Describes a kind to the manifest writers."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

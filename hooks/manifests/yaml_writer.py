@@ -1,7 +1,5 @@
 """Writes objects as YAML, with a banner that marks the file as generated."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

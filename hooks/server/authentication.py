@@ -4,8 +4,6 @@ The TLS handshake checks client certificates (`tls`). Without tokens and certifi
 only (`startup`), unless the settings allow all callers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from hmac import compare_digest
 from typing import NamedTuple

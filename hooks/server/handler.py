@@ -1,7 +1,5 @@
 """Handles a webhook call: authentication, limits, the pass, the response, log and metrics."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable
 from contextlib import closing

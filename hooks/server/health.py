@@ -4,8 +4,6 @@ Failures of other systems do not make the process unready. Otherwise an outage o
 of service, and no status could report it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Protocol

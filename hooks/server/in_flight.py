@@ -3,8 +3,6 @@
 Each pass runs in its own task, so that it finishes even if the caller closes the connection.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Coroutine, Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Serves several ASGI apps in one event loop, each on its own port, and stops them without losing a response."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 import socket

@@ -1,7 +1,5 @@
 """HTTP responses: replies in Metacontroller's format, and one format for all errors."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from starlette.exceptions import HTTPException

@@ -3,8 +3,6 @@
 Neither the whole text nor all of its objects are ever in memory, and other calls run between two chunks.
 """
 
-from __future__ import annotations
-
 import asyncio
 import codecs
 import json

@@ -4,8 +4,6 @@ A renewed certificate applies to the next handshake, without a restart. If new f
 certificate stays in use and `/readyz` reports the error. Without any valid certificate, handshakes fail.
 """
 
-from __future__ import annotations
-
 import ssl
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 The session repeats some requests at once. The engine decides what each class of failure means for the object.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from datetime import datetime
 from email.utils import parsedate_to_datetime

@@ -1,7 +1,5 @@
 """Divides a part of the rate limit equally among Namespaces, and the part of a Namespace among its projects."""
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from typing import NamedTuple
 

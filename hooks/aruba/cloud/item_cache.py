@@ -1,7 +1,5 @@
 """Reads single resources by ID, with a GET or from a shared listing, whichever needs fewer requests (protocol §8)."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import MutableMapping
 from datetime import timedelta

@@ -3,8 +3,6 @@
 The caller decides how recent a listing must be.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import MutableMapping
 from datetime import timedelta

@@ -4,8 +4,6 @@ Callers say in the API server's time how recent a read must be. That clock can j
 a `Date` header corrects it. So the start of a read is stored in monotonic time, and `client` converts.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from hooks.common.clock import Clock

@@ -3,8 +3,6 @@
 It requests pages by offset and never follows links in responses: a link to another host would receive the token.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta

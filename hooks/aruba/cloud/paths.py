@@ -1,7 +1,5 @@
 """Builds and checks the URL paths of requests, so that no ID can change which resource a request reaches."""
 
-from __future__ import annotations
-
 import re
 
 from hooks.aruba.model.paths import InvalidPath, segment

@@ -1,7 +1,5 @@
 """Parses the body of an error response (api §5.3). Any bytes give a `Problem`, never an exception."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

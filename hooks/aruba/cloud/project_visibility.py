@@ -5,8 +5,6 @@ must respond, or at least other projects must be listed. Since the gateway may h
 resource is read once more afterwards. The engine decides what follows.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from hooks.aruba.cloud import paths

@@ -1,7 +1,5 @@
 """The operator's own rate limit for one credential."""
 
-from __future__ import annotations
-
 from collections import deque
 
 from hooks.common.clock import Clock

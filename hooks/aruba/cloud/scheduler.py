@@ -4,8 +4,6 @@ Only a few passes may wait in the queue, because each blocks a worker of Metacon
 it ends, because stopping it would waste its earlier requests.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import Callable

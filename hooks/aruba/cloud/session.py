@@ -3,8 +3,6 @@
 A session also remembers which projects respond, and which ones contained something recently.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Converts response bodies to `Live` resources."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 A cancelled POST would have an unknown outcome, and a request cancelled while it connects can damage the pool.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Coroutine
 from typing import Any, TypeVar

@@ -4,8 +4,6 @@ A 429 does not say what is limited, so it throttles its collection. If several c
 with no success in between, the whole project is throttled. Likewise, several projects throttle the credential.
 """
 
-from __future__ import annotations
-
 from hooks.aruba.cloud.paths import collection_label, project_of
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.clock import Clock

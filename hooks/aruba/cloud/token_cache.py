@@ -1,7 +1,5 @@
 """Caches the access token of one credential and renews it before it expires (api §2.2)."""
 
-from __future__ import annotations
-
 import asyncio
 
 from hooks.aruba.cloud.tasks import DetachedTasks, wait_for

@@ -1,7 +1,5 @@
 """Requests access tokens from the token endpoint (api §2.1)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple

@@ -3,8 +3,6 @@
 Sessions and the token endpoint share one `CloudTransport`, and with it the connection pool, the limits and the metrics.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Mapping
 from contextlib import ExitStack

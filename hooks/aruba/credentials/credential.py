@@ -1,7 +1,5 @@
 """`Credential`, an API key with its secret, the interface `CredentialSource`, and its static implementation."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Callable
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 The lookup blocks, so it runs in a worker thread. A missing secret or a slow lookup affects only its own tenant.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, MutableMapping
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Every request creates its own client, because sessions of `requests` are not thr
 certificate also takes effect at once this way.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from contextlib import closing
 from typing import Any

@@ -4,8 +4,6 @@ The calls block and are thread-safe. No background task exists: the lookup that 
 old, or logs in again if Vault refuses to renew it.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """The types that the Vault modules share: configuration, token leases and errors."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import NamedTuple
 

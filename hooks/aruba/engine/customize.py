@@ -1,7 +1,5 @@
 """Selects the related objects that Metacontroller sends with each call, and whose changes start a pass."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from hooks.aruba.engine.read.references import other_namespaces

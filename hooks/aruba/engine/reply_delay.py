@@ -3,8 +3,6 @@
 Metacontroller calls for each change of a related object, but merges all events that arrive during a call (mc §3.2).
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 
 from hooks.aruba.engine.report.reply import METADATA_PATCHED

@@ -1,7 +1,5 @@
 """Completes the attachments of servers and the originals of copies, from what the other resources show."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

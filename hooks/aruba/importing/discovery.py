@@ -3,8 +3,6 @@
 The caller provides the functions that send the requests.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from typing import NamedTuple
 

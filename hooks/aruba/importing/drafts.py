@@ -1,7 +1,5 @@
 """Builds the specs: converts IDs to references and adds values that only related resources have."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

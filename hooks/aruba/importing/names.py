@@ -1,7 +1,5 @@
 """Derives names for Kubernetes objects from the names in the cloud, which may be duplicate or invalid here."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import Counter

@@ -1,7 +1,5 @@
 """`FoundResource`, a cloud resource of the project that is imported."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from hooks.aruba.model.annotations import is_owner_tag

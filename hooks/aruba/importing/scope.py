@@ -1,7 +1,5 @@
 """Limits an import to the resources that have no object yet, or to those that the user has chosen."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 
 from hooks.aruba.importing.resource import FoundResource, ResourceKey

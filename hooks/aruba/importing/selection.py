@@ -4,8 +4,6 @@ The engine's own code validates each manifest and compares it with the resource,
 finds a problem or a difference, the resource is left out, with the engine's message as the reason.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime

@@ -4,8 +4,6 @@ If the API uses other values than the schema (`Translation`), it takes the value
 comparison treats as equal.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any
 

@@ -3,8 +3,6 @@
 Start with `vpc`, the simplest kind. To add a kind, add a file here and run `make generate`.
 """
 
-from __future__ import annotations
-
 import importlib
 import pkgutil
 from collections.abc import Collection

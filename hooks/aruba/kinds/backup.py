@@ -1,7 +1,5 @@
 """Backup: a copy of a volume, which the cloud keeps for a number of days (api §8.12)."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any, Literal
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """BlockStorage: a volume, for booting or for data. Its size can only grow (api §8.8)."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any, Literal
 
 from pydantic import Field

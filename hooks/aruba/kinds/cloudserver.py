@@ -1,7 +1,5 @@
 """CloudServer: responses have another shape than requests, and changes need actions instead of a PUT (api §8.9)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Annotated, Any, Literal
 

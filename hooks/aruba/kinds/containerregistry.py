@@ -1,7 +1,5 @@
 """ContainerRegistry: a managed registry for images, with an address and a volume of its own (api §8.21)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import timedelta
 from typing import Annotated, Any, Literal

@@ -1,7 +1,5 @@
 """DBaaS: a managed database server. Its responses have another shape than its requests (api §8.13)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Annotated, Any
 

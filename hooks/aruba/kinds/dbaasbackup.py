@@ -1,7 +1,5 @@
 """DBaaSBackup: a copy of one database. The cloud chooses its name, and cannot change it (api §8.19)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Annotated
 

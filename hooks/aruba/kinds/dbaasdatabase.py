@@ -1,7 +1,5 @@
 """DBaaSDatabase: a database in a DBaaS. The API knows it only by its name, and cannot change it."""
 
-from __future__ import annotations
-
 import re
 from typing import Annotated
 

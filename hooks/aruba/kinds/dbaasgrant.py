@@ -1,7 +1,5 @@
 """DBaaSGrant: the role of a user in a database. The API knows it by the name of the user, and cannot change it."""
 
-from __future__ import annotations
-
 from types import MappingProxyType
 from typing import Annotated
 

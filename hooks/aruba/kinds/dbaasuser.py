@@ -1,7 +1,5 @@
 """DBaaSUser: a login of a DBaaS. The API knows it only by its name, and takes its password in base64."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from typing import Annotated

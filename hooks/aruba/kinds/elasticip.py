@@ -1,7 +1,5 @@
 """ElasticIP: a public address. The server that uses it refers to it (api §8.7)."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any, Literal
 
 from hooks.aruba.model.kind import Collection, Kind, Names, Put

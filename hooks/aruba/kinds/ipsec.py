@@ -1,7 +1,5 @@
 """The settings of a VPNTunnel that must equal those of its peer. The values are those of Aruba's SDK (api §8.17)."""
 
-from __future__ import annotations
-
 import re
 from types import MappingProxyType
 from typing import Annotated, Literal

@@ -1,7 +1,5 @@
 """KaaS: a managed Kubernetes cluster. One PUT has all its node pools, and removes those that it lacks (api §8.15)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Annotated, Any
 

@@ -1,7 +1,5 @@
 """KeyPair: an SSH public key. It cannot be changed, and the API may return no state for it (api §8.6)."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """KMIP: access to the keys of a KMS with a client certificate (api §8.20)."""
 
-from __future__ import annotations
-
 from base64 import b64decode
 from collections.abc import Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """KMS: a key management service, which contains keys and KMIP endpoints (api §8.20)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Annotated
 

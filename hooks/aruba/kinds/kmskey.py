@@ -1,7 +1,5 @@
 """KMSKey: a key in a KMS. It has no tags and no date, and the API never returns its material (api §8.20)."""
 
-from __future__ import annotations
-
 from typing import Annotated, Literal
 
 from hooks.aruba.model.kind import Collection, Kind, Names

@@ -1,7 +1,5 @@
 """The node pools of a KaaS. They are no kind, because the API can neither create nor delete one alone (api §8.15)."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any
 
 from pydantic import Field

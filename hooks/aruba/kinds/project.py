@@ -1,7 +1,5 @@
 """Project: contains all other resources. It has no state in the cloud (api §8.1)."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """Rules for the IPv4 ranges in a spec, as checks and as warnings at apply."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from ipaddress import IPv4Network
 from typing import Any

@@ -1,7 +1,5 @@
 """ScheduledJob: switches a server on or off, once or again and again. Only `enabled` can change (api §8.18)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Annotated, Any, Literal
 

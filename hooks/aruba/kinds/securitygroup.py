@@ -1,7 +1,5 @@
 """SecurityGroup: a set of rules for the traffic of servers (api §8.4)."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from hooks.aruba.model.kind import Collection, Kind, Names, Put

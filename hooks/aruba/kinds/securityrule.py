@@ -1,7 +1,5 @@
 """SecurityRule: traffic that a security group allows. The API has other values for "any" than the spec (api §8.5)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from ipaddress import ip_network

@@ -1,7 +1,5 @@
 """Snapshot: the state of a volume at one moment. It needs its volume as long as it exists (api §8.11)."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from hooks.aruba.model.kind import Collection, Kind, Names, Put

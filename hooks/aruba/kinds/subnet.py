@@ -1,7 +1,5 @@
 """Subnet: a private address range inside a VPC (api §8.3)."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from ipaddress import IPv4Address, IPv4Network, ip_network
 from typing import Annotated, Any, Literal

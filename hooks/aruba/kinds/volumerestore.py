@@ -1,7 +1,5 @@
 """VolumeRestore: overwrites a volume with a backup. Its resource is only the record of that (api §8.12)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Annotated
 

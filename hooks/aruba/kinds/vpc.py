@@ -1,7 +1,5 @@
 """VPC: a private network. Only its subnets have address ranges (api §8.2)."""
 
-from __future__ import annotations
-
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 

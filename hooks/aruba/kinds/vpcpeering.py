@@ -1,7 +1,5 @@
 """VPCPeering: joins two VPCs. The cloud shows a mirror of it in the other VPC, which goes with it (api §8.16)."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put

@@ -1,7 +1,5 @@
 """VPCPeeringRoute: joins one subnet of each VPC of a peering. The API knows subnets by their ranges (api §8.16)."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from hooks.aruba.kinds.elasticip import Period, billing_period

@@ -1,7 +1,5 @@
 """VPNRoute: joins a subnet and a range behind the peer of a tunnel (api §8.17)."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from hooks.aruba.kinds.ranges import IS_RANGE, exactly_one_rule, range_warnings, subnet_range, validate_range

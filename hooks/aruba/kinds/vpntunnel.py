@@ -1,7 +1,5 @@
 """VPNTunnel: an IPsec tunnel to another site. Reads do not return its key, so every PUT has it (api §8.17)."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from typing import Annotated

@@ -1,7 +1,5 @@
 """The warnings about impossible values, as the chart's admission policy has them and as local mode gives them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import cache
 

@@ -8,8 +8,6 @@
 - They do not iterate over lists of the spec. Without a maximum length, the estimated cost would be too high.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Any
 

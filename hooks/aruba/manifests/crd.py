@@ -1,7 +1,5 @@
 """Builds the CustomResourceDefinition of a kind. Called by `files` and by local mode."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any, get_args
 

@@ -1,7 +1,5 @@
 """Generates all files that depend on the kinds. Called by `hooks.cli.generate`."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from hooks.aruba.kinds import discover

@@ -1,7 +1,5 @@
 """Generates the folders that add a group of kinds to an installation with kubectl."""
 
-from __future__ import annotations
-
 from hooks.aruba.manifests.crd import crd
 from hooks.aruba.manifests.secrets import secrets_policy, secrets_role
 from hooks.aruba.manifests.text import manifest

@@ -1,7 +1,5 @@
 """Generates the reference pages of the kinds, in Markdown. Called by `files`."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """Builds sample objects of a kind from its declaration. Called by `files` and `pages`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

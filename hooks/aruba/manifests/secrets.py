@@ -1,7 +1,5 @@
 """The permissions for passwords and connection Secrets. They apply only in a Namespace that binds the ClusterRole."""
 
-from __future__ import annotations
-
 from hooks.aruba.model.marks import CONNECTION, SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
 from hooks.common.kube_types.objects import Raw

@@ -1,7 +1,5 @@
 """Banner and writer for the files that are generated from the kinds."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from hooks.manifests import yaml_writer

@@ -4,8 +4,6 @@ Records about one object end with its UID. Under another UID they are ignored, f
 (protocol §4.1).
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 from collections.abc import Iterable

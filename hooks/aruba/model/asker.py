@@ -1,7 +1,5 @@
 """Identifies the object for which a pass makes requests, so that the cloud client can share the rate limit fairly."""
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import NamedTuple
 

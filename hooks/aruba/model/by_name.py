@@ -4,8 +4,6 @@ A name can be used again, and in many collections. So the operator makes an ID o
 from the collection and the time of creation. The stamp never reaches the API.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """`Failure`, the result of a request that did not succeed (protocol §13). It is returned, not raised."""
 
-from __future__ import annotations
-
 from enum import Enum
 from typing import NamedTuple
 

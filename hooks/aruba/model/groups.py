@@ -1,7 +1,5 @@
 """The groups of kinds that an installation can enable. A kind without a group is always served."""
 
-from __future__ import annotations
-
 GROUPS = ("connectivity", "containers", "databases", "keys", "operations")
 NONE = "none"
 """Stands for no group where an empty value would mean the default."""

@@ -4,8 +4,6 @@ The API server does not refuse them, because stored objects must stay valid. The
 admission policy and local mode share them. They use its core and `split`, which every supported Kubernetes has.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from hooks.aruba.model.fields import FieldSpec

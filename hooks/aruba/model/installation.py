@@ -4,8 +4,6 @@ A restored copy of the Kubernetes database has the same objects, with the same U
 Without this record, both would change and delete the same cloud resources.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 MAX_RECORD_LENGTH = 512

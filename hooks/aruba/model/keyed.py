@@ -1,7 +1,5 @@
 """Lists whose items have a key, such as node pools: how they are read, compared and sent (mark `Keyed`)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 

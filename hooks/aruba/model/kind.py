@@ -1,7 +1,5 @@
 """`Kind`, the declaration of one kind of resource: all that the engine knows about it, as data."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """`Live`, a resource as the API returns it. Missing, null and unknown members never raise (api §3, §4)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from types import MappingProxyType

@@ -4,8 +4,6 @@ A reference without a namespace means the object's own. An `Inherited` reference
 referenced object; the operator records it in the status (docs/how-to/manifests.md).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 

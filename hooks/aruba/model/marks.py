@@ -1,7 +1,5 @@
 """Annotations for the fields of a spec or status. They define how a field relates to the API and to other objects."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """The annotations with which one object hands its resource over to another (protocol §20)."""
 
-from __future__ import annotations
-
 import re
 from hashlib import sha256
 

@@ -4,8 +4,6 @@ The API server does not refuse such objects: a resource that exists may have any
 valid. The chart has the same warnings as an admission policy, with these patterns and texts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

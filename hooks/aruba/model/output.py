@@ -1,7 +1,5 @@
 """`Output`: the keys of the Secret that an object writes if its spec has a `connectionSecret`."""
 
-from __future__ import annotations
-
 from base64 import b64decode
 from collections.abc import Callable, Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Checks the segments of API paths, so that no ID can change which resource a request reaches."""
 
-from __future__ import annotations
-
 import re
 
 MAX_ID_LENGTH = 256

@@ -1,7 +1,5 @@
 """Phases and reasons in the status. Users rely on them (go §2.1)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from enum import StrEnum
 

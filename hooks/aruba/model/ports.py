@@ -1,7 +1,5 @@
 """The interfaces through which the engine uses the Aruba API, the Kubernetes API and the clock."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from datetime import datetime
 from typing import NamedTuple, Protocol

@@ -1,7 +1,5 @@
 """The values of docs/reference/catalog.md. The cloud may know newer ones, so these only explain and never refuse."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from difflib import get_close_matches

@@ -4,8 +4,6 @@ The annotation `replaced` has one word for each: its path while it exists, with 
 only its ID when it is gone. That ID stays, because a late listing or an old status may still show the resource.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import datetime
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Base models of spec and status, from which CRDs and reference pages are generated."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Annotated
 

@@ -4,8 +4,6 @@ It is written before a request and corrected after it, so that neither a kill no
 of an object can write it too, so it proves nothing to other objects and never names what to attach.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Classifies the state of a cloud resource, `status.state` (api §6). An unknown state has a class of its own."""
 
-from __future__ import annotations
-
 from enum import Enum
 
 

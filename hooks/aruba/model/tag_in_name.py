@@ -1,7 +1,5 @@
 """Resources with an ID but without tags, such as a key: the end of the name carries the owner tag (protocol §19)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """The rule for tenant names. They become part of a path in Vault, so most characters are forbidden."""
 
-from __future__ import annotations
-
 import re
 
 TENANT = r"^([A-Za-z0-9_][A-Za-z0-9._-]{0,126})?$"

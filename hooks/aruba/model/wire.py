@@ -1,7 +1,5 @@
 """The parameters and results of `CloudPort`, the interface between engine and cloud client."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime, timedelta
 from enum import Enum, auto

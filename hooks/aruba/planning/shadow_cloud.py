@@ -3,8 +3,6 @@
 It reads each collection or resource from the real cloud when the engine first needs it.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 from copy import deepcopy

@@ -1,7 +1,5 @@
 """A copy of the cluster's objects in memory, which behaves like the Kubernetes API."""
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Runs passes on the copied objects in simulated time, like Metacontroller, until nothing changes any more."""
 
-from __future__ import annotations
-
 import heapq
 from collections.abc import Callable, Iterable
 from datetime import datetime, timedelta

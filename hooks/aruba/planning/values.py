@@ -1,7 +1,5 @@
 """The values that a plan shows: those of a new resource, and the old and new ones of a change."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 

@@ -3,8 +3,6 @@
 Start with `board`, which holds the data; `server` serves it. `local` uses both, and `terminal`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

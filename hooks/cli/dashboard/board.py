@@ -1,7 +1,5 @@
 """The data of the dashboard: the objects of both operators as a tree, and their Events."""
 
-from __future__ import annotations
-
 import asyncio
 import heapq
 from collections import Counter

@@ -1,7 +1,5 @@
 """Reads the newest calls from the record of a simulated cloud."""
 
-from __future__ import annotations
-
 from hooks.cli.dashboard.board import MAX_EVENTS
 from hooks.common.http import AsyncClient, HTTPError, InvalidURL
 from hooks.common.kube_types.objects import Raw

@@ -1,7 +1,5 @@
 """Caches one collection of the Kubernetes API, with a list and a watch."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from typing import Generic, TypeVar

@@ -1,7 +1,5 @@
 """Shows the phases on stdout: as a tree that is redrawn on a terminal, otherwise as one line per change."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from rich.console import Console

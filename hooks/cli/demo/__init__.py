@@ -4,8 +4,6 @@ It runs `local` in a process of its own and reads objects with the real kubectl.
 only if everything went as expected. Each scenario is a module; start with `aruba`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import tempfile

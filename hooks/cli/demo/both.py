@@ -1,7 +1,5 @@
 """The demo of both operators: one Component with a server in Aruba Cloud and the application that uses it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from hooks.cli.demo import aruba, component

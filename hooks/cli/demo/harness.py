@@ -1,7 +1,5 @@
 """What all demos need: the local stack as a process, the real kubectl, and statistics of the simulated cloud."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

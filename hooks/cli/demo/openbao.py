@@ -3,8 +3,6 @@
 docs/how-to/vault.md has the same steps as commands.
 """
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 import socket

@@ -1,7 +1,5 @@
 """The demo of the whole project: one Component with a cluster, a database, and the application in that cluster."""
 
-from __future__ import annotations
-
 import json
 import secrets
 from base64 import b64decode

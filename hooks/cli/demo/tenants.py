@@ -1,7 +1,5 @@
 """The demo with two tenants: their API keys are in a real OpenBao, and neither can read the other's resources."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Output of the demos: a live table on a terminal, otherwise one line per change."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import NamedTuple

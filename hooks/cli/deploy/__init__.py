@@ -3,8 +3,6 @@
 The steps are `packing` (select the files), `bundle` (build the objects), `apply`, and the wait for the result.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys

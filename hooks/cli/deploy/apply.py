@@ -4,8 +4,6 @@ An update replaces whole fields with a JSON patch. An apply would keep the files
 a merge patch would drop a value that is null.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

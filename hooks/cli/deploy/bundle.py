@@ -1,7 +1,5 @@
 """Builds the Blueprint, its Secret and the Component for packed files. No I/O."""
 
-from __future__ import annotations
-
 import json
 import re
 from base64 import b64encode

@@ -1,7 +1,5 @@
 """Reads the files of a folder on this machine."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Finds the packed files that contain a secret. No I/O, and no result quotes the content of a file."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from base64 import b64decode

@@ -1,7 +1,5 @@
 """Reads `--values`, `--set`, `--set-string` and `--set-file` as Helm does."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable, Iterator, Sequence

@@ -3,8 +3,6 @@
 It reads only reasons and fields, never the message: the operator may be of another version, with other wording.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from hooks.cli.shared.cluster import dig

@@ -1,7 +1,5 @@
 """Prints the objects of a Component as they change, until it is Ready or has failed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Checks for objects that are stalled, lack credentials, or still carry the Go operator's finalizer."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 

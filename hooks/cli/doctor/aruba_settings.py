@@ -1,7 +1,5 @@
 """Checks that the settings of the Aruba operator are complete and that the addresses in them respond."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from hooks.aruba.settings import Settings

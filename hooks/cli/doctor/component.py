@@ -1,7 +1,5 @@
 """The checks of `doctor` for the Component operator."""
 
-from __future__ import annotations
-
 from base64 import b64decode
 from collections.abc import AsyncIterator, Iterator
 

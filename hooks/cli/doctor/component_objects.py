@@ -1,7 +1,5 @@
 """Checks for Components that are stuck, and for SAP's operator, which serves the same kinds."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, timedelta
 

@@ -1,7 +1,5 @@
 """Reads the settings with which the Component operator is installed, for `doctor` and `plan`."""
 
-from __future__ import annotations
-
 from hooks.cli.doctor.finding import Finding, fail, ok, warn
 from hooks.cli.doctor.settings_sources import read_sources
 from hooks.cli.shared.cluster import ApiClient

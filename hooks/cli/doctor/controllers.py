@@ -1,7 +1,5 @@
 """Checks that the CompositeControllers match the generated ones."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple

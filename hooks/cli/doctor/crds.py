@@ -1,7 +1,5 @@
 """Checks that the CRDs are installed and match this version."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Checks whether an older version could read the objects, by the schemas of its CRDs."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Iterator, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ Such an operator takes each revision after the first for an upgrade. It runs an 
 itself for the present version of the Component. It runs an install hook that has no record.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import AsyncIterator, Sequence
 

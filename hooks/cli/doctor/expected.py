@@ -1,7 +1,5 @@
 """What `doctor` compares an installation with."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw

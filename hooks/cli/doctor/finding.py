@@ -1,7 +1,5 @@
 """The result of a check, printed as one line."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The checks that are the same for all operators: Kubernetes API, CRDs, controllers, Metacontroller, webhooks."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Checks that CRDs, CompositeControllers and the setting `kind-groups` agree on the groups of kinds."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 
 from hooks.aruba.manifests.secrets import POLICY

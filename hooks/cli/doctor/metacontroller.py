@@ -1,7 +1,5 @@
 """Checks that Metacontroller runs in a supported version."""
 
-from __future__ import annotations
-
 import re
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn

@@ -1,7 +1,5 @@
 """Checks that the service accounts have the permissions of the generated roles, by SubjectAccessReviews."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable, Sequence
 from itertools import product

@@ -1,7 +1,5 @@
 """Turns the response of the webhooks' `/readyz` into findings."""
 
-from __future__ import annotations
-
 from types import MappingProxyType
 from typing import Any
 

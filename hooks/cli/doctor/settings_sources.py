@@ -3,8 +3,6 @@
 Values of a Secret are validated and never printed.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 from collections.abc import Iterable, Iterator, Mapping

@@ -4,8 +4,6 @@ Services are called through the API server's proxy, so that the check works outs
 directly.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from types import MappingProxyType

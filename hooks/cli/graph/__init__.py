@@ -3,8 +3,6 @@
 This module reads the objects, and `drawing` simplifies and formats the graph.
 """
 
-from __future__ import annotations
-
 import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A graph of objects and references, and its source as Mermaid or Graphviz DOT. Used by `graph`."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Container, Iterator
 from itertools import islice

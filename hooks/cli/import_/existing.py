@@ -1,7 +1,5 @@
 """Reads the objects that the cluster has already, so that an import refers to them instead of repeating them."""
 
-from __future__ import annotations
-
 import os
 from argparse import Namespace
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Lists the steps that make imported manifests Ready: the commands to run, and what to know about Secrets."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple

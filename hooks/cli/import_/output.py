@@ -1,7 +1,5 @@
 """Writes an import as YAML: as one stream, or as one file per object."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

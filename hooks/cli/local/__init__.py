@@ -3,8 +3,6 @@
 Start with `running`, which starts and stops the parts.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from argparse import ArgumentParser, Namespace

@@ -1,7 +1,5 @@
 """Local mode of the Aruba operator: `hooks.cli.local.stack` with a simulated Aruba Cloud."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
 from functools import partial

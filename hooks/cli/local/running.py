@@ -1,7 +1,5 @@
 """Starts the operators of `local`, says how to use them, and waits for a signal."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

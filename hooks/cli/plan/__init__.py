@@ -4,8 +4,6 @@ It changes neither the cluster nor the cloud: the engine runs on copies of both 
 with `plan_aruba` here, or with the module `components`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re

@@ -1,7 +1,5 @@
 """Describes the plan for Aruba Cloud: one entry for each object and action, then the problems and the totals."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The part of `plan` for Components: prints by wave what the operator would do (hooks.component.planning)."""
 
-from __future__ import annotations
-
 import os
 from argparse import Namespace
 from collections import Counter

@@ -1,7 +1,5 @@
 """Finds the mistakes in the manifests of a plan that need no API server."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 from typing import Any

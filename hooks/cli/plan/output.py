@@ -1,7 +1,5 @@
 """The formats and the exit codes of `plan`, which both operators share (docs/design.md#plans)."""
 
-from __future__ import annotations
-
 import json
 import re
 import textwrap

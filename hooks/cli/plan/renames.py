@@ -1,7 +1,5 @@
 """Warns about plans that look like a rename without `moved-from`, which replaces data by an empty resource."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from hooks.aruba.model.annotations import MOVED_FROM

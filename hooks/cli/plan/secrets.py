@@ -1,7 +1,5 @@
 """Finds the passwords and keys that the objects of a plan follow, as they would be after applying the files."""
 
-from __future__ import annotations
-
 from base64 import b64decode, b64encode
 from collections.abc import Iterable
 

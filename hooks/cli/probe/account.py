@@ -1,7 +1,5 @@
 """The probe's reads of the cloud. A failure that leaves a question open stops the probe."""
 
-from __future__ import annotations
-
 from typing import NamedTuple, TypeVar
 
 from hooks.aruba.importing import FoundResource, ProjectContents, read_project

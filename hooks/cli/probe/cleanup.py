@@ -1,7 +1,5 @@
 """Deletes the probe's project with all that is in it, each resource before those that it needs."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """What `--managed` does with a KaaS: its kubeconfig, a Pod that calls the DBaaS, and what its deletion leaves."""
 
-from __future__ import annotations
-
 import json
 import re
 from base64 import b64decode, urlsafe_b64decode

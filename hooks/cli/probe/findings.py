@@ -1,7 +1,5 @@
 """The assumptions about the cloud, what the probe has seen of them, and the report."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from types import MappingProxyType

@@ -1,7 +1,5 @@
 """The file from which a cleanup can continue after a crash. It is written before each create."""
 
-from __future__ import annotations
-
 import os
 import secrets
 from datetime import datetime

@@ -1,7 +1,5 @@
 """What `--trial` does in the probe's project. Each trial is chosen alone, because each has its own price."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Awaitable, Callable
 from datetime import UTC, timedelta

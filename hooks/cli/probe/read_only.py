@@ -1,7 +1,5 @@
 """Checks the assumptions that reading a project can settle."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Creates, changes and deletes resources in the probe's own project, with the operator's own requests."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Callable, Mapping
 from pathlib import Path

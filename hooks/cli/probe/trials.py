@@ -1,7 +1,5 @@
 """What `--network` and `--billable` do in the probe's project."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Finds the operators that would manage an object again after its release. Used by `release`."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.kind import Kind

@@ -1,7 +1,5 @@
 """Removes the operator's metadata from a single object."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 

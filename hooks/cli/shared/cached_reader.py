@@ -1,7 +1,5 @@
 """Reads objects of any kind for one command, each at most once. A failed read never counts as an absent object."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """The cloud client for commands: it retries reads. Only `probe` writes."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from copy import copy
 from types import TracebackType

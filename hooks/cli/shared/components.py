@@ -1,7 +1,5 @@
 """Finds the Component that the command line names."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from difflib import get_close_matches
 

@@ -1,7 +1,5 @@
 """Fits the state of objects to the terminal."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import textwrap

@@ -1,7 +1,5 @@
 """Finds the files that `-f`, `-R` and `-k` name, as kubectl does, and says what it leaves out."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sysconfig

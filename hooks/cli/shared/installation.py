@@ -3,8 +3,6 @@
 No command here asks an index for this package. It is not published, so anybody could put something under its name.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys

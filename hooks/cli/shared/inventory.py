@@ -1,7 +1,5 @@
 """Reads what a Component says about other objects: its source, its dependencies and its inventory. No I/O."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 This module runs programs that a kubeconfig names. It is part of `hooks.cli`, so that no operator can import it.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Finds the objects of both operators that a command line names."""
 
-from __future__ import annotations
-
 from argparse import Namespace
 
 from hooks.cli.shared.arguments import find_by_name, is_component_plugin, parse_object_names

@@ -1,7 +1,5 @@
 """Reads, patches and awaits the objects of both operators. A failed request ends the command."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from hooks.aruba.model.annotations import RECONCILE_AT

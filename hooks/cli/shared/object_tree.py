@@ -1,7 +1,5 @@
 """Arranges the objects of both operators as trees: a Component has its objects below it. No I/O."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple

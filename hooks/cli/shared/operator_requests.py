@@ -1,7 +1,5 @@
 """Requests a reconcile, suspension or resumption with a patch, and waits for the operator's status."""
 
-from __future__ import annotations
-
 import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Callable

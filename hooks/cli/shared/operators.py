@@ -3,8 +3,6 @@
 An operator is a package of `hooks`. Its modules `settings`, `operator` and `manifests` offer the same names.
 """
 
-from __future__ import annotations
-
 from argparse import ArgumentParser
 from importlib import import_module
 from importlib.util import find_spec

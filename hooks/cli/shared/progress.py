@@ -1,7 +1,5 @@
 """Shows on a terminal what a slow command has counted so far."""
 
-from __future__ import annotations
-
 import sys
 from collections import Counter
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The history of a Component, for the commands `history` and `rollback`."""
 
-from __future__ import annotations
-
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.history import find_revision

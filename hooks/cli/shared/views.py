@@ -1,7 +1,5 @@
 """Reads the state of the operators' objects, and arranges cloud objects below their owners. No I/O."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

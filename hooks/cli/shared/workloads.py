@@ -1,7 +1,5 @@
 """Reads all Deployments and StatefulSets of the cluster."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient, dig, path_name

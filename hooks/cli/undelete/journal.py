@@ -1,7 +1,5 @@
 """Keeps objects in a file while `undelete` replaces them: for a moment, the cluster has no copy."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Mapping

@@ -5,8 +5,6 @@ one reads the cloud. So its status shows any DELETE that left before the hold, a
 not do: it reads nothing, and its status replaces the record of a DELETE.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from types import MappingProxyType

@@ -5,8 +5,6 @@ known before it exists. So the new object starts suspended, and gets the records
 repeated.
 """
 
-from __future__ import annotations
-
 from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.phases import API_VERSION

@@ -3,8 +3,6 @@
 Start with `find_root_causes`. The modules `cloud`, `component` and `workload` each diagnose one type of object.
 """
 
-from __future__ import annotations
-
 import json
 from argparse import ArgumentParser, Namespace
 

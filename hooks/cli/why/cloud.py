@@ -1,7 +1,5 @@
 """Examines an object of the Aruba operator: what it waits for, or what the cloud has refused."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.report.messages import objects_in_message
 from hooks.aruba.model.annotations import SUSPEND, UNDELETE
 from hooks.aruba.model.catalog import Catalog

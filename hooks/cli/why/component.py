@@ -1,7 +1,5 @@
 """Examines a Component: its source, its dependencies, and its objects and hooks."""
 
-from __future__ import annotations
-
 import re
 
 from hooks.cli.shared.cluster import dig

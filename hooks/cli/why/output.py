@@ -1,7 +1,5 @@
 """Writes the diagnoses of `why` for people and for programs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from hooks.aruba.model.phases import GROUP

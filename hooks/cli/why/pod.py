@@ -1,7 +1,5 @@
 """Reads from a Pod why it does not run, and what it needs. No I/O."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 

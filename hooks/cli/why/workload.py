@@ -1,7 +1,5 @@
 """Examines any other object. From a workload, it continues with the Pods and to what they need."""
 
-from __future__ import annotations
-
 import re
 from shlex import quote
 

@@ -1,7 +1,5 @@
 """Clients of the HTTP library that also offer a `ConnectionPool`. Other clients work too, but more slowly."""
 
-from __future__ import annotations
-
 import os
 import ssl
 from collections.abc import Callable, Mapping

@@ -3,8 +3,6 @@
 The HTTP library would send those to the proxy too, and its errors would name only the target.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from ipaddress import ip_address, ip_network

@@ -1,7 +1,5 @@
 """The kinds that an API server serves, as its discovery documents list them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

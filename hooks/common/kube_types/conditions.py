@@ -1,7 +1,5 @@
 """`metav1.Condition` and the rule for its `lastTransitionTime`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

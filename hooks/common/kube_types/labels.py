@@ -1,7 +1,5 @@
 """The label selectors that the operators send: `key=value` and `key in (a,b)`."""
 
-from __future__ import annotations
-
 from hooks.common.kube_types.objects import Raw
 
 

@@ -1,7 +1,5 @@
 """`Raw`, an object as plain JSON, and `ObjectMeta`, the metadata fields that the operators use."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Results of calls to the Kubernetes API. `kube` returns them and the engines read them (protocol §4.3)."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 

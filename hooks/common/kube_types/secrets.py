@@ -1,7 +1,5 @@
 """One value of a Secret, with the version that distinguishes it from earlier values."""
 
-from __future__ import annotations
-
 from base64 import b64decode
 from collections.abc import Mapping
 from types import MappingProxyType

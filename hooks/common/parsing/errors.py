@@ -1,7 +1,5 @@
 """The errors of reading a file, and their messages."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, NamedTuple
 

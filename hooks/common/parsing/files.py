@@ -1,7 +1,5 @@
 """Reads files from the disk and from the standard input."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable
 from pathlib import Path

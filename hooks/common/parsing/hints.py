@@ -1,7 +1,5 @@
 """Explains syntax errors whose cause an editor does not show, or that the parser describes badly."""
 
-from __future__ import annotations
-
 import json
 import re
 from contextlib import suppress

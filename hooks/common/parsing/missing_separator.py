@@ -1,7 +1,5 @@
 """Finds two objects in one document. The parser keeps the last of two equal keys, so the first would be pruned."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """Reads one YAML document as Kubernetes does. Its parser is a translation of libyaml, with other rules for values."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

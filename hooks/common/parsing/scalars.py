@@ -1,7 +1,5 @@
 """The value of a YAML scalar in Kubernetes: `y` is true, `010` is 8, `1e3` is 1000, and `12:30` and dates are text."""
 
-from __future__ import annotations
-
 import math
 import re
 import struct

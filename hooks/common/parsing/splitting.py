@@ -1,7 +1,5 @@
 """Finds the documents in a text. JSON needs no marker between them."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Turns the bytes of a file into text, whatever the locale is."""
 
-from __future__ import annotations
-
 import re
 
 from hooks.common.parsing.errors import InvalidFileError, ParseFault

@@ -1,7 +1,5 @@
 """Fenced patches of the object that a pass is about, and the check that the webhook call shows its live version."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The Kubernetes API and the clock, as an operator's pass uses them."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Iterable, Mapping
 from datetime import datetime
 from typing import Protocol, TypeVar

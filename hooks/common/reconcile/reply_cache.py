@@ -4,8 +4,6 @@ Metacontroller calls with a cached object, which may not show our last reply yet
 nothing reads the live object to find that out, so this memory only saves requests (docs/design.md#cheap-passes).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from enum import Enum, auto
 from typing import NamedTuple

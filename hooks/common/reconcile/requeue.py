@@ -3,8 +3,6 @@
 So every replica computes the same times, and none has to remember anything (protocol §8).
 """
 
-from __future__ import annotations
-
 import hashlib
 from bisect import bisect_left, bisect_right
 from datetime import UTC, datetime, timedelta

@@ -4,8 +4,6 @@ A setting is one field of a dataclass. The field `log_level` is read from the fi
 `<PREFIX>LOG_LEVEL` of the environment.
 """
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Settings of a running process, which change when a mounted ConfigMap or Secret changes."""
 
-from __future__ import annotations
-
 import math
 import os
 from collections.abc import Callable, Mapping

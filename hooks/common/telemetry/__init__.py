@@ -1,7 +1,5 @@
 """The log and the metrics of a process. `hooks.server` creates them, and each operator adds its own metrics."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from hooks.common.telemetry.log import Log

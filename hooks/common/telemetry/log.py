@@ -3,8 +3,6 @@
 Field names are those of the Go operator where it has them (go §3.3).
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import re

@@ -3,8 +3,6 @@
 Label values come from fixed lists. Values of a label beyond `MAX_LABEL_VALUES` are counted as `other`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any, TypeVar
 

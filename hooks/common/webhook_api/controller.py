@@ -1,7 +1,5 @@
 """The interface between the server and an operator: the three webhooks of one kind."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 

@@ -3,8 +3,6 @@
 Only types are checked, and only those that the API server enforces: an object that it can store is never refused.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from pydantic_core import CoreSchema, SchemaValidator

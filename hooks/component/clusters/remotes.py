@@ -1,7 +1,5 @@
 """Caches the connections to remote clusters, and keeps a slow or unreachable cluster from delaying other Components."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable

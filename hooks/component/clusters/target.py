@@ -1,7 +1,5 @@
 """Decides in which cluster, and with whose permissions, the dependents of a Component are read and written."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager, nullcontext
 from typing import NamedTuple, TypeVar

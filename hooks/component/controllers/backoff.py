@@ -4,8 +4,6 @@ Each replica knows only its own passes. This state only saves requests and statu
 in the status later, and a retry can come earlier. `hooks.component.sources.throttles` does the same for sources.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from math import ceil
 from typing import NamedTuple

@@ -4,8 +4,6 @@ A Component uses the version in its `status.sourceRef` and the Blueprint in its 
 being deleted uses neither: its deletion reads only the inventory.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import timedelta

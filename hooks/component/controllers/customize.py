@@ -1,7 +1,5 @@
 """The customize webhook: tells Metacontroller which objects trigger a pass. Changes that it cannot watch are polled."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Reads the Components that a Component depends on, and those that depend on it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import inf
 

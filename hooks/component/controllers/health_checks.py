@@ -1,7 +1,5 @@
 """Evaluates `spec.healthCheckExprs` in the render workers, and caches the results."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """The interfaces through which a pass does all its I/O. The command `plan` replaces them with dry runs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

@@ -14,8 +14,6 @@ A pass does not wait for objects to become ready. Each step returns its value, o
 pass. All progress is stored in the status, so that any replica can continue with the next pass.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from functools import partial
 

@@ -4,8 +4,6 @@ In the mode `observe`, each call gets a 429. After any other reply Metacontrolle
 replace an inventory that SAP's operator has just stored.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 
 from cachetools import TTLCache

@@ -1,7 +1,5 @@
 """Generates the parts of the Helm chart that are not written by hand."""
 
-from __future__ import annotations
-
 from hooks.component.manifests.kinds import crds
 from hooks.component.manifests.rbac import narrow_rules, operator_rbac, watch_rbac
 from hooks.component.manifests.values import VALUES

@@ -1,7 +1,5 @@
 """Generates all files that depend on the models of the API. Called by `hooks.cli.generate`."""
 
-from __future__ import annotations
-
 from hooks.component.manifests import chart
 from hooks.component.manifests.kinds import served_kinds
 from hooks.component.manifests.pages import generate_pages

@@ -1,7 +1,5 @@
 """Describes the kinds Component, Blueprint and BlueprintVersion for the manifest writers."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw

@@ -1,7 +1,5 @@
 """Generates the reference pages of the kinds, in Markdown. Called by `files`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from hooks.component.model.names import API_VERSION

@@ -1,7 +1,5 @@
 """The RBAC objects of the Component operator."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from hooks.common.kube_types.objects import Raw

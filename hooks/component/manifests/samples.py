@@ -3,8 +3,6 @@
 The full ones have all fields, except for `digest`: it would be wrong after each change of the Blueprint.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw

@@ -1,7 +1,5 @@
 """All values of the chart. The defaults of `options` come from `Settings`, so the chart and the process agree."""
 
-from __future__ import annotations
-
 from pydantic.alias_generators import to_camel
 
 from hooks.component import names

@@ -1,7 +1,5 @@
 """The kinds Blueprint, a source inside the cluster, and BlueprintVersion, its immutable snapshots."""
 
-from __future__ import annotations
-
 from hooks.component.model.spec import ApiModel, StringMap
 
 

@@ -1,7 +1,5 @@
 """`Fault` says why a pass cannot continue. Sources, Secrets, clusters and manifests all return this type."""
 
-from __future__ import annotations
-
 import json
 from enum import Enum, auto
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Digests as SAP's operator computes them, from JSON as Go writes it. Users pin them, and statuses store them."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from decimal import Decimal

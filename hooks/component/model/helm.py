@@ -1,7 +1,5 @@
 """The events and delete policies of Helm hooks, and helpers that read annotations."""
 
-from __future__ import annotations
-
 from hooks.common.kube_types.objects import Raw
 
 EVENTS = frozenset(f"{moment}-{action}" for moment in ("pre", "post") for action in ("install", "upgrade", "delete"))

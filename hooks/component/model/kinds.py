@@ -1,7 +1,5 @@
 """The kinds that the operator treats specially, and which kinds a managed type covers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Literal
 

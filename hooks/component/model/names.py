@@ -1,7 +1,5 @@
 """Names of the API, and of the labels and annotations that dependents carry. Users and other tools rely on them."""
 
-from __future__ import annotations
-
 import re
 
 OBJECT_NAME = re.compile(r"[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")

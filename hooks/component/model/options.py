@@ -1,7 +1,5 @@
 """The settings that a pass reads. `hooks.component.settings` describes and parses them."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 

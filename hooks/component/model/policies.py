@@ -3,8 +3,6 @@
 A Component has default values for some of them in its spec; an annotation on the manifest takes precedence.
 """
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum
 from typing import TypeVar

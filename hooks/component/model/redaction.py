@@ -3,8 +3,6 @@
 It recognizes a secret verbatim, quoted, in base64, in another letter case, and truncated, but not in other encodings.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from base64 import b64decode, b64encode

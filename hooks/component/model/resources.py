@@ -1,7 +1,5 @@
 """The kinds of this operator and those that it always needs, as the API server serves them."""
 
-from __future__ import annotations
-
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.component.model.names import GROUP, VERSION
 

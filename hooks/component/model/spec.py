@@ -1,7 +1,5 @@
 """The spec of a Component. The CRD is generated from these models; a docstring is the description of its field."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field

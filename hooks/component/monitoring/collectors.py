@@ -1,7 +1,5 @@
 """Prometheus collectors for the state of each Component, the render workers, and the clients of remote clusters."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from math import inf

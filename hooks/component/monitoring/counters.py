@@ -1,7 +1,5 @@
 """Counts what this replica does. Names with `SAP_PREFIX` are those of SAP's operator, for its dashboards."""
 
-from __future__ import annotations
-
 import re
 from typing import Literal
 

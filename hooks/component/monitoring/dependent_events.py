@@ -1,7 +1,5 @@
 """Records Events on dependents: in their cluster, and with the permissions of their Component."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 Another replica may have sent the previous Event. So the stored status says what is new, not this replica's memory.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from cachetools import TTLCache

@@ -1,7 +1,5 @@
 """Redacts the messages of a pass before they reach the status, Events, notifications or the log."""
 
-from __future__ import annotations
-
 import asyncio
 import traceback
 from collections.abc import AsyncIterator

@@ -1,7 +1,5 @@
 """Sends the Events of Components to the notification controller of Flux."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Bundles the counters, Event recorders and redactor that a pass uses to report what it did."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Overlays the live objects with those from the user's files, and finds the Components that they affect."""
 
-from __future__ import annotations
-
 import json
 from base64 import b64decode
 from collections.abc import Container, Sequence

@@ -1,7 +1,5 @@
 """Renders and validates a Component as a pass does, without a cluster. Wrong input is raised as BadInput."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Runs passes over Components until each is Ready or cannot continue, and collects what they would write."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import timedelta

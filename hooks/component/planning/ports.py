@@ -1,7 +1,5 @@
 """The ports of a pass, changed so that it leaves no trace and waits for nothing."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections import defaultdict
 from collections.abc import Callable, Sequence

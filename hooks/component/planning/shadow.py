@@ -1,7 +1,5 @@
 """Simulates a cluster for a plan: writes are dry runs, and later reads see their results."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import defaultdict

@@ -4,8 +4,6 @@ That library differs from a shell in many details. Existing manifests rely on th
 Flux has its own fork of the library, which `expand_as_flux` follows.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

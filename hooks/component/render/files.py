@@ -1,7 +1,5 @@
 """Paths and folders of a source, which is a mapping from paths to contents."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Mapping
 from typing import TypeVar

@@ -1,7 +1,5 @@
 """Frames the messages on the pipe between the webhook server and a render worker: each is preceded by its length."""
 
-from __future__ import annotations
-
 import struct
 
 LENGTH_PREFIX = struct.Struct(">Q")

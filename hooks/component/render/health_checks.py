@@ -1,7 +1,5 @@
 """Evaluates `spec.healthCheckExprs`. The CEL library has no limit of its own, so it runs under those of the worker."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """The input of one render. The same job always has the same result, because the worker reads nothing else."""
 
-from __future__ import annotations
-
 import hmac
 import json
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Runs `kubectl kustomize` on files in memory."""
 
-from __future__ import annotations
-
 import json
 import os
 import posixpath

@@ -4,8 +4,6 @@ Kustomize runs without its load restrictor. It would read any file of this machi
 address. So each field that it takes a path from must be listed here.
 """
 
-from __future__ import annotations
-
 import json
 import posixpath
 import re

@@ -1,7 +1,5 @@
 """Chooses the files with manifests in a folder that has no kustomization."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Runs jobs on a few workers, so that one slow chart does not stop all other Components."""
 
-from __future__ import annotations
-
 import asyncio
 import marshal
 from collections.abc import Awaitable, Callable, Sequence

@@ -1,7 +1,5 @@
 """Starts a render worker and exchanges messages with it, on the side of the webhook server."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

@@ -3,8 +3,6 @@
 A worker gets each answer while it renders. If it must yield to another job, it starts again with the answers so far.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import closing

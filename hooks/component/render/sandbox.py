@@ -3,8 +3,6 @@
 Threads and child processes inherit the limits, but only those that start later. No privilege is needed.
 """
 
-from __future__ import annotations
-
 import ctypes
 import os
 import resource

@@ -1,7 +1,5 @@
 """The render worker process. It has no access to the cluster, and none to the environment of the webhook server."""
 
-from __future__ import annotations
-
 import json
 import marshal
 import os

@@ -3,8 +3,6 @@
 The Blueprint's controller (`hooks.component.controllers.blueprint`) deletes the versions that no Component uses.
 """
 
-from __future__ import annotations
-
 import re
 from base64 import b64decode
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Keeps the files of archives in memory, so that each version is downloaded once."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 

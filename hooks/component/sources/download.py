@@ -1,7 +1,5 @@
 """Downloads, checks and unpacks an archive, within limits of size and time."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import io

@@ -1,7 +1,5 @@
 """Reads which version a source of Flux has. Flux can be installed and removed at any time."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Asks an HTTP server which version of an archive it has."""
 
-from __future__ import annotations
-
 import asyncio
 
 from hooks.common.http import AsyncClient

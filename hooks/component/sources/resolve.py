@@ -1,7 +1,5 @@
 """Finds the source of a Component, whatever its type is."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from hooks.common.clock import Clock

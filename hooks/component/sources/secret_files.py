@@ -4,8 +4,6 @@ The name of the Secret follows from that of the Blueprint, and its type is speci
 operator read any other Secret.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from base64 import b64decode, b64encode

@@ -1,7 +1,5 @@
 """Reads the Secrets and ConfigMaps that a Component refers to. No message shows one of their values."""
 
-from __future__ import annotations
-
 from base64 import b64decode, b64encode
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple, Protocol

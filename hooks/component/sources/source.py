@@ -1,7 +1,5 @@
 """The result of resolving a source: its version and its files, or why they are not available."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

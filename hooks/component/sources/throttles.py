@@ -3,8 +3,6 @@
 A Component stores the wait in `status.sourceWait`, so all replicas honour it, also after a restart.
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
 from math import ceil

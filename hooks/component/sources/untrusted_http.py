@@ -1,7 +1,5 @@
 """Sends requests to servers that a user names, whose responses cannot be trusted."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from contextlib import aclosing, asynccontextmanager
 from typing import NamedTuple

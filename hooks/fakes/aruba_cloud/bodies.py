@@ -1,7 +1,5 @@
 """The parts of a response that all kinds share: metadata, status and references (api §4.2, §4.3)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

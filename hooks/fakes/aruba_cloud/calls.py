@@ -4,8 +4,6 @@
 `status` stays null.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Transitions, token lifetimes, lags and injected delays all use this clock, so one `advance` moves all of them.
 """
 
-from __future__ import annotations
-
 import asyncio
 from datetime import datetime, timedelta
 from typing import Literal

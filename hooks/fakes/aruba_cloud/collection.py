@@ -3,8 +3,6 @@
 There is one `Collection` per kind. Its `KindRules` hold what is specific to the kind.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import timedelta
 from functools import partial

@@ -3,8 +3,6 @@
 The admin API calls this module. Changes are not validated, because clients must handle any state.
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Mapping
 from datetime import datetime

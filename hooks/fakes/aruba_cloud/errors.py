@@ -3,8 +3,6 @@
 Rules raise an `ApiError`. The exception handler in `api` adds the trace ID and applies the quirk `errorShape`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

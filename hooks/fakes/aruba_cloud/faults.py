@@ -4,8 +4,6 @@ Each request gets the first fault that matches it. A fault is skipped for its fi
 applied `times` times.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any, Literal
 

@@ -1,7 +1,5 @@
 """Generates IDs, tokens and addresses from a seed, so that runs are reproducible."""
 
-from __future__ import annotations
-
 from ipaddress import IPv4Network
 
 from hooks.common.clock import Random, seeded_random

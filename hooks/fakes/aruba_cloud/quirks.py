@@ -5,8 +5,6 @@ The default is what live runs report, or else the most likely reading of the API
 Tests set them with `POST quirks`, so their JSON names must not change.
 """
 
-from __future__ import annotations
-
 from typing import Literal
 
 from pydantic import BaseModel, ConfigDict, Field

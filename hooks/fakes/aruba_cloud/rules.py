@@ -1,7 +1,5 @@
 """The interface through which each kind defines its own behaviour; `Collection` holds what all kinds share."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime

@@ -3,8 +3,6 @@
 Aruba publishes no figures. Only some creates were measured on the live cloud (api §7.1).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The identity provider: issues tokens like Keycloak (api §2.1) and finds the client of a token."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 import json

@@ -4,8 +4,6 @@ A resource has at most one transition. There is no background task: each request
 due, in the order of their times.
 """
 
-from __future__ import annotations
-
 import heapq
 from dataclasses import dataclass
 from datetime import datetime, timedelta

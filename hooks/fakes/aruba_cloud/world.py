@@ -1,7 +1,5 @@
 """The complete state of one simulated cloud."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
 

@@ -1,7 +1,5 @@
 """Assembles the local Kubernetes API: store, served resources, controllers and HTTP app."""
 
-from __future__ import annotations
-
 from hooks.common.clock import Clock, Random
 from hooks.fakes.kubernetes.controllers.crds import CrdController
 from hooks.fakes.kubernetes.controllers.garbage_collector import GarbageCollector

@@ -1,7 +1,5 @@
 """Writes the kubeconfig for this API."""
 
-from __future__ import annotations
-
 import base64
 
 import yaml

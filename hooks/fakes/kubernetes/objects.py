@@ -1,7 +1,5 @@
 """Helpers for Kubernetes objects as JSON data. Stored objects are never modified, only replaced."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Any
 

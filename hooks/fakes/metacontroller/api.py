@@ -1,7 +1,5 @@
 """The client for the Kubernetes API: JSON over HTTP."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass

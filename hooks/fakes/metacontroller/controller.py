@@ -1,7 +1,5 @@
 """Runs one CompositeController: its queue, workers and timers (mc §3.1)."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections import Counter

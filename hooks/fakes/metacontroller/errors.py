@@ -1,7 +1,5 @@
 """The errors of a pass. Their type determines how the queue retries (mc §2.6)."""
 
-from __future__ import annotations
-
 __all__ = ["ApiError", "NotSyncedError", "RetryLater", "SyncError", "UnsupportedError", "WebhookError"]
 
 

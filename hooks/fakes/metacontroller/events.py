@@ -1,7 +1,5 @@
 """Emits Warning Events on parents, like client-go: in the background, counted and rate-limited (mc §5.2)."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 A cache is always slightly stale. Tests use `Delivery` to delay it further.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

@@ -4,8 +4,6 @@ Only one worker processes a key at a time. A key that is added several times is 
 is processed, it returns to the queue afterwards.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Finds the related objects of each parent, and queues the parent when one of them changes (mc §4)."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from functools import partial

@@ -1,7 +1,5 @@
 """Decodes the responses of webhooks as strictly as Metacontroller does for version v2 (mc §2.4, §2.5)."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

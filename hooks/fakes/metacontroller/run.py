@@ -1,7 +1,5 @@
 """Runs several CompositeControllers with shared caches."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import Sequence

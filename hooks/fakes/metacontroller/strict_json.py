@@ -4,8 +4,6 @@ Null counts as a missing field, as in Go. Unknown fields, duplicate keys, wrong 
 Metacontroller, this parser also rejects duplicate keys inside children.
 """
 
-from __future__ import annotations
-
 import json
 import math
 from typing import Any, NoReturn, TypeAlias

@@ -1,7 +1,5 @@
 """Limits the rate of retries and Events."""
 
-from __future__ import annotations
-
 __all__ = ["TokenBucket"]
 
 

@@ -1,7 +1,5 @@
 """Calls webhooks over HTTP (mc §2.1, §2.6)."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import re

@@ -4,8 +4,6 @@ The object first records its intent in an annotation, and then lists its kind li
 therefore sees the other. The younger object withdraws. Nothing is sent to the cloud.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from hooks.aruba.engine.act.hand_over import inherited_annotations, inherited_tag, mark_predecessor

@@ -1,7 +1,5 @@
 """Sends an action that attaches or detaches, and records it on the object before and after the request."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from hooks.aruba.engine.act import requests

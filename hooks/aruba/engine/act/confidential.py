@@ -1,7 +1,5 @@
 """Reads the confidential values of a request, such as user data or a password, and keeps them out of messages."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Iterable
 from typing import NamedTuple

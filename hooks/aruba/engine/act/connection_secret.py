@@ -3,8 +3,6 @@
 The status records the name before the Secret is created, so that a lost reply cannot leak a Secret.
 """
 
-from __future__ import annotations
-
 from base64 import b64decode, b64encode
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Creates a cloud resource at most once: record the intent, make a fenced write, send the POST (protocol §4 to §6)."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine.act import confidential, requests

@@ -1,7 +1,5 @@
 """Deletes the children, then the resource, then the finalizer (protocol §9)."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
 from functools import partial

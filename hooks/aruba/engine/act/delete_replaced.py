@@ -1,7 +1,5 @@
 """Deletes a resource that an edit has replaced (protocol §16)."""
 
-from __future__ import annotations
-
 import re
 
 from hooks.aruba.engine.act import requests

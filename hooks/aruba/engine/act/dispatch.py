@@ -1,7 +1,5 @@
 """Dispatches the decided step to the function that carries it out."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from types import MappingProxyType
 

@@ -4,8 +4,6 @@ The new object adopts the resource, and first marks the old object. From then on
 deletes the resource. When the old object is deleted, it relabels its children and users before it is released.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from hooks.aruba.engine.act.delete import BATCH_SIZE, TIME_TO_REPORT, has_go_finalizer, release

@@ -1,7 +1,5 @@
 """The result of a step, and the fenced patch of the object that several steps use."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

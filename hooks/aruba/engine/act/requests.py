@@ -1,7 +1,5 @@
 """Builds request bodies from the declarations of a kind."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Collection, Mapping
 from types import MappingProxyType

@@ -3,8 +3,6 @@
 The call comes from Metacontroller's cache, and may even be forged, so every write is preceded by these checks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from hooks.aruba.engine.decide.assessment import Assessment

@@ -1,7 +1,5 @@
 """Sends one change of an existing resource."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import timedelta
 

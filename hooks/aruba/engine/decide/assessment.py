@@ -1,7 +1,5 @@
 """`Assessment`: everything that a pass has read, observed and decided. It is the input of `act` and `report`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Decides whether a pass may write the connection Secret, and which of its values are known."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from hooks.aruba.engine.decide.assessment import Assessment

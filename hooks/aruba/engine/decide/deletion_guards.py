@@ -4,8 +4,6 @@ Each `check_` function yields objections. They consider the object, its ancestor
 that claim the same resource. `act.delete` deletes a resource or a child only if `find_objections` returns nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime
 from enum import IntEnum, auto

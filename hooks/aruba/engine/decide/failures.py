@@ -1,7 +1,5 @@
 """What each class of failure means: the reason to report, whether a person must act, and the backoff (protocol §13)."""
 
-from __future__ import annotations
-
 from types import MappingProxyType
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 See docs/design.md#fair-shares, and `cloud.scheduler`, which uses the result.
 """
 
-from __future__ import annotations
-
 from hooks.aruba.engine.decide.failures import DELETE_RULES, WRITE_RULES
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.model.asker import Activity, Requester

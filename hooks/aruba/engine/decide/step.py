@@ -4,8 +4,6 @@
 create protocol, and a test runs the model's exhaustive search with this very function (protocol §15.1).
 """
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import NamedTuple
 

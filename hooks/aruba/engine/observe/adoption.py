@@ -3,8 +3,6 @@
 The operator adopts nothing on its own: an annotation names the ID, or a policy allows adoption by name.
 """
 
-from __future__ import annotations
-
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of

@@ -4,8 +4,6 @@ The author of an object can write every annotation that directs a lookup. The re
 two proofs that the author cannot forge: the ID in the status, and the owner tag of the UID.
 """
 
-from __future__ import annotations
-
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.ownership import is_from_lost_request
 from hooks.aruba.engine.read.context import Context

@@ -4,8 +4,6 @@ The attached resources are checked first: they may link to the server, and the s
 whether it is in use. Anything still unknown is assumed from the requests that the operator sent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import datetime
 from typing import NamedTuple

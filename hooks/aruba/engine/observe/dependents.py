@@ -1,7 +1,5 @@
 """Finds the children and users of an object that is being deleted (protocol §9.1)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import Enum, auto
 from typing import NamedTuple

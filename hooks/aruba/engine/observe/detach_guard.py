@@ -1,7 +1,5 @@
 """Keeps a protected volume or address attached when an edit of the server's spec drops it (protocol §9.1)."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE, policies_of, read_namespace_annotations
 from hooks.aruba.engine.observe.values import digest

@@ -3,8 +3,6 @@
 The times are derived from the object. The replica's `JobDurationEstimator` only skips the first lookups of a slow job.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine.observe.diff import compute_diff

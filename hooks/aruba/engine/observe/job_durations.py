@@ -4,8 +4,6 @@ Only lookups that found a job still running raise an estimate: a late pass says 
 has its own estimates, and they only decide which of the first lookups are skipped (protocol §8).
 """
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from dataclasses import dataclass
 from datetime import datetime

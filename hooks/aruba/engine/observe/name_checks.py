@@ -1,7 +1,5 @@
 """The checks before a request that addresses a resource by its name alone (protocol §17)."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.observe.ownership import list_others
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject

@@ -3,8 +3,6 @@
 A misconfigured gateway or a wrong API key returns 404 for everything. So the project must be visible too.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from hooks.aruba.engine.read.context import Context, Goal

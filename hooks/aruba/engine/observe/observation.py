@@ -1,7 +1,5 @@
 """The result of a lookup in the cloud, and how old a reading may be for each purpose."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from enum import Enum, auto
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Reads the policies that are in force for other objects."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from hooks.aruba.engine.read.context import Context

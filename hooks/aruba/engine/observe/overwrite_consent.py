@@ -1,7 +1,5 @@
 """Decides whether a create may overwrite the data of another resource: with consent, and once (protocol §18)."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.validation import Violation

@@ -5,8 +5,6 @@ After the next reading, the status records the item's creation date, or that it 
 creates later under the same key therefore does not count as the operator's.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping
 from contextlib import suppress

@@ -4,8 +4,6 @@ Every step that uses a resource calls `ownership_of`. The owner tag alone proves
 the console. The object must have recorded the ID, or tag, name and creation time must match its last create.
 """
 
-from __future__ import annotations
-
 import re
 from enum import Enum, auto
 

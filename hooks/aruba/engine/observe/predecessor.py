@@ -1,7 +1,5 @@
 """Finds the resource that a renamed object takes over from the object in its annotation moved-from (protocol §20)."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.observe.adoption import find_named_id
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.observation import Observation, ResourceState

@@ -3,8 +3,6 @@
 The API refuses it too, but often without saying which resource is in the way.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 

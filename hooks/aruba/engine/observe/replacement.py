@@ -1,7 +1,5 @@
 """Decides whether an edit of immutable fields replaces the resource (protocol §16)."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.values import actual_values, desired_values, digest
 from hooks.aruba.engine.read.context import Context

@@ -5,8 +5,6 @@ use a row of a cached listing, so a miss proves nothing. With `proof=True` it is
 verified complete listing, so a miss proves absence.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 

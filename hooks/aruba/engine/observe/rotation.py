@@ -1,7 +1,5 @@
 """Decides whether the value of a Secret must be sent to the cloud: when it is new, or when a person confirms it."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context, Goal

@@ -3,8 +3,6 @@
 The cloud refuses to delete most resources that contain others. It deletes a database server with its databases.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime

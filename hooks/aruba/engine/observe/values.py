@@ -4,8 +4,6 @@ A field that the spec leaves unset is never a difference. Lists compare as sets,
 to case, references by ID (protocol §14).
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterable, Mapping

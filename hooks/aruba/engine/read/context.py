@@ -1,7 +1,5 @@
 """`Context`: everything that a pass knows about its object before it calls the cloud."""
 
-from __future__ import annotations
-
 from dataclasses import KW_ONLY, dataclass
 from datetime import datetime, timedelta
 from enum import Enum, auto

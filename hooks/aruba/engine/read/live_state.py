@@ -4,8 +4,6 @@ The call comes from a cache that may be older than a protection that a person ju
 tenant. During a deletion it also lacks the referenced objects.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple

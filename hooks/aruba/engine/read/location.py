@@ -1,7 +1,5 @@
 """Determines the location of an object's cloud resource: its tenant and its collection."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.engine.read.status import PreviousStatus, recorded_parents
 from hooks.aruba.model.annotations import RESOURCE_TENANT, CreateMark, recorded_path, recorded_value

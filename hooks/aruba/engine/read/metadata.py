@@ -5,8 +5,6 @@ them (go §2.5), and one label names each object that this one uses. An object t
 annotation, so that an admission policy can refuse its deletion.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from msgspec.json import encode

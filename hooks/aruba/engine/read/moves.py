@@ -1,7 +1,5 @@
 """Reads the objects that take part in a rename: the old one, the new one, and those of references (protocol §20)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Other custom resources of the cluster: referenced objects, dependents, and owners of other cloud resources."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM

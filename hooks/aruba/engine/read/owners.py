@@ -1,7 +1,5 @@
 """Reads the ancestors of an object that is being deleted, with the policies that apply to it (protocol §9.4)."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import NamedTuple
 

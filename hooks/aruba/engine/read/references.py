@@ -1,7 +1,5 @@
 """Resolves the references of a spec to objects and their cloud IDs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from types import MappingProxyType

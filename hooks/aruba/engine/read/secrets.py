@@ -1,7 +1,5 @@
 """Reads the value that a confidential field names, and says what is wrong with its Secret."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

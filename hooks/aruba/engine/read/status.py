@@ -3,8 +3,6 @@
 A status can be older than the last reply, restored from a backup or edited by a person.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 from enum import Enum, auto

@@ -1,7 +1,5 @@
 """Reduces a listed object to what passes read of it. Its author could fill the other parts with megabytes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hooks.aruba.model.annotations import ALL_ANNOTATIONS, go_finalizer

@@ -4,8 +4,6 @@ This happens before any call to Vault or to the cloud. An object that may not be
 if it did not exist, so that nobody learns anything about it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Finds the objects that use another one, such as the CloudServer that a volume is attached to (protocol §9.1)."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.relatives import RelativeFilter, is_attached
 from hooks.aruba.model.catalog import Catalog

@@ -1,7 +1,5 @@
 """Checks the spec before any request: alone, and against the objects that it refers to (go §2.4)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from datetime import datetime
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Reports on a resource that is ready: changes, drift, and what else a person should know about it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any
 

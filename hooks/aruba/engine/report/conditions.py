@@ -1,7 +1,5 @@
 """Composes the conditions: one for each phase that the object was in, then those that tools use (protocol §12.1)."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Reports on a resource that should exist but is not ready yet."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime
 from math import ceil

@@ -1,7 +1,5 @@
 """Reports on an object that is being deleted or released."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment

@@ -1,7 +1,5 @@
 """Reports the failures of a resource that should exist, and what a person must correct."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

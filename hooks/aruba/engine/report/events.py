@@ -1,7 +1,5 @@
 """Kubernetes Events of a pass: what it did, and what it found changed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Reports on the old object of a rename, and what the status of the new one takes over from it."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport, status_retry_delay

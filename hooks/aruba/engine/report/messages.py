@@ -1,7 +1,5 @@
 """Formats the parts of messages that several reports share, and compares messages without their volatile parts."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """The report of a pass before it becomes a status: phase, reason, message and the time of the next pass."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from math import ceil
 from typing import NamedTuple

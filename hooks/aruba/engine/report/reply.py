@@ -1,7 +1,5 @@
 """Builds the webhook's reply from the step and its outcome."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from types import MappingProxyType
 

@@ -4,8 +4,6 @@ A pass that finds nothing new must return an identical status, because every dif
 (protocol §12.3).
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Reports on objects that the operator may not change: suspended, only observed, or managed elsewhere."""
 
-from __future__ import annotations
-
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step

@@ -1,7 +1,5 @@
 """Generates the chart's files. Called by `hooks.aruba.manifests.files`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from hooks.aruba.manifests.admission import kinds_named_in_spec, warning_rules

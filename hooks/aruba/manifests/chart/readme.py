@@ -1,7 +1,5 @@
 """The handwritten text of the chart's README, before and after its table of values. Used by `files`."""
 
-from __future__ import annotations
-
 README_HEAD = """# Helm chart of the Aruba Cloud operator
 
 This chart installs the webhooks, the CRDs, the RBAC objects, and the CompositeControllers that make Metacontroller

@@ -1,7 +1,5 @@
 """Keys that the value `settings` accepts, and values that only the Go operator's chart has. Used by `values`."""
 
-from __future__ import annotations
-
 from types import MappingProxyType
 
 from hooks.aruba.settings import Settings

@@ -4,8 +4,6 @@
 so the chart and the process always agree. The names are those of the Go operator's chart where it has the same value.
 """
 
-from __future__ import annotations
-
 from hooks.aruba.manifests.chart.settings import GO_CHART_VALUES, SETTINGS
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.settings import Settings

@@ -1,7 +1,5 @@
 """Runs the delete hooks of a chart from their stored manifests. The source is not needed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from hooks.common.kube_types.objects import Raw

@@ -1,7 +1,5 @@
 """Finalizes a Component: waits for depending Components, runs the Helm delete hooks, and deletes the objects."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from hooks.common.deadline import Deadline

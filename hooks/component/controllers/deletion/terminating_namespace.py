@@ -1,7 +1,5 @@
 """Finalizes a Component whose own Namespace is terminating, together with the permissions and Secrets in it."""
 
-from __future__ import annotations
-
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.controllers.ports import Ports

@@ -4,8 +4,6 @@ Charts use `if not (lookup ...)` to create an object once. The next render lacks
 removed it. A second render, in which lookups miss the Component's own objects, shows which objects these are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 
 from hooks.common.kube_types.objects import Raw

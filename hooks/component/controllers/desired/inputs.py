@@ -1,7 +1,5 @@
 """Reads what a Component refers to: its source and its Secrets."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from hooks.common.deadline import Deadline

@@ -1,7 +1,5 @@
 """Answers the queries of templates about the source, the Component and clusters."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from contextlib import nullcontext
 from typing import Any, NamedTuple

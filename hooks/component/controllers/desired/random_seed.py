@@ -4,8 +4,6 @@ The seed is derived from the operator's key and from a UID: the Component's own,
 fingerprint is that UID plus a signature of the Component's name, so no other Component can use it to get the passwords.
 """
 
-from __future__ import annotations
-
 import hmac
 from base64 import b64decode, b64encode
 from secrets import token_bytes

@@ -1,7 +1,5 @@
 """Renders the source of a Component once, and validates the objects and hooks."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Records the revisions that have become ready, and deletes those that are too old."""
 
-from __future__ import annotations
-
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line

@@ -1,7 +1,5 @@
 """Detects a failed upgrade, and retries it or starts a rollback."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from hooks.common.deadline import Deadline

@@ -1,7 +1,5 @@
 """Applies a stored revision in place of the source, until something changes. The source is not needed for that."""
 
-from __future__ import annotations
-
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import TargetCluster

@@ -9,8 +9,6 @@ also has an entry in its `managedFields` that owns the finalizer `orphan` in adv
 when that finalizer is removed, so an entry that is still there proves an ordinary deletion.
 """
 
-from __future__ import annotations
-
 from enum import Enum, auto
 
 from hooks.common.deadline import Deadline

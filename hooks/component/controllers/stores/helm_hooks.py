@@ -6,8 +6,6 @@ depends on a `lookup` must not vanish after an earlier hook has created the obje
 The Secret gets its owner reference only during the deletion, because a foreground deletion would remove it first.
 """
 
-from __future__ import annotations
-
 import json
 import zlib
 from base64 import b64decode, b64encode

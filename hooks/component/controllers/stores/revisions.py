@@ -4,8 +4,6 @@ The status has the digest of each Secret, so nobody else can change what a rollb
 the status names it, and takes the first free number. If that status is lost, the next revision overwrites the Secret.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import zlib

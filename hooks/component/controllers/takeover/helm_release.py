@@ -3,8 +3,6 @@
 Its first operation is then an upgrade, so that no install hook runs on a live application.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import zlib

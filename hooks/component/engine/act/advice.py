@@ -1,7 +1,5 @@
 """Adds advice to the error of a write that the API server has refused. The advice precedes the server's long text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from hooks.common.deadline import Deadline

@@ -1,7 +1,5 @@
 """Executes the steps of a plan. Each write is fenced with the resourceVersion that the plan has seen."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import groupby

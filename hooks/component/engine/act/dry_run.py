@@ -1,7 +1,5 @@
 """Computes the result of an update with dry runs on the API server."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Predicts what passes would do to a Component's dependents, for the mode `observe`. Its only writes are dry runs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from hooks.common.deadline import Deadline

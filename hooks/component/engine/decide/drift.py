@@ -4,8 +4,6 @@ Values alone cannot tell: the API server and its webhooks change them too. But t
 `managedFields` exactly when somebody else changes or removes it.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from datetime import timedelta

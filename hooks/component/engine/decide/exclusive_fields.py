@@ -4,8 +4,6 @@ Many fields of Kubernetes exclude each other. Server-side apply leaves the old o
 API server, or if another manager has it too, and then refuses the result.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from functools import reduce

@@ -1,7 +1,5 @@
 """Decides which revisions are kept, and when a rollback begins and ends."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 

@@ -5,8 +5,6 @@ newer value is overwritten, because each write is fenced. A field that another m
 the operator would otherwise share it, and that manager's next apply would be refused.
 """
 
-from __future__ import annotations
-
 import json
 from functools import reduce
 from typing import Any

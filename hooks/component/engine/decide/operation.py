@@ -1,7 +1,5 @@
 """Decides whether the last operation continues, or a new install or upgrade begins."""
 
-from __future__ import annotations
-
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)

@@ -1,7 +1,5 @@
 """Defines the order in which the objects of a wave are applied and deleted."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import IntEnum
 from typing import NamedTuple

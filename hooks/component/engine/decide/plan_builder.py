@@ -1,7 +1,5 @@
 """The base class of the planners in `waves` and `pruning`."""
 
-from __future__ import annotations
-
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction

@@ -8,8 +8,6 @@ has confirmed the deletion. An object counts as data if Kubernetes would delete 
 What a Namespace or a CRD contains is checked just before the write (`act.deletion_guards`).
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import Enum, auto
 from typing import NamedTuple

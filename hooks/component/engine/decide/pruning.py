@@ -1,7 +1,5 @@
 """Decides what happens next to objects that are no longer needed (docs/background/component-inventory.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Updates the records of the inventory to match the manifests."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

@@ -4,8 +4,6 @@ One Component owns a CRD and updates it. Every other Component that uses the CRD
 then does not delete the CRD, but hands it over to one of these users.
 """
 
-from __future__ import annotations
-
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.observe.ownership import OwnerId, is_foreign, owner_of
 from hooks.component.engine.read.dependent import Dependent

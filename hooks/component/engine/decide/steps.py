@@ -1,7 +1,5 @@
 """The input of the planners (`Snapshot`) and their output (`Plan` and its steps)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from enum import Enum

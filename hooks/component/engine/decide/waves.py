@@ -5,8 +5,6 @@ The rules protect two promises: no object exists that the stored inventory does 
 deleted (docs/background/component-inventory.md).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import groupby
 

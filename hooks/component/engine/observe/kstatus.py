@@ -3,8 +3,6 @@
 `tests/e2e/test_kstatus.py` compares the results with the library's.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from enum import Enum

@@ -1,7 +1,5 @@
 """Reads the live dependents with few requests: it lists by the owner label, for each kind and Namespace."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Finds the PVCs that Kubernetes' garbage collector would delete together with an object."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable
 
 from hooks.common.deadline import Deadline

@@ -1,7 +1,5 @@
 """Determines which Component owns an object, and whether another Component may adopt it."""
 
-from __future__ import annotations
-
 from base64 import b32encode
 from collections.abc import Iterable
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """Decides whether a live object is ready: kstatus, hints from an annotation, and conditions for a few kinds."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Reads the operator's annotations on a manifest."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from datetime import timedelta

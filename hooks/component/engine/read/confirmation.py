@@ -1,7 +1,5 @@
 """Reads the annotation with which a user confirms a destructive step."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from hooks.component.engine.read.component import Component

@@ -1,7 +1,5 @@
 """Digests of manifests and of Components. Equal objects have equal digests, in every process and version."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

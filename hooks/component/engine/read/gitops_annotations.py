@@ -3,8 +3,6 @@
 What users have told their previous tool still counts. docs/reference/component-operator/annotations.md has the table.
 """
 
-from __future__ import annotations
-
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.names import RESOURCE_POLICY

@@ -1,7 +1,5 @@
 """Splits a render into regular objects and the Helm hooks of each event, and validates both."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple

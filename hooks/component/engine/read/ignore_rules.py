@@ -1,7 +1,5 @@
 """Parses and validates the JSON pointers in `spec.ignoreFields`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

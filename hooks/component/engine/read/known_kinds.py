@@ -1,7 +1,5 @@
 """Determines which kinds exist: those that the API server serves, and those that the manifests define."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from enum import Enum
 from typing import Annotated, Literal, NamedTuple

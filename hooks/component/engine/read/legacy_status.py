@@ -4,8 +4,6 @@ The records of Helm hooks keep the fields that such an operator expects, so that
 downgrade.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
 

@@ -1,7 +1,5 @@
 """Checks the limits of a Component's spec and size that its CRD cannot express."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Detects that a Component's target cluster has changed, so that a new kubeconfig does not silently orphan objects."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from hooks.component.engine.read.component import Component

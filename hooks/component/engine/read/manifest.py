@@ -3,8 +3,6 @@
 Rendered objects can be any JSON. They are shared between passes, so nothing here changes them.
 """
 
-from __future__ import annotations
-
 import re
 from base64 import b64encode
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The digest that SAP's operator gives a Component. It proves that nothing has changed since that operator saw it."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

@@ -5,8 +5,6 @@ and run hooks again, and once more on the way back. So a record keeps that diges
 for the version of the Component, and from the first render on for our own digest of the manifest.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 

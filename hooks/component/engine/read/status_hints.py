@@ -1,7 +1,5 @@
 """Reads the annotation with which a manifest says what its object needs to count as ready."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from hooks.common.text import one_line

@@ -1,7 +1,5 @@
 """Validates rendered objects and turns them into dependents. All faults are reported before anything is written."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta

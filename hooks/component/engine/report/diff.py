@@ -1,7 +1,5 @@
 """Describes how two versions of an object differ, field by field."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The outcome of a pass, and constructors for the usual outcomes."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 If there is nothing new, the status is unchanged, so that no write triggers other controllers.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Helm's functions for keys and certificates, with randomness from a stream."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Callable
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """Runs Helm's template engine on files in memory."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

@@ -4,8 +4,6 @@ The only function of Helm's engine that leaves the engine is `lookup`. So the wo
 kind on a loopback port: the name of an object is a function call, and its content is the result.
 """
 
-from __future__ import annotations
-
 import json
 import secrets
 import socket

@@ -1,7 +1,5 @@
 """Random bytes and primes that follow from a secret seed."""
 
-from __future__ import annotations
-
 from functools import cache, lru_cache
 from hashlib import shake_256
 from itertools import compress, count

@@ -4,8 +4,6 @@ The call `f a b` becomes `HEAD a b TAIL`, for example `list "f" a b | toJson | .
 stays its last argument. No line break is added or removed, so the engine's errors name the right line.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Otherwise an object with a generated password would change in each pass, and nev
 from a secret of the Component and from the call. Do not change how: all generated passwords and keys would change.
 """
 
-from __future__ import annotations
-
 import hmac
 import json
 import string

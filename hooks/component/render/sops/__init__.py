@@ -3,8 +3,6 @@
 `pipeline` calls `decrypt` below. Read `formats` next.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

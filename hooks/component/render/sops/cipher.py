@@ -1,7 +1,5 @@
 """Decrypts the values of one SOPS document, and checks the MAC over them."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import re

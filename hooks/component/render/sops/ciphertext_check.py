@@ -1,7 +1,5 @@
 """Refuses values that are still SOPS ciphertext. They would replace the passwords that they stand for."""
 
-from __future__ import annotations
-
 import json
 import re
 from base64 import b64decode

@@ -3,8 +3,6 @@
 The function of a format returns None if the text has no SOPS metadata, and raises ValueError if it is malformed.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

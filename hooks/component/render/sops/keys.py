@@ -1,7 +1,5 @@
 """Decrypts the data key of a SOPS document with the age and PGP keys of a Secret, and with no others."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress

@@ -4,8 +4,6 @@ The result is a template, so its spelling matters. Only the encrypted parts of t
 and a value gets escapes only if it needs them.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re

@@ -1,7 +1,5 @@
 """Errors of the compute service."""
 
-from __future__ import annotations
-
 from hooks.fakes.aruba_cloud.errors import ApiError, dependency, invalid
 
 

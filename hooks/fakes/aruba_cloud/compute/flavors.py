@@ -1,7 +1,5 @@
 """The flavors (api §10.3): `CSO<vCPU>A<RAM GB>`. The live catalog has 40; these are the known names."""
 
-from __future__ import annotations
-
 import re
 from hashlib import sha256
 

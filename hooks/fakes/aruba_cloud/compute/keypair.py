@@ -1,7 +1,5 @@
 """Key pairs (api §8.6). They cannot be changed."""
 
-from __future__ import annotations
-
 import re
 
 from hooks.fakes.aruba_cloud.compute import responses

@@ -1,7 +1,5 @@
 """Reads and checks the resources that the create of a server refers to (api §9.2)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Response bodies of the compute service. Unlike other kinds, a server does not repeat its request (api §8.9)."""
 
-from __future__ import annotations
-
 from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.compute.flavors import flavor_body
 from hooks.fakes.aruba_cloud.resource import Json, Resource

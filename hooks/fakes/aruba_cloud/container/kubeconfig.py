@@ -1,7 +1,5 @@
 """The kubeconfig of a cluster. Nothing listens at its address, unless the admin API has set another kubeconfig."""
 
-from __future__ import annotations
-
 import json
 
 from hooks.fakes.aruba_cloud.resource import Json, Resource

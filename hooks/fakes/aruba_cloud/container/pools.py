@@ -1,7 +1,5 @@
 """Node pools (api §8.15). A request names flavor and data center with strings, and a response with objects."""
 
-from __future__ import annotations
-
 import re
 
 from hooks.fakes.aruba_cloud.calls import format_time

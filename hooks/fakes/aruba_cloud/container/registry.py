@@ -1,7 +1,5 @@
 """Container registries (api §8.21). A registry uses its network, address and volume until it is deleted."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from starlette.responses import Response

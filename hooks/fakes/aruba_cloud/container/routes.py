@@ -1,7 +1,5 @@
 """Routes of the container service: clusters, one pool of a cluster, and its kubeconfig (api §8.15)."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 
 from starlette.responses import JSONResponse, Response

@@ -1,7 +1,5 @@
 """Backups of databases (api §8.19). They outlive their database. Restores and downloads are not simulated."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from hooks.fakes.aruba_cloud import bodies

@@ -1,7 +1,5 @@
 """Databases, users and grants (api §8.14). Their bodies are flat, and their names take the place of IDs in paths."""
 
-from __future__ import annotations
-
 import re
 from base64 import b64decode
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Database services (api §8.13). A service uses its network until it is deleted, and takes its contents with it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Reads and assigns the addresses of subnets: networks, DHCP settings, leases."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from ipaddress import AddressValueError, IPv4Address, IPv4Network, NetmaskValueError
 

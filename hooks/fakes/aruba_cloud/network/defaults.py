@@ -1,7 +1,5 @@
 """Keeps one default VPC per region, and one default subnet and security group per VPC (api §9.3)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from hooks.fakes.aruba_cloud.errors import dependency

@@ -1,7 +1,5 @@
 """Elastic IPs (api §8.7). The address is assigned when the creation is complete."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from hooks.fakes.aruba_cloud.network import responses

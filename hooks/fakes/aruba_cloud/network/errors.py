@@ -1,7 +1,5 @@
 """Errors of the network service, in its own words (api §5.5)."""
 
-from __future__ import annotations
-
 from hooks.fakes.aruba_cloud.errors import ApiError, dependency, invalid
 
 

@@ -1,7 +1,5 @@
 """Peerings and their routes (api §8.16). Each has a mirror in the other VPC, and both are deleted together."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from hooks.fakes.aruba_cloud import bodies

@@ -1,7 +1,5 @@
 """Response bodies of the network service: the stored properties plus linked resources."""
 
-from __future__ import annotations
-
 from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.resource import Json, Resource
 from hooks.fakes.aruba_cloud.world import World

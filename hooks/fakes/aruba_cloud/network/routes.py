@@ -1,7 +1,5 @@
 """Collections of the network service (api §8.2 to §8.5, §8.7, §8.16, §8.17)."""
 
-from __future__ import annotations
-
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.network.elasticip import ElasticIpRules
 from hooks.fakes.aruba_cloud.network.peering import PeeringRouteRules, PeeringRules

@@ -1,7 +1,5 @@
 """Security groups and their rules (api §8.4, §8.5)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """Subnets (api §8.3). An Advanced subnet needs a network; for a Basic one, the platform chooses all settings."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from ipaddress import IPv4Network
 

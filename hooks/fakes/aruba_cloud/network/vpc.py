@@ -1,7 +1,5 @@
 """VPCs (api §8.2). With `preset`, a new VPC contains a subnet and a security group."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from hooks.fakes.aruba_cloud.collection import Collection

@@ -1,7 +1,5 @@
 """VPN tunnels and their routes (api §8.17). A tunnel makes a subnet of its own, and never shows its key."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """Response bodies for projects, which have short metadata and no status, and for the lists of their resources."""
 
-from __future__ import annotations
-
 from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.calls import format_time
 from hooks.fakes.aruba_cloud.resource import Json, Resource

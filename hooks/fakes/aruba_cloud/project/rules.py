@@ -1,7 +1,5 @@
 """Projects (api §8.1). They are ready at once, have no state, and can be deleted only when they are empty."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from hooks.fakes.aruba_cloud.errors import dependency

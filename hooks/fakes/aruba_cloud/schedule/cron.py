@@ -1,7 +1,5 @@
 """Cron expressions with five fields, in UTC: numbers, `*`, ranges, steps, lists, and names of months and weekdays."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, timedelta
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Scheduled jobs (api §8.18). They switch their server in the simulated time. Past runs are not listed."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial

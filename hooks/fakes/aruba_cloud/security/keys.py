@@ -1,7 +1,5 @@
 """Keys and KMIP endpoints (api §8.20). They have IDs and states, but flat bodies, and their names may repeat."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 
 from starlette.responses import JSONResponse, Response

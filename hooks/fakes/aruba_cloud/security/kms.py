@@ -1,7 +1,5 @@
 """Key management services (api §8.20)."""
 
-from __future__ import annotations
-
 from starlette.responses import JSONResponse, Response
 
 from hooks.fakes.aruba_cloud import lifecycle

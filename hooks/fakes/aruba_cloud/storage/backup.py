@@ -1,7 +1,5 @@
 """Backups (api §8.12). They are kept when their volume is deleted; chains and expiry are not simulated."""
 
-from __future__ import annotations
-
 from hooks.fakes.aruba_cloud.resource import Json, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.storage import responses

@@ -1,7 +1,5 @@
 """What snapshots and backups share: they are made from a volume, and only their billing period can change."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from hooks.fakes.aruba_cloud.errors import not_settled

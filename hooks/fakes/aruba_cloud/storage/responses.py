@@ -1,7 +1,5 @@
 """Response bodies of the storage service."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from hooks.fakes.aruba_cloud import bodies

@@ -1,7 +1,5 @@
 """Restores (api §8.12). Each accepted request overwrites the volume; the resource is only its record."""
 
-from __future__ import annotations
-
 from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.errors import in_use, not_settled
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource

@@ -1,7 +1,5 @@
 """Collections of the storage service (api §8.8, §8.11, §8.12)."""
 
-from __future__ import annotations
-
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.storage.backup import BackupRules
 from hooks.fakes.aruba_cloud.storage.restore import RestoreRules

@@ -1,7 +1,5 @@
 """Snapshots. A volume that has snapshots cannot be deleted (api §8.8)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from hooks.fakes.aruba_cloud.resource import Json, Resource

@@ -3,8 +3,6 @@
 The store calls `observe` after each write.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from hooks.fakes.kubernetes.kinds.crd import CLEANUP_FINALIZER, TABLE, resources_of

@@ -3,8 +3,6 @@
 The store calls `observe` after each write. Only `ownerReferences` define owners, as in Kubernetes.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

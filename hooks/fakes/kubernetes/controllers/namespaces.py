@@ -3,8 +3,6 @@
 The store calls `observe` after each write.
 """
 
-from __future__ import annotations
-
 from hooks.fakes.kubernetes.kinds.resources import ResourceCatalog
 from hooks.fakes.kubernetes.objects import Object, finalizers, is_terminating, key_of
 from hooks.fakes.kubernetes.registry.lifecycle import Lifecycle, WriteOptions

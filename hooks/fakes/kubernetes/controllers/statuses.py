@@ -1,7 +1,5 @@
 """The statuses that Kubernetes reports for workloads while they start, when they are ready, and when they failed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from hashlib import sha256
 from typing import Literal

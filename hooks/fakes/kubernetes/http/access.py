@@ -1,7 +1,5 @@
 """Translates requests and access reviews into actions for RBAC."""
 
-from __future__ import annotations
-
 from hooks.fakes.kubernetes.http.paths import ResourcePath
 from hooks.fakes.kubernetes.objects import Object
 from hooks.fakes.kubernetes.registry.rbac import Action, Authorizer

@@ -1,7 +1,5 @@
 """The ASGI app of the local Kubernetes API: routes requests and turns errors into Status responses."""
 
-from __future__ import annotations
-
 from email.utils import formatdate
 from functools import lru_cache
 

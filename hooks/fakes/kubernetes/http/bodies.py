@@ -1,7 +1,5 @@
 """Parses request bodies: JSON, protobuf, and YAML as Kubernetes reads it."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

@@ -1,7 +1,5 @@
 """Discovery: the groups, versions and resources of the API, in the legacy and the aggregated format."""
 
-from __future__ import annotations
-
 from hooks.fakes.kubernetes.kinds.resources import Resource, ResourceCatalog
 from hooks.fakes.kubernetes.objects import Object
 

@@ -1,7 +1,5 @@
 """Handles one request for a resource: get, list, watch, create, update, patch or delete."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Chooses the format of a response from the Accept header: JSON or YAML, as an object or as a table."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """OpenAPI v3 documents, which kubectl reads for `explain` and for validation: an index, and one per group version."""
 
-from __future__ import annotations
-
 from hooks.fakes.kubernetes.kinds.resources import Resource, ResourceCatalog
 from hooks.fakes.kubernetes.objects import Object
 from hooks.fakes.kubernetes.registry.object_meta import METADATA

@@ -1,7 +1,5 @@
 """Parses Kubernetes paths: `/apis/<group>/<version>/namespaces/<ns>/<plural>/<name>/<subresource>`."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

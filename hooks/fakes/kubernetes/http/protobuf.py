@@ -4,8 +4,6 @@ Go clients such as kubectl and client-go send built-in kinds as protobuf. Respon
 accept. The field numbers are from Kubernetes' `generated.proto` files.
 """
 
-from __future__ import annotations
-
 from hooks.fakes.kubernetes.http.protobuf_wire import (
     Message,
     as_base64,

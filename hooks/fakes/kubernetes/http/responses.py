@@ -1,7 +1,5 @@
 """Builds HTTP responses: objects, lists, tables, errors and watch streams."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Callable
 from contextlib import aclosing
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Reads the options of write requests and passes the writes to the `Lifecycle`."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hooks.fakes.kubernetes.http.bodies import APPLY_PATCH, JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH

@@ -1,7 +1,5 @@
 """Formats ages like kubectl: `5s`, `4m30s`, `3h`, `12d`."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The built-in kinds. Their schemas are complete where clients rely on types and merged lists, and open elsewhere."""
 
-from __future__ import annotations
-
 import base64
 from functools import cache
 

@@ -1,7 +1,5 @@
 """The built-in kinds for network, storage, access, policies and extensions of the API."""
 
-from __future__ import annotations
-
 from uuid import UUID
 
 from hooks.fakes.kubernetes.kinds.builders import (

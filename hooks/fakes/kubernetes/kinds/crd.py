@@ -1,7 +1,5 @@
 """The kind CustomResourceDefinition: its schema, its validation, and the resources that a CRD defines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from hooks.fakes.kubernetes.kinds.resources import Column, Resource

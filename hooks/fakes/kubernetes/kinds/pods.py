@@ -1,7 +1,5 @@
 """The schema of Pods and of Pod templates. Its lists merge as in Kubernetes."""
 
-from __future__ import annotations
-
 from hooks.fakes.kubernetes.kinds.builders import (
     ANY,
     ATOMIC,

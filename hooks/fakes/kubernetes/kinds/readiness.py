@@ -3,8 +3,6 @@
 The value is a duration such as `2s` or `1m30s`, `never`, or `failed`. Without it, the workload is ready at once.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from math import inf

@@ -1,7 +1,5 @@
 """Describes served resources and keeps the list of them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The kinds that run Pods."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -3,8 +3,6 @@
 It follows the Kubernetes page "Server-Side Apply" and `merge.Updater` of structured-merge-diff.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any

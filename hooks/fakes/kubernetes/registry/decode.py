@@ -1,7 +1,5 @@
 """Turns a request body into an object: checks kind and metadata, removes unknown fields, adds defaults."""
 
-from __future__ import annotations
-
 from typing import Any, Literal
 
 from hooks.fakes.kubernetes.kinds.resources import Resource

@@ -1,7 +1,5 @@
 """Kubernetes API errors as `Status` objects. Tests rely on the texts, which follow apimachinery's `errors` package."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from hooks.fakes.kubernetes.kinds.resources import Resource

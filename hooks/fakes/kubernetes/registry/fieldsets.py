@@ -4,8 +4,6 @@ A path is a tuple of steps: `f:` a field, `k:` a list item by its keys, `v:` an 
 index. The format is that of structured-merge-diff, package `fieldpath`.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from functools import lru_cache

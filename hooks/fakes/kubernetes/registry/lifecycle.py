@@ -4,8 +4,6 @@ It follows the generic registry of the Kubernetes API server: which fields a wri
 grows, when versions conflict, and when an update is a no-op.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Literal

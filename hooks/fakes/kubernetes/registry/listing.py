@@ -1,7 +1,5 @@
 """Lists objects: selection, order and pages."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 import json

@@ -1,7 +1,5 @@
 """Validates metadata: schema, names, labels, annotations, finalizers, immutable fields."""
 
-from __future__ import annotations
-
 import re
 
 from hooks.fakes.kubernetes.kinds.resources import Resource

@@ -3,8 +3,6 @@
 Stored objects are never modified, so readers can keep them without a copy.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import Callable, Iterator

@@ -3,8 +3,6 @@
 Custom resources do not support it, as in Kubernetes.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from hooks.fakes.kubernetes.kinds.resources import Resource

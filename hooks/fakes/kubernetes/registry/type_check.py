@@ -3,8 +3,6 @@
 The API server does this before it merges. It returns 500, although the client is at fault.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -3,8 +3,6 @@
 Each watch has its own queue, so a slow client does not delay others.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncGenerator, Iterator, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Finds the values that CEL rules read. Rules that have passed need not run again while these are unchanged."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Any, NamedTuple

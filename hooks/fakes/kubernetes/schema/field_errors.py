@@ -1,7 +1,5 @@
 """Validation errors of fields. The texts follow apimachinery's `field` package, and tests rely on them."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from typing import Any

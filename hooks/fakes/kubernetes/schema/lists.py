@@ -1,7 +1,5 @@
 """Finds duplicate items in lists of type `set` and `map`."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

@@ -4,8 +4,6 @@ An update does not fail because of invalid values that it did not change (valida
 under an older schema can still be changed and deleted.
 """
 
-from __future__ import annotations
-
 from functools import cached_property, lru_cache
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Removes unknown fields and adds defaults, as the Kubernetes page on CustomResourceDefinitions describes."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from typing import Any
 

@@ -3,8 +3,6 @@
 `jsonschema-rs` does the validation, so this module converts the schemas before and the errors after it.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import json
