@@ -80,29 +80,31 @@ def main(argv: Sequence[str] | None = None) -> int:
     plugin = _PLUGIN_NAME.fullmatch(Path(sys.argv[0]).name)
     program = f"kubectl {plugin['name']}" if plugin else "aruba-hooks"
     for_components = program == "kubectl component"
-    offered = {name: text for name, text in COMMANDS.items() if not (for_components and name in _NOT_FOR_COMPONENTS)}
-    about = "Commands for Components" if for_components else "Kubernetes operators for Aruba Cloud and for Components"
+    available = {name: text for name, text in COMMANDS.items() if not (for_components and name in _NOT_FOR_COMPONENTS)}
+    headline = (
+        "Commands for Components" if for_components else "Kubernetes operators for Aruba Cloud and for Components"
+    )
     parser = ArgumentParser(
         prog=program,
         usage="%(prog)s [-h] [--version] COMMAND ...",
-        description=f"{about}\n\n{_format_overview(offered)}",
+        description=f"{headline}\n\n{_format_overview(available)}",
         epilog="Each command has examples: %(prog)s COMMAND --help",
         formatter_class=RawDescriptionHelpFormatter,
     )
     parser.add_argument("--version", action="version", version=f"%(prog)s {__version__}")
     parser.set_defaults(program=program)
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND", prog=program, help=SUPPRESS)
-    subparsers = {name: commands.add_parser(name, description=text) for name, text in offered.items()}
+    subparsers = {name: commands.add_parser(name, description=text) for name, text in available.items()}
     for_kubectl = bool(plugin and plugin["completes"])
     if for_kubectl or arguments[:1] == ["__complete"]:
         arguments = arguments if for_kubectl else arguments[1:]
         arguments = _move_command_first(arguments[:-1]) + arguments[-1:]
-        if arguments[1:] and arguments[0] in offered:
+        if arguments[1:] and arguments[0] in available:
             parser = subparsers[arguments[0]]
             _load_command(arguments[0], parser)
         return complete(parser, arguments, for_kubectl=for_kubectl)
     arguments = _move_command_first(arguments)
-    if not arguments or arguments[0] not in offered:
+    if not arguments or arguments[0] not in available:
         parser.parse_args(arguments)
         return 2
     module = _load_command(arguments[0], subparsers[arguments[0]])
@@ -131,7 +133,7 @@ def _use_utf8() -> None:
             stream.reconfigure(encoding=stream.encoding if stream.isatty() else "utf-8", errors="backslashreplace")
 
 
-def _format_overview(offered: Container[str]) -> str:
+def _format_overview(available: Container[str]) -> str:
     """Returns the commands by group. argparse can only list them in one block."""
     width = max(get_terminal_size().columns - 2, 40)
     return "\n\n".join(
@@ -139,10 +141,10 @@ def _format_overview(offered: Container[str]) -> str:
         + "\n".join(
             fill(text, width, initial_indent=f"    {name:13}", subsequent_indent=" " * 17)
             for name, text in group.items()
-            if name in offered
+            if name in available
         )
         for title, group in COMMAND_GROUPS.items()
-        if any(name in offered for name in group)
+        if any(name in available for name in group)
     )
 
 

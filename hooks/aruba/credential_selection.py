@@ -57,8 +57,8 @@ def credential_source(
     """Returns the source that `current` settings select. `on_lookup` receives outcome and text of each Vault lookup."""
 
     def read_api_key() -> tuple[str, str]:
-        now = current()
-        return now.client_id, now.client_secret
+        settings = current()
+        return settings.client_id, settings.client_secret
 
     @cache
     def tenants() -> CredentialSource:

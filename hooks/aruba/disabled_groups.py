@@ -15,14 +15,14 @@ TIMEOUT = 5.0
 
 async def find_groups_in_use(catalog: Catalog, enabled: Collection[str], kube: KubeClient) -> dict[str, str]:
     """Returns a warning by group. Only objects with a phase count, because the operator has reconciled them."""
-    deadline, found = Deadline(kube.monotonic() + TIMEOUT), {}
+    deadline, warnings = Deadline(kube.monotonic() + TIMEOUT), {}
     disabled = [kind for kind in catalog if kind.group and kind.group not in enabled]
     installed = await kube.plurals(deadline) if disabled else frozenset()
     for kind in (kind for kind in disabled if kind.names.plural in installed):
         listed = await kube.list_objects(kind.names.plural, "", deadline)
         if isinstance(listed, list) and any((item.get("status") or {}).get("phase") for item in listed):
-            found[kind.group] = (
+            warnings[kind.group] = (
                 f"kind-groups: {kind.group} stays on, because {kind} objects exist: add it to the setting again, "
                 "or delete the objects of the group and restart the hooks"
             )
-    return found
+    return warnings

@@ -19,7 +19,7 @@ class CloudMetrics:
     """Metrics about the Aruba Cloud API. Names are unique in a registry, so construct it once per `Metrics`."""
 
     def __init__(self, metrics: Metrics) -> None:
-        self._bounded = metrics.limit_labels
+        self._limit_labels = metrics.limit_labels
         call = ("method", "collection")
         self._creates = metrics.counter("creates", "Attempts to make a resource in the cloud.", "kind", "outcome")
         self._calls = metrics.counter("cloud_requests", "Requests to the Aruba Cloud API.", *call, "status")
@@ -31,21 +31,21 @@ class CloudMetrics:
 
     def count_create(self, kind: str, outcome: str) -> None:
         """Counts one POST that creates a resource; `outcome` is `made`, `refused` or `unknown`."""
-        self._creates.labels(*self._bounded(kind=kind, create=outcome)).inc()
+        self._creates.labels(*self._limit_labels(kind=kind, create=outcome)).inc()
 
     def record_request(self, method: str, collection: str, status: int | str, seconds: float) -> None:
         """Counts one request; `collection` is a collection's name, never a path with IDs in it."""
-        labels = self._bounded(method=method, collection=collection)
-        self._calls.labels(*labels, *self._bounded(status=str(status))).inc()
+        labels = self._limit_labels(method=method, collection=collection)
+        self._calls.labels(*labels, *self._limit_labels(status=str(status))).inc()
         self._durations.labels(*labels).observe(seconds)
 
     def count_credential(self, tenant_mode: str, outcome: str) -> None:
         """Counts one attempt to get a token; `tenant_mode` is `single` or `vault`."""
-        self._credentials.labels(*self._bounded(tenant_mode=tenant_mode, token=outcome)).inc()
+        self._credentials.labels(*self._limit_labels(tenant_mode=tenant_mode, token=outcome)).inc()
 
     def record_listing_age(self, collection: str, seconds: float) -> None:
         """Records the age of a listing that was used."""
-        self._ages.labels(*self._bounded(collection=collection)).observe(seconds)
+        self._ages.labels(*self._limit_labels(collection=collection)).observe(seconds)
 
 
 class PeerMonitor:

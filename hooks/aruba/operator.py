@@ -45,7 +45,7 @@ async def start(
     *,
     kube: AsyncClient,
     clock: Clock,
-    front: AccessPolicy = OPEN_ACCESS,
+    access: AccessPolicy = OPEN_ACCESS,
     **ports: Any,
 ) -> assembly.OperatorApp:
     """Assembles the operator for the groups of kinds that are enabled, and for those that still have objects."""
@@ -53,9 +53,9 @@ async def start(
     in_use = await find_groups_in_use(
         kinds, enabled, KubeClient(kube, clock, GROUP, VERSION, NAME, summarize=partial(summarize, kinds))
     )
-    with_notes = front._replace(notes=lambda: (*front.notes(), *in_use.values()))
+    with_notes = access._replace(notes=lambda: (*access.notes(), *in_use.values()))
     catalog = kinds.only({*enabled, *in_use})
-    operator = assemble(settings, kube=kube, clock=clock, front=with_notes, catalog=catalog, **ports)
+    operator = assemble(settings, kube=kube, clock=clock, access=with_notes, catalog=catalog, **ports)
     for line in in_use.values():
         operator.telemetry.log.warning(line)
     return operator
@@ -69,13 +69,13 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     clock: Clock,
     chance: Random,
     telemetry: Telemetry,
-    front: AccessPolicy = OPEN_ACCESS,
+    access: AccessPolicy = OPEN_ACCESS,
     vault: VaultPort | None = None,
     catalog: Catalog | None = None,
 ) -> assembly.OperatorApp:
     """Returns the operator. `kube` is the client for Kubernetes, `http` the one for the cloud and its token endpoint.
 
-    `front` authenticates callers; `vault` replaces the calls to Vault in tests; `catalog` replaces `kind-groups`.
+    `access` authenticates callers; `vault` replaces the calls to Vault in tests; `catalog` replaces `kind-groups`.
     """
     read_settings = assembly.settings_reader(settings)
     current = read_settings()
@@ -99,7 +99,7 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     ports = Ports(cloud_port, kube_port, kube_port, Outputs(kube_port.secrets, cloud_port.download))
     by_plural = build_controllers(catalog, ports, _derive_from_settings(read_settings, engine_settings), new_delayer)
     return assembly.assemble_app(
-        [by_plural], settings, kube=kube_port, clock=clock, telemetry=telemetry, access=front, peers=monitoring.peers
+        [by_plural], settings, kube=kube_port, clock=clock, telemetry=telemetry, access=access, peers=monitoring.peers
     )
 
 

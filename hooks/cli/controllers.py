@@ -54,9 +54,9 @@ def run(args: Namespace) -> int:
         print(f"controllers: {problem}", file=sys.stderr)
         return 2
     bearer = args.bearer_secret and args.bearer_secret._replace(key=args.bearer_secret.key or TOKEN_KEY)
-    trust = WebhookAuth(ca, bearer, args.client_secret, quote(args.edition, safe=""))
+    auth = WebhookAuth(ca, bearer, args.client_secret, quote(args.edition, safe=""))
     names = manifests.names(base_url, args.kind_groups) if args.kind_groups else manifests.names(base_url)
-    items = composite_controllers(names, resync_period=args.resync_period, auth=trust)
+    items = composite_controllers(names, resync_period=args.resync_period, auth=auth)
     if bearer or args.client_secret:
         items.append(metacontroller_secrets(names))
     sys.stdout.write(render_manifest(manifests.BANNER, items))

@@ -23,7 +23,7 @@ from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.engine.observe.ownership import is_owned_by, owner_id
-from hooks.component.model.names import API_VERSION, GROUP, NAME
+from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME
 from hooks.component.names import PLURALS
 from hooks.kube.transport import path_of
 
@@ -39,7 +39,7 @@ _API_COLLECTIONS = ((CRD_API, "customresourcedefinitions"), ("/apis/apiregistrat
 """The dependents that get a finalizer."""
 
 
-class FinalizedObject(NamedTuple):
+class HeldObject(NamedTuple):
     """An object with one of the operator's finalizers."""
 
     api: str
@@ -75,20 +75,20 @@ def run(args: Namespace) -> int:
 
 async def process_finalizers(cluster: ApiClient, *, remove: bool, hand_back: bool = False) -> int:
     finalizers = {(f"/apis/{API_VERSION}", plural): finalizer_name(plural, GROUP) for plural in PLURALS}
-    finalized = await _list_finalized(cluster, finalizers)
-    if isinstance(finalized, str):
-        problem = finalized
+    held = await _list_held(cluster, finalizers)
+    if isinstance(held, str):
+        problem = held
     elif remove or hand_back:
         release = _remove_finalizers if remove else _hand_back
-        problem = await _check_uninstalled(cluster) or await (release)(cluster, finalized)
+        problem = await _check_uninstalled(cluster) or await (release)(cluster, held)
     else:
-        names = list_first([str(obj) for obj in finalized])
-        problem = f"These objects have the Component operator's finalizer: {names}. {_ADVICE}" if finalized else ""
+        names = list_first([str(obj) for obj in held])
+        problem = f"These objects have the Component operator's finalizer: {names}. {_ADVICE}" if held else ""
     print(problem or "No Component and no Blueprint has the operator's finalizer.")
     return 1 if problem else 0
 
 
-async def _list_finalized(cluster: ApiClient, finalizers: Mapping[tuple[str, str], str]) -> list[FinalizedObject] | str:
+async def _list_held(cluster: ApiClient, finalizers: Mapping[tuple[str, str], str]) -> list[HeldObject] | str:
     """Returns the objects that have the finalizer of their API and plural, or a message."""
     finalized = []
     for (api, plural), finalizer in finalizers.items():
@@ -96,7 +96,7 @@ async def _list_finalized(cluster: ApiClient, finalizers: Mapping[tuple[str, str
         if isinstance(items, KubeFailure):
             return f"Cannot list {plural}: {items.text}"
         matching = [obj for obj in items or () if finalizer in meta(obj).get("finalizers", ())]
-        finalized += [FinalizedObject(api, plural, obj, finalizer) for obj in matching]
+        finalized += [HeldObject(api, plural, obj, finalizer) for obj in matching]
     return finalized
 
 
@@ -111,27 +111,27 @@ async def _check_uninstalled(cluster: ApiClient) -> str:
     return ""
 
 
-async def _remove_finalizers(cluster: ApiClient, finalized: list[FinalizedObject]) -> str:
+async def _remove_finalizers(cluster: ApiClient, held: list[HeldObject]) -> str:
     """Removes the finalizers, from dependents first, because a second run finds those only through their Components."""
-    apis = await _list_finalized(cluster, dict.fromkeys(_API_COLLECTIONS, NAME))
-    if isinstance(apis, str):
-        return apis
+    api_definitions = await _list_held(cluster, dict.fromkeys(_API_COLLECTIONS, SAP_OPERATOR_NAME))
+    if isinstance(api_definitions, str):
+        return api_definitions
     system = await cluster.get("/api/v1/namespaces/kube-system")
     if isinstance(system, KubeFailure):
         return f"Cannot read the Namespace kube-system, which identifies the cluster: {system.text}"
-    components = (meta(obj.item) for obj in finalized if obj.plural == "components")
+    components = (meta(obj.item) for obj in held if obj.plural == "components")
     owners = [owner_id(dig(system, "metadata", "uid"), obj["namespace"], obj["name"]) for obj in components]
-    for obj in [*(api for api in apis if any(is_owned_by(api.item, owner) for owner in owners)), *finalized]:
+    for obj in [*(api for api in api_definitions if any(is_owned_by(api.item, owner) for owner in owners)), *held]:
         if problem := await _replace_finalizer(cluster, obj, []):
             return problem
         print(f"{obj}: released")
     return ""
 
 
-async def _hand_back(cluster: ApiClient, finalized: list[FinalizedObject]) -> str:
+async def _hand_back(cluster: ApiClient, held: list[HeldObject]) -> str:
     """Leaves the finalizer of SAP's operator in place of ours. CRDs and APIServices have the same one with both."""
     problems = []
-    for obj in finalized:
+    for obj in held:
         if problem := await _hand_back_object(cluster, obj):
             problems.append(problem)
         else:
@@ -139,26 +139,26 @@ async def _hand_back(cluster: ApiClient, finalized: list[FinalizedObject]) -> st
     return "\n".join(problems)
 
 
-async def _hand_back_object(cluster: ApiClient, obj: FinalizedObject) -> str:
-    new = NAME not in meta(obj.item)["finalizers"]
-    if new and meta(obj.item).get("deletionTimestamp"):
+async def _hand_back_object(cluster: ApiClient, obj: HeldObject) -> str:
+    lacks_sap_finalizer = SAP_OPERATOR_NAME not in meta(obj.item)["finalizers"]
+    if lacks_sap_finalizer and meta(obj.item).get("deletionTimestamp"):
         return (
             f"{obj} is being deleted, and cannot get another finalizer: install this operator again to finish the "
             "deletion, or run `aruba-hooks finalizers --remove` to keep the dependents."
         )
-    if new and obj.plural == "components" and not dig(obj.item, "status", "releaseService"):
+    if lacks_sap_finalizer and obj.plural == "components" and not dig(obj.item, "status", "releaseService"):
         # Otherwise this operator would take the status for one of SAP's, even if that operator never starts.
-        response = await cluster.patch(f"{obj.path}/status", {"status": {"releaseService": "Helm"}}, NAME)
+        response = await cluster.patch(f"{obj.path}/status", {"status": {"releaseService": "Helm"}}, SAP_OPERATOR_NAME)
         if not isinstance(response, Patched):
             return f"{obj} was not released: {response.text}. Run the command again."
         obj = obj._replace(item=response.raw)
-    return await _replace_finalizer(cluster, obj, [NAME])
+    return await _replace_finalizer(cluster, obj, [SAP_OPERATOR_NAME])
 
 
-async def _replace_finalizer(cluster: ApiClient, obj: FinalizedObject, finalizers: list[str]) -> str:
+async def _replace_finalizer(cluster: ApiClient, obj: HeldObject, finalizers: list[str]) -> str:
     """Replaces our finalizer, and that of SAP's operator, which this one has taken over."""
     live = meta(obj.item)
-    others = [name for name in live["finalizers"] if name not in (obj.finalizer, NAME)]
+    others = [name for name in live["finalizers"] if name not in (obj.finalizer, SAP_OPERATOR_NAME)]
     change = {"uid": live["uid"], "resourceVersion": live["resourceVersion"], "finalizers": [*others, *finalizers]}
-    response = await cluster.patch(obj.path, {"metadata": change}, NAME)
+    response = await cluster.patch(obj.path, {"metadata": change}, SAP_OPERATOR_NAME)
     return "" if isinstance(response, Patched) else f"{obj} was not released: {response.text}. Run the command again."

@@ -71,12 +71,12 @@ def write_files(root: Path, files: Mapping[str, str]) -> None:
 def find_outdated(root: Path, files: Mapping[str, str]) -> Iterator[OutdatedFile]:
     """Yields files that differ, are missing, or do not belong in a folder of generated files."""
     for path, text in files.items():
-        found = _read_text(root / path)
-        if found != text:
-            yield OutdatedFile(path, "missing" if found is None else "differs")
+        on_disk = _read_text(root / path)
+        if on_disk != text:
+            yield OutdatedFile(path, "missing" if on_disk is None else "differs")
     for path in _extra_files(root, files):
-        generated_once = is_generated(_read_text(root / path) or "")
-        yield OutdatedFile(path, "obsolete" if generated_once else "not a generated file: move it to another folder")
+        was_generated = is_generated(_read_text(root / path) or "")
+        yield OutdatedFile(path, "obsolete" if was_generated else "not a generated file: move it to another folder")
 
 
 def _extra_files(root: Path, files: Mapping[str, str]) -> list[str]:

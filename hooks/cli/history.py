@@ -6,7 +6,7 @@ from argparse import ArgumentParser, Namespace
 from hooks.cli.shared.arguments import add_scope, run_with_objects
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, find_component
 from hooks.cli.shared.object_client import ObjectClient
-from hooks.cli.shared.revisions import current_revision, kept_revisions, require_history
+from hooks.cli.shared.revisions import current_revision, list_revisions, require_history
 from hooks.common.text import one_line
 from hooks.common.times import format_time
 
@@ -28,10 +28,10 @@ def run(args: Namespace) -> int:
 
 async def print_history(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     component = require_history(await find_component(objects.cluster, args.names, namespace))
-    entries, current = kept_revisions(component), current_revision(component)
+    entries, current = list_revisions(component), current_revision(component)
     if args.output == "json":
-        listed = [entry.model_dump(mode="json", exclude_none=True) | {"inUse": entry is current} for entry in entries]
-        print(json.dumps({"revisions": listed}, indent=2))
+        dumped = [entry.model_dump(mode="json", exclude_none=True) | {"inUse": entry is current} for entry in entries]
+        print(json.dumps({"revisions": dumped}, indent=2))
         return 0
     rows = [("REVISION", "READY AT", "SOURCE", "OBJECTS", "")]
     for entry in entries:

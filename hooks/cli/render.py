@@ -83,9 +83,9 @@ def run(args: Namespace) -> int:
 async def _preview(manifests: list[Manifest], files: SourceFolder | None, args: Namespace) -> Preview | Fault:
     now = SystemClock().now()
     # Somebody may apply the output. With a fixed seed, everybody would know its passwords.
-    circumstances = ClusterFacts(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)
+    facts = ClusterFacts(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)
     async with aclosing(WorkerPool([WorkerProcess()])) as pool:
-        return await (await load_offline(manifests, files, circumstances)).preview(Renderer(pool))
+        return await (await load_offline(manifests, files, facts)).preview(Renderer(pool))
 
 
 class SourceFolder(Mapping[str, bytes]):
@@ -137,10 +137,10 @@ def _print_stderr(*lines: str) -> None:
 
 
 def _parse_kube_version(text: str) -> str:
-    found = re.fullmatch(r"v?(\d+\.\d+)(\.\d+(?:[-+][\w.+-]+)?)?", text)
-    if found is None:
+    match = re.fullmatch(r"v?(\d+\.\d+)(\.\d+(?:[-+][\w.+-]+)?)?", text)
+    if match is None:
         raise ArgumentTypeError(f"{text!r} is no version: write one such as {KUBE_VERSION}")
-    return f"v{found[1]}{found[2] or '.0'}"
+    return f"v{match[1]}{match[2] or '.0'}"
 
 
 def _parse_api_versions(text: str) -> list[str]:

@@ -10,7 +10,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, component_path, find_component
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.operator_requests import FIELD_MANAGER
-from hooks.cli.shared.revisions import current_revision, kept_revisions, require_history
+from hooks.cli.shared.revisions import current_revision, list_revisions, require_history
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.text import one_line
 from hooks.common.times import format_precise
@@ -65,8 +65,8 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
 
 
 def _select_revision(component: Component, requested: int | None) -> Revision:
-    """Returns the requested revision, or else the one last in use. A further rollback goes to the next lower number."""
-    entries, current, operation = kept_revisions(component), current_revision(component), component.status.operation
+    """Returns the requested revision, or else the previous one. A further rollback takes the next lower one."""
+    entries, current, operation = list_revisions(component), current_revision(component), component.status.operation
     if requested is not None:
         found = [entry for entry in entries if entry.revision == requested]
     elif current and operation and operation.rollback:
@@ -101,9 +101,9 @@ async def _annotate(cluster: ApiClient, component: Component, request: str | Non
         raise CommandError(f"cannot annotate the Component: {result.text}")
 
 
-async def _wait_until(cluster: ApiClient, obj: Component, is_done: Callable[[Component], bool], wait: float) -> int:
+async def _wait_until(cluster: ApiClient, obj: Component, is_done: Callable[[Component], bool], limit: float) -> int:
     """Prints each new message of the Component until `is_done` is true. Raises `CommandError` after the timeout."""
-    deadline, printed = (cluster.clock.monotonic() + wait, [condition.message for condition in obj.status.conditions])
+    deadline, printed = (cluster.clock.monotonic() + limit, [condition.message for condition in obj.status.conditions])
     while True:
         raw = await cluster.get(component_path(obj.namespace, obj.name))
         if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
@@ -116,5 +116,5 @@ async def _wait_until(cluster: ApiClient, obj: Component, is_done: Callable[[Com
                 return 0
             printed = messages
         if cluster.clock.monotonic() >= deadline:
-            raise CommandError(f"not finished within {wait:g} s. The operator goes on; the command why says more")
+            raise CommandError(f"not finished within {limit:g} s. The operator goes on; the command why says more")
         await cluster.clock.sleep(POLL_INTERVAL)

@@ -18,7 +18,7 @@ from hooks.fakes.aruba_cloud import ADMIN_PATH, Simulator, load_timings, token_p
 
 _HOST = "127.0.0.1"
 _KEEP_ALIVE = 120  # seconds; longer than clients keep idle connections, so that none is closed when they reuse it
-_GRACE = 3  # seconds for open requests after a stop signal; the whole stop takes less than 5
+_STOP_GRACE = 3  # seconds for open requests after a stop signal; the whole stop takes less than 5
 
 EXAMPLES = """
 %(prog)s --port 8900 --timings realistic
@@ -50,16 +50,16 @@ def run(args: argparse.Namespace) -> int:
 
 
 class _Server(uvicorn.Server):
-    """Calls `ready` once the server accepts requests."""
+    """Calls `on_ready` once the server accepts requests."""
 
-    def __init__(self, config: uvicorn.Config, ready: Callable[[], None]) -> None:
+    def __init__(self, config: uvicorn.Config, on_ready: Callable[[], None]) -> None:
         super().__init__(config)
-        self._ready = ready
+        self._on_ready = on_ready
 
     async def startup(self, sockets: list[socket.socket] | None = None) -> None:
         await super().startup(sockets)
         if self.started:
-            self._ready()
+            self._on_ready()
 
 
 def _server_config(simulator: Simulator) -> uvicorn.Config:
@@ -71,7 +71,7 @@ def _server_config(simulator: Simulator) -> uvicorn.Config:
         proxy_headers=False,
         log_config=_log_config(),
         timeout_keep_alive=_KEEP_ALIVE,
-        timeout_graceful_shutdown=_GRACE,
+        timeout_graceful_shutdown=_STOP_GRACE,
     )
 
 

@@ -109,8 +109,8 @@ async def _count_in_other_namespaces(
         below = ObjectTree((await objects.list_cloud_objects("", slim=True)).by_key.values()).walk(visible.values())
     except CommandError:
         return None
-    others = {node.item.key for node in below} - visible.keys()
-    return dict(sorted(Counter(key.namespace for key in others if key.namespace != namespace).items()))
+    unlisted = {node.item.key for node in below} - visible.keys()
+    return dict(sorted(Counter(key.namespace for key in unlisted if key.namespace != namespace).items()))
 
 
 def _node_as_json(node: TreeNode) -> Raw:

@@ -38,7 +38,7 @@ def truncate_depth(value: Any, depth: int = KEPT_DEPTH) -> Any:
 def truncate_text_depth(text: str, depth: int = KEPT_DEPTH) -> str:
     """Replaces the lists and objects below these levels by null in JSON text. An unfinished part is not changed."""
     parts: list[str] = []
-    level = start = kept = 0
+    level = start = copied_to = 0
     for token in _TOKEN.finditer(text):
         if token[0] in "[{":
             level += 1
@@ -46,9 +46,9 @@ def truncate_text_depth(text: str, depth: int = KEPT_DEPTH) -> str:
         elif token[0] in "]}":
             level -= 1
             if level == depth:
-                parts += [text[kept:start], "null"]
-                kept = token.end()
-    return "".join([*parts, text[kept:]])
+                parts += [text[copied_to:start], "null"]
+                copied_to = token.end()
+    return "".join([*parts, text[copied_to:]])
 
 
 def parse_any_depth(parse: Callable[[Any], Any], content: Any) -> Any:

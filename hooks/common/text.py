@@ -15,10 +15,10 @@ _SCAN_FACTOR = 16
 
 def one_line(text: str, limit: int = MAX_LINE_LENGTH) -> str:
     """Returns at most `limit` characters without escape sequences, control characters and repeated spaces."""
-    start = text[: _SCAN_FACTOR * limit]
-    if not start.isprintable():
-        start = "".join(map(_to_printable, _ESCAPES.sub("", start)))
-    line = " ".join(start.split())
+    head = text[: _SCAN_FACTOR * limit]
+    if not head.isprintable():
+        head = "".join(map(_to_printable, _ESCAPES.sub("", head)))
+    line = " ".join(head.split())
     return line if len(line) <= limit else line[: limit - 1].rstrip() + "…"
 
 

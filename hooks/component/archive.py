@@ -49,8 +49,8 @@ class _GzipReader:
     def __init__(self, data: bytes) -> None:
         if len(data) > MAX_PACKED_BYTES:
             raise _ArchiveError(f"the archive is larger than {MAX_PACKED_BYTES // MIB} MiB: leave files out")
-        self._packed = io.BytesIO(data)
-        self._pending = b""
+        self._compressed = io.BytesIO(data)
+        self._unread_input = b""
         self._gzip = zlib.decompressobj(wbits=31)
         self._remaining = MAX_UNPACKED_BYTES
 
@@ -87,11 +87,11 @@ class _GzipReader:
             yield
 
     def _decompress(self, limit: int) -> bytes:
-        packed = self._pending or self._packed.read(CHUNK_BYTES)
+        packed = self._unread_input or self._compressed.read(CHUNK_BYTES)
         if not packed:
             raise _ArchiveError(_DAMAGED)
         plain = self._gzip.decompress(packed, limit)
-        self._pending = self._gzip.unused_data if self._gzip.eof else self._gzip.unconsumed_tail
+        self._unread_input = self._gzip.unused_data if self._gzip.eof else self._gzip.unconsumed_tail
         return plain
 
 
@@ -108,8 +108,8 @@ def _read_files(stream: _GzipReader) -> Generator[None, None, Files]:
     if not paths:
         raise _ArchiveError("the archive has no entries: pack the files again with tar czf")
     yield from stream.finish()
-    if found := find_path_conflict(paths, files):
-        raise _ArchiveError(f"{found[0]!r} is in the archive twice, or as a file and a folder: remove one of them")
+    if conflict := find_path_conflict(paths, files):
+        raise _ArchiveError(f"{conflict[0]!r} is in the archive twice, or as a file and a folder: remove one of them")
     return files
 
 

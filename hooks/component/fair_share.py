@@ -36,7 +36,7 @@ class FairShareLimiter:
     """Grants a free slot to the Namespace with the fewest slots, and among those to the one that has waited longest."""
 
     def __init__(self, slots: int) -> None:
-        self._slots = slots
+        self._capacity = slots
         self._running: list[Slot] = []
         self._waiting: dict[str, list[Slot]] = {}
 
@@ -46,9 +46,7 @@ class FairShareLimiter:
 
     @asynccontextmanager
     async def acquire(self, namespace: str, limit: int = 1, slow_after: float | None = None) -> AsyncIterator[Slot]:
-        """Waits for a slot. Raises `NamespaceBusyError` if all of the Namespace's work has run longer than
-        `slow_after`.
-        """
+        """Waits for a slot. Raises `NamespaceBusyError` if all work of the Namespace is older than `slow_after`."""
         slot = Slot(namespace, limit)
         self._waiting.setdefault(namespace, []).append(slot)
         try:
@@ -57,15 +55,15 @@ class FairShareLimiter:
             yield slot
         finally:
             (self._running if slot.granted.is_set() else self._waiting[namespace]).remove(slot)
-            if namespace in self._waiting and (others := self._waiting.pop(namespace)):
-                self._waiting[namespace] = others  # at the end
+            if namespace in self._waiting and (queue := self._waiting.pop(namespace)):
+                self._waiting[namespace] = queue  # moves the Namespace to the end of the queue
             self._grant()
 
     async def _wait(self, slot: Slot, slow_after: float | None) -> None:
         now = asyncio.get_running_loop().time
         while not slot.granted.is_set():
-            own = self._slots_of(slot.namespace)
-            if slow_after is not None and own and all(now() >= other.started + slow_after for other in own):
+            running = self._slots_of(slot.namespace)
+            if slow_after is not None and running and all(now() >= other.started + slow_after for other in running):
                 raise NamespaceBusyError
             try:
                 async with asyncio.timeout(slow_after):
@@ -74,10 +72,12 @@ class FairShareLimiter:
                 continue
 
     def _grant(self) -> None:
-        while len(self._running) < self._slots:
+        while len(self._running) < self._capacity:
             counts = {namespace: len(self._slots_of(namespace)) for namespace in self._waiting}
-            ready = (item for queue in self._waiting.values() for item in queue if counts[item.namespace] < item.limit)
-            slot = min(ready, key=lambda other: counts[other.namespace], default=None)
+            eligible = (
+                item for queue in self._waiting.values() for item in queue if counts[item.namespace] < item.limit
+            )
+            slot = min(eligible, key=lambda other: counts[other.namespace], default=None)
             if slot is None:
                 return
             self._waiting[slot.namespace].remove(slot)

@@ -22,7 +22,7 @@ from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.helm_hooks import HookStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.engine.decide.dependencies import dependency_summary
-from hooks.component.model.names import GROUP, NAME, VERSION
+from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.monitoring.collectors import RemoteMonitor, RenderMonitor, StateCollector, sandbox_warning
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.dependent_events import DependentEventRecorder
@@ -45,12 +45,12 @@ METRICS = "component"
 """Prefix of metric names."""
 
 ABSENT_CACHE_SIZE = 20_000
-"""Size of `Ports.absent`, which only saves requests."""
+"""Size of `Ports.absent_cache`, which only saves requests."""
 
 
 async def serve(settings: SettingsWatcher[Settings], args: Namespace) -> int:
     """Serves the webhooks until SIGTERM and returns the exit code."""
-    return await startup.serve(settings, args, assemble, user_agent=NAME, metrics=METRICS)
+    return await startup.serve(settings, args, assemble, user_agent=SAP_OPERATOR_NAME, metrics=METRICS)
 
 
 def worker_pool(settings: Settings) -> WorkerPool:
@@ -65,30 +65,32 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     clock: Clock,
     chance: Random,
     telemetry: Telemetry,
-    front: AccessPolicy = OPEN_ACCESS,
+    access: AccessPolicy = OPEN_ACCESS,
     workers: WorkerPool | None = None,
     connect: Connect | None = None,
 ) -> assembly.OperatorApp:
     """Returns the operator. In tests, `workers` replaces the render processes, and `connect` other clusters."""
-    peer, counters = PeerHealth(clock), Counters(telemetry.metrics)
+    api_health, counters = PeerHealth(clock), Counters(telemetry.metrics)
 
-    def observe(verb: str, resource: str, status: int, seconds: float) -> None:
+    def on_response(verb: str, resource: str, status: int, seconds: float) -> None:
         telemetry.metrics.record_kube_request(verb, resource, status, seconds)
         counters.count_request(verb)
-        peer.record_response(status)
+        api_health.record_response(status)
 
-    port = KubeClient(kube, clock, GROUP, VERSION, NAME, observe, dependency_summary)
-    objects = DynamicClient(kube, clock, NAME, observe)
+    kube_client = KubeClient(kube, clock, GROUP, VERSION, SAP_OPERATOR_NAME, on_response, dependency_summary)
+    client = DynamicClient(kube, clock, SAP_OPERATOR_NAME, on_response)
     current = assembly.settings_reader(settings)
     sources = SourceResolver(
-        objects,
+        client,
         http,
         clock,
         lambda: current().cross_namespace_sources,
         lambda: current().mode == "manage",
         lambda: current().http_sources,
     )
-    remotes = RemoteClusterCache(connect or partial(untrusted_client, user_agent=NAME), clock, counters.count_request)
+    remotes = RemoteClusterCache(
+        connect or partial(untrusted_client, user_agent=SAP_OPERATOR_NAME), clock, counters.count_request
+    )
     renderer = Renderer(workers or worker_pool(current()))
     notifications = FluxNotifier(http, lambda: current().events_address, clock, counters, telemetry.log)
     redactor = MessageRedactor()
@@ -96,10 +98,10 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     def all_events() -> bool:
         return current().events == "all"
 
-    component_events = ComponentEventRecorder(objects.transport, notifications, counters, all_events)
-    dependent_events = DependentEventRecorder(port, counters, redactor, all_events)
+    component_events = ComponentEventRecorder(client.transport, notifications, counters, all_events)
+    dependent_events = DependentEventRecorder(kube_client, counters, redactor, all_events)
     recorder = Recorder(counters, component_events, dependent_events, redactor)
-    monitor, states = RenderMonitor(renderer), StateCollector(objects)
+    monitor, states = RenderMonitor(renderer), StateCollector(client)
     for collector in (monitor, states, RemoteMonitor(remotes)):
         telemetry.metrics.registry.register(collector)
     telemetry.metrics.before_scrape.append(states.refresh)
@@ -112,11 +114,14 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         await remotes.close_unused(keep=0)
         await renderer.pool.aclose()
 
-    clusters, dependencies = ClusterResolver(objects, port, remotes, current), DependencyChecker(port, current)
+    clusters, dependencies = (
+        ClusterResolver(client, kube_client, remotes, current),
+        DependencyChecker(kube_client, current),
+    )
     controllers = build_controllers(
         Ports(
-            objects,
-            port,
+            client,
+            kube_client,
             renderer,
             sources,
             current().namespace,
@@ -124,9 +129,9 @@ def assemble(  # noqa: PLR0913 - tests replace each part
             dependencies,
             current,
             recorder,
-            CascadeDetector(objects),
-            HookStore(objects),
-            HistoryStore(objects),
+            CascadeDetector(client),
+            HookStore(client),
+            HistoryStore(client),
             HealthChecker(renderer.pool, clock),
             LRUCache(ABSENT_CACHE_SIZE),
         )
@@ -134,10 +139,10 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     return assembly.assemble_app(
         [controllers],
         settings,
-        kube=port,
+        kube=kube_client,
         clock=clock,
         telemetry=telemetry,
-        access=front,
-        peers={"kubernetes": peer, "render": monitor},
+        access=access,
+        peers={"kubernetes": api_health, "render": monitor},
         closing=(close,),
     )

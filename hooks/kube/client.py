@@ -69,9 +69,9 @@ class KubeClient:
         self._events = EventSender(self._transport, component)
         self.secrets = SecretClient(self._transport, component)
         self._cluster_id: str | None = None
-        self._gets: ReadCoalescer[Raw | KubeFailure | None] = ReadCoalescer(clock)
+        self._coalescer: ReadCoalescer[Raw | KubeFailure | None] = ReadCoalescer(clock)
         self._summarize = summarize
-        self._lists: dict[str, KindLister] = {}
+        self._listers: dict[str, KindLister] = {}
         self._namespaces: TTLCache[str, Raw] = TTLCache(1000, NAMESPACE_TTL, clock.monotonic)
 
     def now(self) -> datetime:
@@ -168,12 +168,12 @@ class KubeClient:
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> ListResult:
         """Returns all objects of a kind in all namespaces that match the label selector, if there is one."""
-        if plural not in self._lists:
+        if plural not in self._listers:
             path = path_of(self._prefix, plural, "")
-            self._lists[plural] = KindLister(
+            self._listers[plural] = KindLister(
                 self._transport, self._clock, path, plural, partial(self._summarize, plural)
             )
-        return await self._lists[plural].read(selector, deadline)
+        return await self._listers[plural].read(selector, deadline)
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
@@ -238,11 +238,11 @@ class KubeClient:
         except ValueError:
             return None  # no object can have this name
 
-        async def read(_queries: Sequence[str], until: Deadline) -> Raw | KubeFailure | None:
-            response = await self._transport.request("GET", path, until, resource=target[0], headers=headers)
+        async def read(_queries: Sequence[str], latest: Deadline) -> Raw | KubeFailure | None:
+            response = await self._transport.request("GET", path, latest, resource=target[0], headers=headers)
             return response if isinstance(response, KubeFailure) else to_object(response)
 
-        return await self._gets.join(path, read, deadline)
+        return await self._coalescer.join(path, read, deadline)
 
     def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
         """Records an Event in the background, so that it never delays or fails a pass."""

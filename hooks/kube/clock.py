@@ -26,13 +26,13 @@ class ServerClock:
     async def sleep(self, seconds: float) -> None:
         await self._clock.sleep(seconds)
 
-    def adjust(self, date: str | None, sent: datetime) -> None:
-        """Updates the correction from a response's `Date`; `sent` is when the request was sent, by the local clock."""
+    def adjust(self, date: str | None, sent_at: datetime) -> None:
+        """Updates the correction from a response's `Date`; `sent_at` is when the request was sent, by the local clock."""
         server_time = _parse_date(date)
         if server_time is None:
             return
-        # The server wrote the header between `sent` and now, and cut it to whole seconds.
-        min_offset, max_offset = server_time - self._clock.now(), server_time + timedelta(seconds=1) - sent
+        # The server wrote the header between `sent_at` and now, and cut it to whole seconds.
+        min_offset, max_offset = server_time - self._clock.now(), server_time + timedelta(seconds=1) - sent_at
         if not min_offset - TOLERANCE <= self._offset <= max_offset + TOLERANCE:
             self._offset = timedelta(seconds=round(((min_offset + max_offset) / 2).total_seconds()))
 

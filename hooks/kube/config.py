@@ -44,7 +44,7 @@ def client_for(config: RestConfig, user_agent: str, *, lean: bool = False) -> As
     return AsyncClient(
         base_url=config.server,
         verify=tls or True,
-        auth=_Bearer(token) if token else None,
+        auth=_BearerAuth(token) if token else None,
         timeout=Timeout(10.0),
         limits=Limits(max_connections=50, max_keepalive_connections=20, keepalive_expiry=30.0),
         headers={"User-Agent": user_agent},
@@ -60,9 +60,9 @@ def untrusted_client(config: RestConfig, user_agent: str) -> AsyncClient:
 
 
 def _header_source(config: RestConfig, user_agent: str, encoding: str) -> Callable[[], Mapping[str, str]]:
-    fixed = {"user-agent": user_agent, "accept-encoding": encoding}
-    bearer = _Bearer(config.token) if config.token else None
-    return lambda: {**fixed, "authorization": f"Bearer {bearer.current()}"} if bearer else fixed
+    headers = {"user-agent": user_agent, "accept-encoding": encoding}
+    bearer = _BearerAuth(config.token) if config.token else None
+    return lambda: {**headers, "authorization": f"Bearer {bearer.current()}"} if bearer else headers
 
 
 def _in_cluster_config(environ: Mapping[str, str], account: Path) -> RestConfig:
@@ -105,7 +105,7 @@ def _refuse_password() -> str:
     raise ValueError("the client key is encrypted: store it without a password")
 
 
-class _Bearer:
+class _BearerAuth:
     """Adds the token. Reads a token file again when it changes, because the kubelet rotates it."""
 
     def __init__(self, token: str | Path) -> None:

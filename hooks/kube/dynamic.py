@@ -160,12 +160,12 @@ class DynamicClient:
         return await self._post(resource, obj, deadline)
 
     async def try_create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
-        """Changes nothing. The API server says that the object exists only after all its other checks."""
+        """Creates the object as a dry run. The API server reports an existing object only after its other checks."""
         return await self._post(resource, obj, deadline, dryRun="All")
 
-    async def _post(self, resource: ApiResource, obj: Raw, deadline: Deadline, **more: str) -> WriteResult:
+    async def _post(self, resource: ApiResource, obj: Raw, deadline: Deadline, **extra: str) -> WriteResult:
         namespace = obj["metadata"].get("namespace", "")
-        query = {"fieldManager": self._manager, "fieldValidation": "Strict", **more}
+        query = {"fieldManager": self._manager, "fieldValidation": "Strict", **extra}
         return _to_write_result(
             resource, await self._request("POST", resource, namespace, None, deadline, query=query, content=obj)
         )
@@ -248,8 +248,8 @@ def _to_write_result(resource: ApiResource, response: Response | KubeFailure) ->
     if response.is_success:
         return _to_object(response)
     mismatch = response.status_code == 422 and str(json_body(response).get("message")).startswith(PATCH_MISMATCH)
-    outdated = mismatch or is_precondition_failed(response) or is_not_found(response, resource.plural)
-    return to_stale(response) if outdated else to_failure(response)
+    is_stale = mismatch or is_precondition_failed(response) or is_not_found(response, resource.plural)
+    return to_stale(response) if is_stale else to_failure(response)
 
 
 def _to_object(response: Response) -> Raw | KubeFailure:

@@ -82,7 +82,7 @@ def build_event(raw: Raw, content: EventContent, source: str, now: datetime, *oc
     involved = {
         field: str(metadata.get(field) or "")[:512] for field in ("namespace", "name", "uid", "resourceVersion")
     }
-    severity, message, at = "Warning" if content.warning else "Normal", event_text(content.message), format_time(now)
+    severity, message, time = "Warning" if content.warning else "Normal", event_text(content.message), format_time(now)
     key = (involved["uid"], severity, content.reason, message, *occasion)
     stem = involved["name"][:230].rstrip(".-")
     name = f"{stem}.{hashlib.sha256(repr(key).encode()).hexdigest()[:16]}"
@@ -97,8 +97,8 @@ def build_event(raw: Raw, content: EventContent, source: str, now: datetime, *oc
         "source": {"component": source},
         "reportingComponent": source,
         "reportingInstance": "",
-        "firstTimestamp": at,
-        "lastTimestamp": at,
+        "firstTimestamp": time,
+        "lastTimestamp": time,
         "count": 1,
     }
 

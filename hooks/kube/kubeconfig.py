@@ -86,8 +86,8 @@ def select_context(document: dict[str, Any], file: Path) -> tuple[dict[str, Any]
 
 def to_rest_config(document: dict[str, Any], file: Path, forbidden: tuple[str, ...] = ()) -> RestConfig:
     _, cluster, user = select_context(document, file)
-    if present := [field for field in forbidden if cluster.get(field) or user.get(field)]:
-        raise KubeconfigError(f"{file}: {present[0]!r} names a file: put its content into the kubeconfig")
+    if file_fields := [field for field in forbidden if cluster.get(field) or user.get(field)]:
+        raise KubeconfigError(f"{file}: {file_fields[0]!r} names a file: put its content into the kubeconfig")
     _reject_fields(file, cluster, ("proxy-url", "tls-server-name"))
     _reject_fields(file, user, ("exec", "auth-provider", "username", "password", "as", "as-groups", "as-uid"))
     server = cluster.get("server")

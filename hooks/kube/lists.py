@@ -51,10 +51,10 @@ _BODY_DECODER = Decoder(_Body)
 
 
 class _Page(NamedTuple):
-    selected: dict[str, list[Raw]]
+    by_selector: dict[str, list[Raw]]
     continue_token: str
     """The token for the next page; empty if this is the last one."""
-    large: bool
+    has_large_items: bool
     """Whether its objects are so large that the next page should be a small one."""
 
 
@@ -66,13 +66,13 @@ class KindLister:
         self._path = path
         self._plural = plural
         self._summarize = summarize
-        self._shared: ReadCoalescer[dict[str, ListResult]] = ReadCoalescer(clock)
+        self._coalescer: ReadCoalescer[dict[str, ListResult]] = ReadCoalescer(clock)
         self._min_count: TTLCache[None, int] = TTLCache(1, COUNT_TTL, clock.monotonic)
         self._small_page_lock = asyncio.Lock()
 
     async def read(self, selector: str, deadline: Deadline) -> ListResult:
         """Returns the summaries of the objects that match the label selector; of all objects if it is empty."""
-        found = await self._shared.join(not selector, self._list_selectors, deadline, selector)
+        found = await self._coalescer.join(not selector, self._list_selectors, deadline, selector)
         return found if isinstance(found, KubeFailure) else found[selector]
 
     async def _list_selectors(self, selectors: Sequence[str], deadline: Deadline) -> dict[str, ListResult]:
@@ -83,7 +83,7 @@ class KindLister:
             if isinstance(page, KubeFailure):
                 return dict.fromkeys(selectors, page)
             if not page.continue_token:
-                return dict(page.selected)
+                return dict(page.by_selector)
             self._min_count[None] = limit
         found = await asyncio.gather(*map(partial(self._read_all_pages, deadline=deadline), selectors))
         return dict(zip(selectors, found, strict=True))
@@ -95,10 +95,10 @@ class KindLister:
             page = await self._read_page(query, limit, [""], deadline)
             if isinstance(page, KubeFailure):
                 return page
-            found += page.selected[""]
+            found += page.by_selector[""]
             if not page.continue_token:
                 return found
-            query["continue"], limit = page.continue_token, SMALL_PAGE if page.large else PAGE
+            query["continue"], limit = page.continue_token, SMALL_PAGE if page.has_large_items else PAGE
 
     async def _read_page(
         self, query: Mapping[str, str], limit: int, selectors: Sequence[str], deadline: Deadline
@@ -118,7 +118,9 @@ class KindLister:
         except ValueError:
             return KubeFailure("the Kubernetes API answered 200 with a list of something other than objects")
         token = str((page.get("metadata") or {}).get("continue") or "")
-        return _Page(selected, token, large=len(response.content) * PAGE > MAX_PAGE_BYTES * len(page["items"]))
+        return _Page(
+            selected, token, has_large_items=len(response.content) * PAGE > MAX_PAGE_BYTES * len(page["items"])
+        )
 
     async def _request(
         self, query: Mapping[str, str], allowance: MemoryAllowance | None, deadline: Deadline

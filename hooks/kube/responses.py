@@ -64,11 +64,11 @@ def to_stale(response: Response) -> Stale:
     return Stale(_message(response))
 
 
-TEMPORARY = frozenset({401, 404, 408, 409, 410, 429})
+TEMPORARY_STATUSES = frozenset({401, 404, 408, 409, 410, 429})
 """4xx statuses after which the same call may succeed later, for example with a new token or when the kind is served."""
 
 
-TERMINATING = "NamespaceTerminating"
+TERMINATING_CAUSE = "NamespaceTerminating"
 """The cause of a 403 for a new object in a Namespace that is being deleted."""
 SCHEMA_ERRORS = ("failed to create typed patch object", "failed to convert new object")
 """In the message of a 500 after a server-side apply: a field of the object is unknown or has a wrong value."""
@@ -79,10 +79,10 @@ MAX_MESSAGE_LENGTH = 900
 def to_failure(response: Response) -> KubeFailure:
     """Returns the failure for any other error, with the server's message and `Retry-After`."""
     status = response.status_code
-    refused = 400 <= status < 500 and status not in TEMPORARY
+    refused = 400 <= status < 500 and status not in TEMPORARY_STATUSES
     text = _message(response)
     # A Namespace that is being deleted can soon be created again.
-    permanent = (refused and TERMINATING not in _causes(response, "reason")) or any(
+    permanent = (refused and TERMINATING_CAUSE not in _causes(response, "reason")) or any(
         phrase in text for phrase in SCHEMA_ERRORS
     )
     message = event_text(f"the Kubernetes API answered {status}: {text}")

@@ -17,8 +17,8 @@ class SendQueue(Generic[T]):
 
     def __init__(self, send: Callable[[T], Awaitable[None]], length: int) -> None:
         self._send = send
-        self._length = length
-        self._waiting = 0
+        self._max_length = length
+        self._queued_count = 0
         self._slots = asyncio.Semaphore(MAX_IN_FLIGHT)
         self._queues: dict[str, tuple[deque[T], asyncio.Task[None]]] = {}
 
@@ -32,10 +32,10 @@ class SendQueue(Generic[T]):
             self._queues[sender] = deque(), asyncio.get_running_loop().create_task(self._send_all(sender))
         queue, _ = self._queues[sender]
         queue.append(message)
-        if len(queue) > self._length or self._waiting >= MAX_QUEUED:
+        if len(queue) > self._max_length or self._queued_count >= MAX_QUEUED:
             queue.popleft()
             return False
-        self._waiting += 1
+        self._queued_count += 1
         return True
 
     async def drain(self, seconds: float) -> None:
@@ -51,8 +51,8 @@ class SendQueue(Generic[T]):
         try:
             while queue:
                 async with self._slots:
-                    self._waiting -= 1
+                    self._queued_count -= 1
                     await self._send(queue.popleft())
         finally:
-            self._waiting -= len(queue)
+            self._queued_count -= len(queue)
             del self._queues[sender]

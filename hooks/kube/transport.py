@@ -26,7 +26,7 @@ MERGE_PATCH = "application/merge-patch+json"
 JSON_PATCH = "application/json-patch+json"
 JSON = "application/json"
 
-_url = lru_cache(1024)(URL)
+_parse_url = lru_cache(1024)(URL)
 """Parsing a URL costs a quarter of a request, and most are used several times in a row."""
 _NAME = re.compile(r"[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
 _ESCAPE = re.compile(r"\\\\|(\\ud[89ab]..\\ud[c-f]..)")
@@ -36,7 +36,7 @@ def _encode_body(content: object) -> bytes:
     """Returns JSON that is also YAML, as an apply must be. YAML has no pairs of escapes for characters like emoji."""
     text = json.dumps(content, allow_nan=False)
     if "\\ud" in text:
-        text = _ESCAPE.sub(lambda found: json.loads(f'"{found[1]}"') if found[1] else found[0], text)
+        text = _ESCAPE.sub(lambda match: json.loads(f'"{match[1]}"') if match[1] else match[0], text)
     return text.encode()
 
 
@@ -97,14 +97,14 @@ class KubeTransport:
             return KubeFailure("no time was left to call the Kubernetes API")
         if self._client.is_closed:
             return KubeFailure("the operator has closed the connection")
-        start, sent = self._clock.monotonic(), self._clock.now()
+        start, sent_at = self._clock.monotonic(), self._clock.now()
         target = f"{path}?{urlencode(query)}" if query else path
         data = None if content is None else _encode_body(content)
-        fields = {**self._headers, **({} if content is None else {"Content-Type": media}), **(headers or {})}
+        all_headers = {**self._headers, **({} if content is None else {"Content-Type": media}), **(headers or {})}
         response: Response | KubeFailure
         try:
             async with asyncio.timeout(remaining):
-                response = await self._send(method, target, fields, data, remaining)
+                response = await self._send(method, target, all_headers, data, remaining)
         except TimeoutError:
             response = KubeFailure(f"the Kubernetes API did not answer within {remaining:.0f} s")
         except (HTTPError, InvalidURL, OSError) as error:
@@ -113,7 +113,7 @@ class KubeTransport:
             response = KubeFailure("the responses are too large for one pass: read or apply fewer objects")
         self._record_metrics(method, resource, response, start)
         if isinstance(response, Response):
-            self.time.adjust(response.headers.get("Date"), sent)
+            self.time.adjust(response.headers.get("Date"), sent_at)
         return response
 
     def _send(
@@ -122,7 +122,7 @@ class KubeTransport:
         if isinstance(self._client, ApiServerClient):
             return self._client.cluster.send(method, self._prefix + target, headers, content, self._allowance)
         limits: dict[str, Any] = {"extensions": {"allowance": self._allowance}} if self._allowance else {}
-        url = _url(self._root + target)
+        url = _parse_url(self._root + target)
         return self._client.request(method, url, content=content, headers=headers, timeout=remaining, **limits)
 
     def _record_metrics(self, method: str, resource: str, response: Response | KubeFailure, start: float) -> None:

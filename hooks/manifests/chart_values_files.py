@@ -31,10 +31,10 @@ def render_values(banner: str, table: Iterable[ChartValue]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _mapping_lines(before: list[str], parents: list[str]) -> Iterator[str]:
+def _mapping_lines(previous: list[str], parents: list[str]) -> Iterator[str]:
     """Returns the lines that open new mappings. Values of one mapping must be neighbours in the table."""
     common = next(
-        (i for i, (a, b) in enumerate(zip(before, parents, strict=False)) if a != b), min(len(before), len(parents))
+        (i for i, (a, b) in enumerate(zip(previous, parents, strict=False)) if a != b), min(len(previous), len(parents))
     )
     if not parents or common == 0:
         yield ""
@@ -95,11 +95,11 @@ def template_defaults(table: Iterable[ChartValue]) -> list[Raw]:
     ]
 
 
-def render_readme(banner: str, before: str, table: Iterable[ChartValue], after: str) -> str:
+def render_readme(banner: str, intro: str, table: Iterable[ChartValue], outro: str) -> str:
     """Returns README.md: the table of values between two handwritten texts."""
     rows = "".join(f"| `{value.path}` | {_format_default(value)} | {value.description} |\n" for value in table)
     head = f"<!-- {banner} -->\n"
-    return f"{head}{before}\n## Values\n\n| Value | Default | Description |\n|---|---|---|\n{rows}\n{after}"
+    return f"{head}{intro}\n## Values\n\n| Value | Default | Description |\n|---|---|---|\n{rows}\n{outro}"
 
 
 def _format_default(value: ChartValue) -> str:

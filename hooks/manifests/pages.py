@@ -36,7 +36,7 @@ def kind_page(banner: str, api_version: str, kind: ServedKind, facts: str, secti
 
 
 def iter_fields(schema: Schema, prefix: str = "") -> Iterator[tuple[str, Schema, bool]]:
-    """Yields the path, schema and necessity of each field of an object, and of the fields inside it."""
+    """Yields the path and schema of each field, nested fields included, and whether it is required."""
     for name, node in schema["properties"].items():
         yield f"{prefix}{name}", node, name in schema.get("required", ())
         inner = node.get("items", node)
@@ -83,5 +83,5 @@ def status_rows(kind: ServedKind) -> Iterator[list[str]]:
 
 def column_rows(kind: ServedKind) -> Iterator[list[str]]:
     for column in kind.columns:
-        wide = "with `-o wide`" if column.get("priority") else "always"
-        yield [column["name"], f"`{column['jsonPath']}`", wide]
+        visibility = "with `-o wide`" if column.get("priority") else "always"
+        yield [column["name"], f"`{column['jsonPath']}`", visibility]

@@ -28,5 +28,5 @@ class ServedKind(NamedTuple):
 
 def printer_column(name: str, path: str, kind: str = "string", priority: int = 0) -> dict[str, Any]:
     """Returns a column; one with a priority above 0 is shown only with `-o wide`."""
-    printed: dict[str, Any] = {"name": name, "type": kind, "jsonPath": path}
-    return {**printed, "priority": priority} if priority else printed
+    column: dict[str, Any] = {"name": name, "type": kind, "jsonPath": path}
+    return {**column, "priority": priority} if priority else column

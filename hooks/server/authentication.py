@@ -42,12 +42,12 @@ class TokenAuthenticator:
 
     def __call__(self, headers: Headers) -> str | None:
         """Returns why the caller is rejected, or None. Compares all tokens in constant time."""
-        valid = self._tokens()
-        if not valid:
+        tokens = self._tokens()
+        if not tokens:
             return None if self._trusted else "all callers are rejected, because the setting hook-token is now empty"
         scheme, _, sent = headers.get("authorization", "").partition(" ")
         if scheme.lower() != "bearer" or not sent:
             return "the caller sent no token"
         token = sent.strip().encode("latin-1", "replace")
-        matches = [compare_digest(token, other.encode()) for other in valid]
+        matches = [compare_digest(token, other.encode()) for other in tokens]
         return None if any(matches) else "the token that the caller sent is not valid"

@@ -88,10 +88,10 @@ class BodyReader:
 
     async def read(self, model: type[CallT]) -> CallT | Rejection:
         """Reads and validates the call. A sync or finalize call first waits for memory and for the limiter."""
-        declared = self._request.headers.get("content-length", "")
+        length = self._request.headers.get("content-length", "")
         seconds = self._limiter.limits.budget
         try:
-            size = int(declared) if declared.isdecimal() else None
+            size = int(length) if length.isdecimal() else None
             small = size is not None and size <= SMALL_BODY
             if small or not self._unmetered:
                 self._check_size(size or 0)
@@ -182,11 +182,11 @@ class BodyReader:
 async def watch_disconnect(request: Request) -> AsyncIterator[Callable[[], bool]]:
     """Yields a function that says whether the caller has closed the connection. Call it after the body was read."""
 
-    async def disconnected() -> None:
+    async def wait_for_close() -> None:
         while (await request.receive())["type"] != "http.disconnect":
             pass
 
-    watch = asyncio.get_running_loop().create_task(disconnected())
+    watch = asyncio.get_running_loop().create_task(wait_for_close())
     try:
         yield watch.done
     finally:
@@ -210,15 +210,15 @@ def _validate(model: type[CallT], body: Any, controller: Controller, webhook: st
             for name, raw in objects.items():
                 path = ("related", kind, name)
                 check_types(trim_metadata(raw, group), own)
-    except ValidationError as invalid:
-        return _invalid_call(_describe_errors(invalid, path))
+    except ValidationError as type_error:
+        return _invalid_call(_describe_errors(type_error, path))
     actual, expected = (call.parent.apiVersion, call.parent.kind), (controller.api_version, controller.kind)
     if actual != expected:
         error = f"this path is for {expected[1]} ({expected[0]}), but the object has another kind or version"
         return Rejection(400, error, "check the URL of the hook in the CompositeController")
-    if others := call.versions - {"v2"}:
-        found = one_line(", ".join(sorted(others)), MAX_VERSION_LENGTH)
-        return Rejection(400, f"the CompositeController has hooks of version {found}, not v2", UPGRADE_HINT)
+    if versions := call.versions - {"v2"}:
+        text = one_line(", ".join(sorted(versions)), MAX_VERSION_LENGTH)
+        return Rejection(400, f"the CompositeController has hooks of version {text}, not v2", UPGRADE_HINT)
     return call
 
 

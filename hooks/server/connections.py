@@ -85,7 +85,7 @@ class Listener:
         self._trusted.pop(connection, None)
 
     def _tick(self) -> None:
-        """Drops late connections, and accepts new ones again after an error."""
+        """Drops connections that have timed out, and accepts new ones again after an error."""
         self._timer = self._loop.call_later(self.limits.header_time / 10, self._tick)
         self._loop.add_reader(self._socket.fileno(), self._accept)
         for connection in (*self._untrusted, *self._trusted):
@@ -143,7 +143,7 @@ class LimitedConnection(HttpToolsProtocol):
         self._socket = client
         self._receiving = True
         self._in_body = False
-        self._outside_body = self._header_bytes = self._unread = 0
+        self._non_body_bytes = self._header_bytes = self._unread_bytes = 0
         self._set_timeout(self._limits.header_time)
 
     @property
@@ -154,7 +154,7 @@ class LimitedConnection(HttpToolsProtocol):
     def check_timeout(self) -> None:
         if self.busy:
             self._set_timeout(self.timeout_keep_alive)
-        elif self.loop.time() > self._due:
+        elif self.loop.time() > self._timeout_at:
             self.drop()
 
     def drop(self) -> None:
@@ -173,11 +173,11 @@ class LimitedConnection(HttpToolsProtocol):
 
     def data_received(self, data: bytes) -> None:
         self._begin_request()  # also for empty lines, which the parser skips
-        self._outside_body += len(data)  # the parser reports a line only at its end
+        self._non_body_bytes += len(data)  # the parser reports a line only at its end
         if self._in_body and self.cycle.response_complete and self._listener.is_untrusted(self):
-            self._unread += len(data)
+            self._unread_bytes += len(data)
         super().data_received(data)
-        if self._outside_body > self._limits.header_bytes or self._unread > self._limits.unread_bytes:
+        if self._non_body_bytes > self._limits.header_bytes or self._unread_bytes > self._limits.unread_bytes:
             self.drop()
 
     def on_message_begin(self) -> None:
@@ -200,12 +200,12 @@ class LimitedConnection(HttpToolsProtocol):
         self._set_timeout(self._limits.body_time)
 
     def on_body(self, body: bytes) -> None:
-        self._outside_body = max(0, self._outside_body - len(body) - CHUNK_OVERHEAD)
+        self._non_body_bytes = max(0, self._non_body_bytes - len(body) - CHUNK_OVERHEAD)
         super().on_body(body)
 
     def on_message_complete(self) -> None:
         self._receiving = self._in_body = False
-        self._outside_body = self._header_bytes = self._unread = 0
+        self._non_body_bytes = self._header_bytes = self._unread_bytes = 0
         self._set_timeout(self.timeout_keep_alive)
         super().on_message_complete()
 
@@ -221,7 +221,7 @@ class LimitedConnection(HttpToolsProtocol):
             self._set_timeout(self._limits.header_time)
 
     def _set_timeout(self, seconds: float) -> None:
-        self._due = self.loop.time() + seconds
+        self._timeout_at = self.loop.time() + seconds
 
     def _count_header(self, size: int) -> None:
         self._header_bytes += size

@@ -148,8 +148,8 @@ class WebhookHandler:
         after = _phase_and_reason(reply.status) if reply and reply.status != call.parent.status else before
         self._telemetry.metrics.record_pass(controller.kind, before, after, reply is not None, seconds)
 
-    def _log_pass(self, call: SyncCall, outcome: str, seconds: float, **more: Any) -> None:
-        fields = {name: value for name, value in more.items() if value is not None}
+    def _log_pass(self, call: SyncCall, outcome: str, seconds: float, **extra: Any) -> None:
+        fields = {name: value for name, value in extra.items() if value is not None}
         ms = round(1000 * seconds, 1)
         self._telemetry.log.info("pass", finalizing=call.finalizing, outcome=outcome, ms=ms, **fields)
 

@@ -24,9 +24,9 @@ class PeerHealth:
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
         self._state = "unknown"
-        self._text = ""
+        self._detail = ""
         self._last_call: float | None = None
-        self._since: float | None = None
+        self._changed_at: float | None = None
 
     def record_success(self) -> None:
         self._record("ok", "")
@@ -44,16 +44,16 @@ class PeerHealth:
     def view(self) -> dict[str, Any]:
         """Returns the state, with the seconds since the last call (`age`) and since the last change (`for`)."""
         now = self._clock.monotonic()
-        ages = {"age": self._last_call, "for": self._since}
+        ages = {"age": self._last_call, "for": self._changed_at}
         report: dict[str, Any] = {"state": self._state}
         report |= {name: None if at is None else round(now - at, 1) for name, at in ages.items()}
-        return {**report, "detail": self._text} if self._text else report
+        return {**report, "detail": self._detail} if self._detail else report
 
     def _record(self, state: str, text: str) -> None:
         self._last_call = self._clock.monotonic()
         if state != self._state:
-            self._since = self._last_call
-        self._state, self._text = state, text
+            self._changed_at = self._last_call
+        self._state, self._detail = state, text
 
 
 def no_reasons() -> tuple[str, ...]:

@@ -50,7 +50,7 @@ class InFlightLimiter:
         self.customize_calls = MemoryBudget(limits.memory // 6)
         """Each type of call has its own memory budget, so that it never waits for a slower type."""
         self._start_lock = asyncio.Lock()
-        self._objects: set[str] = set()
+        self._running_uids: set[str] = set()
         self._passes: set[asyncio.Task[Any]] = set()
         self._released_slots = 0
 
@@ -69,14 +69,14 @@ class InFlightLimiter:
     @contextmanager
     def exclusive(self, uid: str) -> Iterator[bool]:
         """Yields False if another pass for this object is running, for example after a timeout."""
-        if uid in self._objects:
+        if uid in self._running_uids:
             yield False
             return
-        self._objects.add(uid)
+        self._running_uids.add(uid)
         try:
             yield True
         finally:
-            self._objects.discard(uid)
+            self._running_uids.discard(uid)
 
     @contextmanager
     def release_slot(self) -> Iterator[None]:

@@ -21,15 +21,15 @@ class MemoryBudget:
 
     def __init__(self, size: int) -> None:
         self._size = self._free = size
-        self._waiting = 0
+        self._waiters = 0
         self._queue_lock = asyncio.Lock()
         self._released = asyncio.Event()
 
     async def reserve(self, size: int, seconds: float | None = None) -> Reservation | None:
         """Waits until `size` bytes are free, or all of them if there are fewer. Returns None after `seconds`."""
         size = min(size, self._size)
-        if self._waiting or self._free < size:
-            self._waiting += 1
+        if self._waiters or self._free < size:
+            self._waiters += 1
             try:
                 async with asyncio.timeout(seconds), self._queue_lock:
                     while self._free < size:
@@ -38,7 +38,7 @@ class MemoryBudget:
             except TimeoutError:
                 return None
             finally:
-                self._waiting -= 1
+                self._waiters -= 1
         self._free -= size
         return Reservation(self, size)
 

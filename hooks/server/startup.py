@@ -39,7 +39,7 @@ LOOPBACK_ONLY = (
 
 
 Assemble = Callable[..., OperatorApp | Awaitable[OperatorApp]]
-"""Called with the `SettingsWatcher` settings, and with kube, http, clock, chance, telemetry and front as keywords."""
+"""Called with the `SettingsWatcher` settings, and with kube, http, clock, chance, telemetry and access as keywords."""
 
 
 async def serve(
@@ -68,7 +68,7 @@ async def serve(
                 clock=clock,
                 chance=system_random(),
                 telemetry=telemetry,
-                front=AccessPolicy(security.authorise, security.reasons, security.notes),
+                access=AccessPolicy(security.authorise, security.reasons, security.notes),
             )
             operator = assembled if isinstance(assembled, OperatorApp) else await assembled
             security.log(telemetry.log)
@@ -107,8 +107,8 @@ class ListenerSecurity:
 
     def reasons(self) -> tuple[str, ...]:
         """Returns why the process is not ready."""
-        missing = self.certificates.blocking_errors if self.certificates else ()
-        return (*missing, *([self._loopback_reason] if self._loopback_reason else []))
+        errors = self.certificates.blocking_errors if self.certificates else ()
+        return (*errors, *([self._loopback_reason] if self._loopback_reason else []))
 
     def notes(self) -> tuple[str, ...]:
         """Returns problems that do not make the process unready."""

@@ -1,4 +1,4 @@
-"""Parses a large hook call while it arrives, one Kubernetes object at a time.
+"""Parses a large webhook call while it arrives, one Kubernetes object at a time.
 
 Neither the whole text nor all of its objects are ever in memory, and other calls run between two chunks.
 """
@@ -50,13 +50,13 @@ class _JsonStream:
 
     async def peek(self) -> str:
         """Returns the next character that is no white space, or an empty string at the end."""
-        while (found := _TOKEN.search(self._text, self._offset)) is None:
+        while (match := _TOKEN.search(self._text, self._offset)) is None:
             if self._ended:
                 return ""
             self._offset = len(self._text)
             await self._read(CHUNK_SIZE)
-        self._offset = found.start()
-        return found[0]
+        self._offset = match.start()
+        return match[0]
 
     async def keys(self) -> AsyncIterator[str]:
         """Yields the keys of a mapping. The caller reads each value."""
@@ -110,11 +110,11 @@ class _JsonStream:
             raise ValueError(f"expected {char}")
         self._offset += 1
 
-    async def _read(self, wanted: int) -> None:
-        """Forgets what was parsed, and reads until `wanted` characters are at hand."""
+    async def _read(self, min_chars: int) -> None:
+        """Drops the parsed text, and reads until `min_chars` characters are buffered."""
         await asyncio.sleep(0)
         text, self._text, self._offset = self._text[self._offset :], "", 0
-        while len(text) < min(wanted, MAX_OBJECT_SIZE) and not self._ended:
+        while len(text) < min(min_chars, MAX_OBJECT_SIZE) and not self._ended:
             chunk = await anext(self._chunks, None)
             self._ended = chunk is None
             text += self._decode(chunk or b"", self._ended)

@@ -45,10 +45,10 @@ class CertificateReloader:
         outer = _new_context()
         if self._client_ca is not None:
             outer.verify_mode = ssl.CERT_REQUIRED  # OpenSSL ignores the mode of the selected context
-        outer.sni_callback = self._select
+        outer.sni_callback = self._select_context
         return outer
 
-    def _select(self, connection: ssl.SSLObject, _name: str | None, _outer: ssl.SSLContext) -> int | None:
+    def _select_context(self, connection: ssl.SSLObject, _name: str | None, _outer: ssl.SSLContext) -> int | None:
         self.refresh()
         if self._current is None:
             return ssl.ALERT_DESCRIPTION_INTERNAL_ERROR

@@ -13,7 +13,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.gojson import checksum
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.resources import BLUEPRINT_VERSION
 from hooks.component.sources.flux import FluxSource, _read_version
 from hooks.component.sources.secrets import read_secrets
@@ -92,7 +92,7 @@ async def test_a_later_change_writes_only_what_it_changes() -> None:
         await user.until_ready(3, within=800)
         assert written(cluster) == {"shown", "web", "jobs", "pre-upgrade", "post-upgrade"}
         labels = (await user.live("Deployment", "web"))["spec"]["template"]["metadata"]["labels"]
-        assert labels == {"heritage": NAME, "revision": "3"}
+        assert labels == {"heritage": SAP_OPERATOR_NAME, "revision": "3"}
         await user.patch(*APP, {"spec": {"values": {"fixed": "two"}}})
         await user.until_live("ConfigMap", "fixed", lambda live: live["data"]["text"] == "two")
 
@@ -172,7 +172,7 @@ async def test_a_deletion_is_left_to_saps_operator_until_the_switch(early: bool)
         await asyncio.sleep(60)
         if early:
             for kind in ("Component", "Blueprint"):
-                assert (await user.live(kind, "app"))["metadata"]["finalizers"] == [NAME]
+                assert (await user.live(kind, "app"))["metadata"]["finalizers"] == [SAP_OPERATOR_NAME]
             assert await sap.dependents(user)
             assert await cluster.list(BLUEPRINT_VERSION)
             await switch_on(cluster)
@@ -205,7 +205,7 @@ async def test_a_component_that_was_handed_back_in_vain_stays_ours() -> None:
         await user.until_ready()
         await asyncio.sleep(5)
         assert await hand_back(cluster) == 0
-        assert NAME in (await user.live(*APP))["metadata"]["finalizers"]
+        assert SAP_OPERATOR_NAME in (await user.live(*APP))["metadata"]["finalizers"]
         await user.patch(*APP, {"spec": {"name": "other"}})
         await until_text(user, "Helm 2")
 
@@ -213,7 +213,7 @@ async def test_a_component_that_was_handed_back_in_vain_stays_ours() -> None:
 async def test_to_keep_only_the_dependents_removes_saps_finalizer_too() -> None:
     async with observed() as (cluster, user):
         assert await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=True) == 0
-        assert NAME not in (await user.live(*APP))["metadata"].get("finalizers", ())
+        assert SAP_OPERATOR_NAME not in (await user.live(*APP))["metadata"].get("finalizers", ())
 
 
 async def test_the_digest_of_a_component_with_all_fields() -> None:

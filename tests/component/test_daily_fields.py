@@ -13,7 +13,7 @@ from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.names import DRIFT, NAME
+from hooks.component.model.names import DRIFT, SAP_OPERATOR_NAME
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.render.process import RenderResult
 from tests.support.component.app import GROUP, manifest, widget
@@ -252,7 +252,7 @@ def test_an_ignored_field_stays_in_a_list_that_is_applied_whole_and_in_a_map_tha
     def entry(manager: str, fields: Object) -> Object:
         return {"manager": manager, "operation": "Apply", "fieldsV1": fields}
 
-    entries = [entry(NAME, {"f:spec": {"f:a": {}}}), entry("other", {"f:rules": {}, "f:spec": {}})]
+    entries = [entry(SAP_OPERATOR_NAME, {"f:spec": {"f:a": {}}}), entry("other", {"f:rules": {}, "f:spec": {}})]
     live = {"metadata": {"managedFields": entries}, "rules": [{"verbs": ["get"]}], "spec": {"a": 1}}
     wanted = ignoring({"rules": [{"verbs": []}], "spec": {"a": 2}}, ("rules", "0", "verbs"), ("spec",))
     assert with_live_values(wanted, live).body == {"rules": live["rules"], "spec": live["spec"]}
@@ -272,7 +272,7 @@ def test_an_ignored_item_that_both_have_applied_keeps_its_key() -> None:
         fields = {"f:all": {'k:{"name":"a"}': {"f:name": {}, field: {}}}}
         return {"manager": manager, "operation": "Apply", "fieldsV1": fields}
 
-    live = {"metadata": {"managedFields": [entry(NAME, "f:x"), entry("other", "f:y")]}}
+    live = {"metadata": {"managedFields": [entry(SAP_OPERATOR_NAME, "f:x"), entry("other", "f:y")]}}
     live["all"] = [{"name": "a", "x": 1, "y": 2}]
     assert with_live_values(ignoring({}, ("all",)), live).body == {"all": [{"name": "a", "x": 1}]}
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.model.names import NAME, OWNER_ID
+from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.component.running import running_user
 from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance
 
@@ -33,7 +33,9 @@ async def test_a_definition_that_moved_to_another_component_does_not_block_the_o
         await user.delete("Component", "old")
         await user.until_gone("Component", "old")
         assert await user.get("Widget", "one")
-        assert NAME in (await user.live(*CRD))["metadata"]["finalizers"], "it protects the objects of the new owner"
+        assert SAP_OPERATOR_NAME in (await user.live(*CRD))["metadata"]["finalizers"], (
+            "it protects the objects of the new owner"
+        )
 
 
 async def test_a_definition_whose_label_was_removed_stays_and_can_be_deleted_by_hand() -> None:

@@ -68,8 +68,8 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
         aclosing(RemoteCluster(client, clock, "red", lambda _: None)) as remote,
     ):
         deadline = Deadline(clock.monotonic() + 60)
-        assert "too large" in str(await remote.objects(500_000).list(NAMESPACES, deadline))
-        assert isinstance(await remote.objects(500_000).list(NAMESPACES, deadline, limit=1), list)
+        assert "too large" in str(await remote.new_client(500_000).list(NAMESPACES, deadline))
+        assert isinstance(await remote.new_client(500_000).list(NAMESPACES, deadline, limit=1), list)
         assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)
 
 

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from hooks.component.engine.observe.readiness import assess_readiness
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from tests.support.component.app import GROUP, manifest
 from tests.support.component.running import running_components, running_user
 from tests.support.component.scenarios_rendering import until_text
@@ -40,10 +40,10 @@ async def test_an_update_keeps_all_finalizers_and_a_release_those_of_others() ->
     async with running_user() as user:
         await user.deploy(definition(GROUP), updatePolicy="SsaMerge")
         await user.until_ready()
-        await user.patch(*CRD, {"metadata": {"finalizers": [NAME, OTHER]}})
+        await user.patch(*CRD, {"metadata": {"finalizers": [SAP_OPERATOR_NAME, OTHER]}})
         await user.provide(definition(GROUP, delete_policy="orphan"))
         await user.until_ready(2)
-        assert set((await user.live(*CRD))["metadata"]["finalizers"]) == {NAME, OTHER}
+        assert set((await user.live(*CRD))["metadata"]["finalizers"]) == {SAP_OPERATOR_NAME, OTHER}
         await user.remove()
         assert (await user.live(*CRD))["metadata"]["finalizers"] == [OTHER]
 

@@ -203,7 +203,7 @@ async def attaching_too_long(system: System) -> str:
     return "CloudServer"
 
 
-ENDLESS = Timings({**FAST.paces, "CloudServer": {**FAST.paces["CloudServer"], "attach": AfterSeconds(9000)}})
+ENDLESS = Timings({**FAST.durations, "CloudServer": {**FAST.durations["CloudServer"], "attach": AfterSeconds(9000)}})
 EXTRA = "spec.securityGroupReferences"
 FRONT, NOTHING = asked_in_vain(*EMPTY_TENANT["html"]), asked_in_vain(*EMPTY_TENANT["problem"])
 CHANGES = [

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tools.docs.site.markup import copy_commands, indent_lists, label_cells
+from tools.docs.site.markup import indent_lists, label_cells, mark_copyable_commands
 from tools.docs.site.navigation import expand_nav, search_weight
 from tools.docs.site.sources import collect_pages, find_external_urls
 
@@ -50,8 +50,10 @@ def test_cells_know_their_columns():
 
 def test_the_copy_button_copies_commands_without_prompts_and_output():
     block = "<pre><code><b>$ </b>a \\\n  &quot;b&quot;\noutput\n$ c &lt;&lt;END\n$ d\nEND\nmore\n</code></pre>"
-    assert copy_commands(block).startswith('<pre><code data-copy="a \\\n  &quot;b&quot;\nc &lt;&lt;END\n$ d\nEND">')
-    assert "data-copy" not in copy_commands("<pre><code>price: $ 5\n</code></pre>")
+    assert mark_copyable_commands(block).startswith(
+        '<pre><code data-copy="a \\\n  &quot;b&quot;\nc &lt;&lt;END\n$ d\nEND">'
+    )
+    assert "data-copy" not in mark_copyable_commands("<pre><code>price: $ 5\n</code></pre>")
 
 
 def test_a_search_puts_guides_first():

@@ -16,7 +16,7 @@ from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.component.manifests import crds
-from hooks.component.manifests.rbac import operator_rbac, watch_rbac
+from hooks.component.manifests.rbac import metacontroller_watch_rbac, operator_rbac
 from hooks.component.model.names import API_VERSION
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.component.operator import assemble
@@ -120,7 +120,7 @@ async def real_scene(cluster: Cluster, folder: Path) -> AsyncIterator[Scene]:
 async def install_components(kube: AsyncClient) -> None:
     """Installs what `kubectl apply -k component-operator/metacontroller` does."""
     names = operator_names()
-    await install_operator(kube, names, crds(), [*watch_rbac(names), *operator_rbac(names)])
+    await install_operator(kube, names, crds(), [*metacontroller_watch_rbac(names), *operator_rbac(names)])
 
 
 async def _clean_up(kube: AsyncClient) -> None:

@@ -18,7 +18,7 @@ import yaml
 
 from hooks.common.clock import SystemClock
 from hooks.component.manifests import crds
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, metacontroller, site
 from tests.e2e.waiting import PATIENCE, until
@@ -59,7 +59,7 @@ async def test_over_and_back(tmp_path: Path) -> None:
 
         await walk(here, PAGE, ["Go back"])
         left = await here.sh("kubectl get components,blueprints -o jsonpath='{.items[*].metadata.finalizers[*]}'")
-        assert left.split() == [NAME] * 4
+        assert left.split() == [SAP_OPERATOR_NAME] * 4
         async with _saps_operator(here):
             if BINARY:
                 await user.until_shown("Ready", "successfully reconciled", PATIENCE)

@@ -237,7 +237,7 @@ def ruling(obj: Obj, now: int, found: frozenset[Seen], at: int) -> tuple[Ruling,
     left = tuple(int(item.id) for item in known.pending_replaced)
     proven = tuple(int(item.id) for item in known.pending_replaced if item.proven)
     rid = None if obj.rid is None or known.previous.is_replaced(str(obj.rid)) else obj.rid
-    return Ruling(step, seen, known.history, known.mark, bool(diff.replaced), rid, left, proven), asked
+    return Ruling(step, seen, known.history, known.create_mark, bool(diff.replaced), rid, left, proven), asked
 
 
 def by_engine(w: World, i: int, rules: Rules) -> Iterator[World]:
@@ -266,7 +266,7 @@ def effect(w: World, i: int, rules: Rules, said: Ruling) -> Iterator[World]:
         after, old = patch(w, i, INTENT, rules) if first else w, (said.seen,) * said.replaces
         after = amend(after, old=said.left + old) if after and old else after
         yield from answer(after, i, "Creating", None, said.proven + old) if after else (hung_up,)
-    elif step is Step.RETIRE:
+    elif step is Step.DELETE_REPLACED:
         yield from _retire(w, i, said)
     elif step is Step.DONE and v.deleting:
         yield hung_up._replace(obj=None)

@@ -14,7 +14,7 @@ from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteActio
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import has_owner, is_owned_by, owner_id
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Item, Key, Phase
 from tests.support.time import EPOCH
@@ -103,7 +103,7 @@ def _check(steps: Sequence[Step], recorded: set[Key], applied: set[Key], view: S
         live = view.live.get(step.item.key)
         if step.action is WriteAction.RELEASE:
             assert live is not None
-            assert NAME in live["metadata"]["finalizers"]
+            assert SAP_OPERATOR_NAME in live["metadata"]["finalizers"]
         elif step.action is WriteAction.DELETE:
             assert live is not None
             assert is_owned_by(live, view.owner)
@@ -118,7 +118,7 @@ def _made(step: Step, live: dict[Key, Raw]) -> Item:
     key = step.item.key
     if step.dependent is not None and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
         live[key] = _ready(written(step.dependent, OWNER))
-    elif step.action is WriteAction.DELETE and NAME in (live[key]["metadata"].get("finalizers") or ()):
+    elif step.action is WriteAction.DELETE and SAP_OPERATOR_NAME in (live[key]["metadata"].get("finalizers") or ()):
         live[key] = {**live[key], "metadata": {**live[key]["metadata"], "deletionTimestamp": "2026-07-01T08:00:00Z"}}
     elif step.action is WriteAction.RELEASE and not live[key]["metadata"].get("deletionTimestamp"):
         live[key] = {**live[key], "metadata": {**live[key]["metadata"], "finalizers": []}}
@@ -133,6 +133,6 @@ def _ready(found: Raw) -> Raw:
     conditions = [{"type": name, "status": "True"} for name in ("Established", "NamesAccepted")]
     return {
         **found,
-        "metadata": {**found["metadata"], "finalizers": [NAME]},
+        "metadata": {**found["metadata"], "finalizers": [SAP_OPERATOR_NAME]},
         "status": {"conditions": conditions},
     }

@@ -81,7 +81,7 @@ def test_without_a_protection_of_the_lookup_the_search_finds_a_fault(
 ) -> None:
     def believes_refusals(ctx: Context) -> datetime | None:
         since = resource.fresh_since_by_tag(ctx)
-        return since - 2 * TICK if since is not None and ctx.mark is CreateMark.REFUSED else since
+        return since - 2 * TICK if since is not None and ctx.create_mark is CreateMark.REFUSED else since
 
     def believes_tags(ctx: Context, live: Live) -> Ownership:
         return Ownership.OURS if ctx.owner_tag in live.tags else Ownership.OTHERS
@@ -123,7 +123,7 @@ def test_without_a_protection_of_the_replacement_the_search_finds_a_fault(
 ) -> None:
     def weakened(s: Situation):
         if s.replacement is Replacement.LEFT_OVER and protection == "new one first":
-            return Step.RETIRE
+            return Step.DELETE_REPLACED
         if s.replacement is Replacement.LEFT_OVER and protection == "old one is deleted":
             s = s._replace(replacement=Replacement.NONE)
         return decide(s)

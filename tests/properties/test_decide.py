@@ -38,7 +38,7 @@ def table() -> Table:
 def test_every_situation_has_a_step_and_every_step_a_situation(table: Table) -> None:
     everything = 4 * 2 * 3 * 12 * 5 * 4 * 6 * 7 * 2 * 2 * 2
     assert sum(map(len, table.values())) == everything
-    assert set(table) == set(Step) - {Step.DRY_RUN, Step.SUSPEND, Step.HAND_OVER, Step.RETIRE}
+    assert set(table) == set(Step) - {Step.DRY_RUN, Step.SUSPEND, Step.HAND_OVER, Step.DELETE_REPLACED}
 
 
 def test_a_replaced_resource_goes_after_its_successor_is_ready_and_before_the_object(table: Table) -> None:
@@ -46,7 +46,7 @@ def test_a_replaced_resource_goes_after_its_successor_is_ready_and_before_the_ob
         step = decide(s)
         assert step is not Step.DONE
         assert step is not Step.RELEASE or s.goal is not Goal.DELETE or s.history is History.DELETED
-        assert step is not Step.RETIRE or s.goal is Goal.DELETE or s.resource is ResourceState.READY
+        assert step is not Step.DELETE_REPLACED or s.goal is Goal.DELETE or s.resource is ResourceState.READY
 
 
 def test_create_needs_a_wanted_object_ready_references_and_proven_absence(table: Table) -> None:
@@ -57,7 +57,7 @@ def test_create_needs_a_wanted_object_ready_references_and_proven_absence(table:
         assert s.resource is ResourceState.GONE
         assert s.mark in (CreateMark.INTENT, CreateMark.REFUSED, CreateMark.EXPIRED)
         assert s.history is History.INTENT_RECORDED
-        assert s.due
+        assert s.retry_due
 
 
 def test_delete_needs_an_unwanted_existing_resource_without_dependents(table: Table) -> None:
@@ -71,7 +71,7 @@ def test_delete_needs_an_unwanted_existing_resource_without_dependents(table: Ta
             ResourceState.IN_PROGRESS,
         )
         assert s.resource is not ResourceState.IN_PROGRESS or s.overdue
-        assert s.due
+        assert s.retry_due
         assert s.history is not History.DELETED
 
 

@@ -1,1 +1,1 @@
-"""Builds the site, and the pictures of the pages."""
+"""Builds the site (`site`, for `make docs`) and the pictures of the pages (`derived`, for `make generate`)."""

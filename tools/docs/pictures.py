@@ -103,17 +103,17 @@ def life(canvas: SvgCanvas) -> str:
 def cascade(canvas: SvgCanvas) -> str:
     catalog = discover()
     canvas.draw_text(15, 26, "Deleting an object first deletes what its arrows lead to.")
-    latest: dict[int, int] = {}
+    y_by_depth: dict[int, int] = {}
     for row, (depth, kind) in enumerate(_walk_kinds(catalog, catalog["Project"], 0)):
         x, y = 90 + 44 * depth, 42 + 42 * row
-        latest[depth] = y
+        y_by_depth[depth] = y
         if depth:
-            canvas.draw_arrow(f"M{x - 103} {latest[depth - 1] + 34}V{y + 17}h28")
-        used = depth and catalog["CloudServer"] in catalog.users(kind)
-        canvas.draw_box(x, y, kind.names.kind, AMBER if used else BLUE, width=150)
-        if used:
+            canvas.draw_arrow(f"M{x - 103} {y_by_depth[depth - 1] + 34}V{y + 17}h28")
+        has_user = depth and catalog["CloudServer"] in catalog.users(kind)
+        canvas.draw_box(x, y, kind.names.kind, AMBER if has_user else BLUE, width=150)
+        if has_user:
             canvas.draw_text(x + 85, y + 22, "waits while a server uses it")
-    return canvas.to_svg(max(latest.values()) + 48)
+    return canvas.to_svg(max(y_by_depth.values()) + 48)
 
 
 def _walk_kinds(catalog: Catalog, kind: Kind, depth: int) -> Iterator[tuple[int, Kind]]:

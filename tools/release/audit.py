@@ -28,14 +28,17 @@ def audit(
     pin_lists = offline.read_pin_lists(root)
     problems = offline.find_problems(root, pin_lists, lookup)
     _print_pins(pin_lists, problems)
-    if any(pinned.problems for pinned in pin_lists):
+    if any(pin_list.problems for pin_list in pin_lists):
         print("audit: pins WRONG; vulnerabilities NOT checked: the lists cannot be read as they are")
         return 1
-    scanned = [pinned for pinned in pin_lists if pinned.file.removesuffix(".txt") in SCANNED_LISTS]
+    scanned = [pin_list for pin_list in pin_lists if pin_list.file.removesuffix(".txt") in SCANNED_LISTS]
     names = {
-        pin.name for pinned in scanned for pin in pinned.pins if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)
+        pin.name
+        for pin_list in scanned
+        for pin in pin_list.pins
+        if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)
     }
-    result = vulnerabilities.scan(names, [root / "requirements" / pinned.file for pinned in scanned], environ, run)
+    result = vulnerabilities.scan(names, [root / "requirements" / pin_list.file for pin_list in scanned], environ, run)
     unchecked = sorted(names - {canonicalize_name(name) for name in result.checked})
     _print_vulnerabilities(result, len(names), unchecked)
     print("not checked: whether a pinned release has been yanked; pip warns when it installs one")
@@ -45,12 +48,12 @@ def audit(
 
 
 def _print_pins(pin_lists: list[PinList], problems: list[str]) -> None:
-    lines = sum(len(pinned.pins) for pinned in pin_lists)
+    lines = sum(len(pin_list.pins) for pin_list in pin_lists)
     print(f"pins: {lines} lines in {len(pin_lists)} lists, {len(problems) or 'nothing'} wrong; checked:")
     print("      one version each, sha256 hashes, no index, no duplicate;")
     print("      agreement of the lists with each other, with pyproject.toml and with what is installed;")
     print(f"      licences ({', '.join(sorted(offline.ALLOWED_LICENCES))}); Requires-Python")
-    for name in sorted({pin.name for pinned in pin_lists for pin in pinned.pins} & BUNDLED.keys()):
+    for name in sorted({pin.name for pin_list in pin_lists for pin in pin_list.pins} & BUNDLED.keys()):
         bundled = BUNDLED[name]
         print(f"licence: {name} contains {', '.join(bundled.libraries)} under {bundled.licence};")
         print("         it is a separate, replaceable package. These terms apply if you distribute an image with it")

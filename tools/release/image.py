@@ -31,7 +31,7 @@ def build_image(
 
 def find_engine(find: FindProgram = shutil.which) -> tuple[str | None, str]:
     """Returns the path of a working engine, or None and the reason."""
-    broken = []
+    failures = []
     for name, probe_args in PROBES.items():
         path = find(name)
         if path is None:
@@ -39,9 +39,9 @@ def find_engine(find: FindProgram = shutil.which) -> tuple[str | None, str]:
         problem = _probe_engine([path, *probe_args])
         if problem is None:
             return path, ""
-        broken.append(f"{name} is installed but does not answer ({problem})")
-    if broken:
-        return None, f"{'; '.join(broken)}: start it, or install podman or buildah, which need no daemon"
+        failures.append(f"{name} is installed but does not answer ({problem})")
+    if failures:
+        return None, f"{'; '.join(failures)}: start it, or install podman or buildah, which need no daemon"
     return None, f"no container engine is installed: install one of {', '.join(PROBES)}"
 
 

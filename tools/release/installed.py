@@ -73,10 +73,10 @@ def find_installed(name: str) -> InstalledPackage | None:
     except PackageNotFoundError:
         return None
     classifiers = fields.get_all("Classifier") or ()
-    classified = [entry.rpartition(" :: ")[2] for entry in classifiers if entry.startswith("License :: ")]
+    licences = [entry.rpartition(" :: ")[2] for entry in classifiers if entry.startswith("License :: ")]
     requirements = tuple(Requirement(entry) for entry in fields.get_all("Requires-Dist") or ())
     declared = (fields.get_all(key) or () for key in ("License-Expression", "License"))
-    candidates = [*chain.from_iterable(declared), " OR ".join(LICENCE_ALIASES.get(name, name) for name in classified)]
+    candidates = [*chain.from_iterable(declared), " OR ".join(LICENCE_ALIASES.get(name, name) for name in licences)]
     candidates.append(UNDECLARED_LICENCES.get(name, ""))
     return InstalledPackage(
         fields["Version"], to_spdx(candidates), ", ".join(fields.get_all("Requires-Python") or ()), requirements

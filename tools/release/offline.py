@@ -31,41 +31,41 @@ def read_pin_lists(root: Path) -> list[PinList]:
 def find_problems(root: Path, pin_lists: list[PinList], lookup: PackageLookup) -> list[str]:
     """Returns one sentence for each problem."""
     project = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]
-    found = [problem for pinned in pin_lists for problem in pinned.problems]
-    found += _version_conflicts(pin_lists)
-    found += _unmet_requirements(project, pin_lists)
-    all_pins = {pin.name: pin for pinned in pin_lists for pin in pinned.pins if pin.applies_to({})}
+    problems = [problem for pin_list in pin_lists for problem in pin_list.problems]
+    problems += _version_conflicts(pin_lists)
+    problems += _unmet_requirements(project, pin_lists)
+    all_pins = {pin.name: pin for pin_list in pin_lists for pin in pin_list.pins if pin.applies_to({})}
     for pin in all_pins.values():
-        found += _check_package(pin, lookup(pin.name), _python_versions(project))
-    return found
+        problems += _check_package(pin, lookup(pin.name), _python_versions(project))
+    return problems
 
 
 def _version_conflicts(pin_lists: list[PinList]) -> Iterator[str]:
     """Yields packages with different versions in two lists. The make targets install several lists together."""
-    first: dict[str, tuple[str, Pin]] = {}
-    for pinned in pin_lists:
-        for pin in pinned.pins:
-            file, earlier = first.setdefault(pin.name, (pinned.file, pin))
+    first_pins: dict[str, tuple[str, Pin]] = {}
+    for pin_list in pin_lists:
+        for pin in pin_list.pins:
+            file, earlier = first_pins.setdefault(pin.name, (pin_list.file, pin))
             if earlier.version != pin.version:
-                yield f"{pinned.file}: {pin.name} is {pin.version} here and {earlier.version} in {file}"
+                yield f"{pin_list.file}: {pin.name} is {pin.version} here and {earlier.version} in {file}"
 
 
 def _unmet_requirements(project: dict[str, Any], pin_lists: list[PinList]) -> Iterator[str]:
     """Yields requirements of pyproject.toml that are missing in their list, or have a wrong version there."""
     extras = project["optional-dependencies"]
-    for pinned in pin_lists:
-        file = pinned.file
+    for pin_list in pin_lists:
+        file = pin_list.file
         name = file.removesuffix(".txt").removeprefix("runtime-")
-        versions = {pin.name: pin.version for pin in pinned.pins}
+        versions = {pin.name: pin.version for pin in pin_list.pins}
         requirements = project["dependencies"] if name in ("runtime", "local") else extras.get(name, [])
-        for needed in map(Requirement, requirements):
-            if name == "runtime" and needed.name in NOT_IN_IMAGE:
+        for req in map(Requirement, requirements):
+            if name == "runtime" and req.name in NOT_IN_IMAGE:
                 continue
-            version = versions.get(canonicalize_name(needed.name))
+            version = versions.get(canonicalize_name(req.name))
             if version is None:
-                yield f"{file}: {needed.name} is wanted by pyproject.toml and not listed: run `make requirements`"
-            elif not needed.specifier.contains(version, prereleases=True):
-                yield f"{file}: {needed.name} {version} is not {needed.specifier}, as pyproject.toml has it"
+                yield f"{file}: {req.name} is wanted by pyproject.toml and not listed: run `make requirements`"
+            elif not req.specifier.contains(version, prereleases=True):
+                yield f"{file}: {req.name} {version} is not {req.specifier}, as pyproject.toml has it"
 
 
 def _python_versions(project: dict[str, Any]) -> list[str]:
@@ -74,20 +74,20 @@ def _python_versions(project: dict[str, Any]) -> list[str]:
     return [entry.rpartition(" :: ")[2] for entry in project["classifiers"] if entry.startswith(prefix)]
 
 
-def _check_package(pin: Pin, found: InstalledPackage | None, pythons: list[str]) -> Iterator[str]:
-    if found is None:
+def _check_package(pin: Pin, package: InstalledPackage | None, pythons: list[str]) -> Iterator[str]:
+    if package is None:
         yield f"{pin.name} {pin.version} is pinned and not installed here: run `make audit`, which installs the lists"
         return
-    if found.version != pin.version:
-        yield f"{pin.name} is pinned at {pin.version}, but {found.version} is installed: install the list again"
-    if not found.licence:
+    if package.version != pin.version:
+        yield f"{pin.name} is pinned at {pin.version}, but {package.version} is installed: install the list again"
+    if not package.licence:
         yield f"{pin.name} names no licence that is known: look, then add its spelling to tools/release/installed.py"
-    elif not is_allowed(found.licence):
-        yield f"{pin.name} has licence {found.licence}, which is not among {', '.join(sorted(ALLOWED_LICENCES))}"
-    supported = SpecifierSet(found.python)
+    elif not is_allowed(package.licence):
+        yield f"{pin.name} has licence {package.licence}, which is not among {', '.join(sorted(ALLOWED_LICENCES))}"
+    supported = SpecifierSet(package.python)
     for python in pythons:
         if not supported.contains(f"{python}.99"):
-            yield f"{pin.name} needs Python {found.python}, and {python} is promised in pyproject.toml"
+            yield f"{pin.name} needs Python {package.python}, and {python} is promised in pyproject.toml"
 
 
 def is_allowed(licence: str) -> bool:

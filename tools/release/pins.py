@@ -62,10 +62,10 @@ def read_pins(path: Path) -> PinList:
     pins: list[Pin] = []
     problems: list[str] = []
     for number, line in _logical_lines(path.read_text("utf-8")):
-        pin, found = _parse_pin(line)
+        pin, errors = _parse_pin(line)
         if pin is not None:
             pins.append(pin)
-        problems += [f"{path.name}:{number}: {problem}" for problem in found]
+        problems += [f"{path.name}:{number}: {problem}" for problem in errors]
     return PinList(path.name, tuple(pins), (*problems, *_find_duplicates(path.name, pins)))
 
 

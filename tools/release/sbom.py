@@ -74,25 +74,25 @@ def build_sbom(
         raise SbomError(pin_list.problems[0])
     pins = [pin for pin in pin_list.pins if pin.applies_to(IMAGE_ENVIRONMENT)]
     installed = {pin.name: _require_pinned_version(pin, lookup(pin.name)) for pin in pins}
-    operator = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]
+    project = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]
     components = {pin.name: _package_component(pin, installed[pin.name]) for pin in pins}
     bom = Bom(components=components.values())
-    bom.metadata.component = _root_component(operator)
-    requirements = [*operator["dependencies"], *operator.get("optional-dependencies", {}).get(extra, ())]
+    bom.metadata.component = _root_component(project)
+    requirements = [*project["dependencies"], *project.get("optional-dependencies", {}).get(extra, ())]
     bom.register_dependency(bom.metadata.component, _required_components(map(Requirement, requirements), components))
     for name, component in components.items():
         bom.register_dependency(component, _required_components(installed[name].requirements, components))
     return _make_reproducible(JsonV1Dot6(bom).output_as_string(), build_date)
 
 
-def _require_pinned_version(pin: Pin, found: InstalledPackage | None) -> InstalledPackage:
-    if found is None:
+def _require_pinned_version(pin: Pin, package: InstalledPackage | None) -> InstalledPackage:
+    if package is None:
         raise SbomError(f"{pin.name} is not installed here, so its licence is not known: run `make sbom`")
-    if found.version != pin.version:
+    if package.version != pin.version:
         raise SbomError(
-            f"{pin.name} is pinned at {pin.version}, but {found.version} is installed: install the list again"
+            f"{pin.name} is pinned at {pin.version}, but {package.version} is installed: install the list again"
         )
-    return found
+    return package
 
 
 def _root_component(project: dict[str, Any]) -> Component:
@@ -107,7 +107,7 @@ def _root_component(project: dict[str, Any]) -> Component:
     )
 
 
-def _package_component(pin: Pin, found: InstalledPackage) -> Component:
+def _package_component(pin: Pin, package: InstalledPackage) -> Component:
     """Returns the component of a pinned package.
 
     The hashes are in an external reference of type distribution, as in CycloneDX's own tool. Each belongs to one
@@ -126,12 +126,12 @@ def _package_component(pin: Pin, found: InstalledPackage) -> Component:
         version=pin.version,
         purl=purl,
         bom_ref=purl.to_string(),
-        licenses=_licences(found.licence, LicenseAcknowledgement.DECLARED),
+        licenses=_licences(package.licence, LicenseAcknowledgement.DECLARED),
         external_references=[files],
     )
     if bundled := BUNDLED.get(pin.name):
         # Many scanners read only the top level, so the package itself names the licence too.
-        combined = " AND ".join(filter(None, (found.licence, bundled.licence)))
+        combined = " AND ".join(filter(None, (package.licence, bundled.licence)))
         component.licenses = _licences(combined, LicenseAcknowledgement.CONCLUDED)
         terms = _licences(bundled.licence, LicenseAcknowledgement.DECLARED)
         component.components = [

@@ -80,10 +80,10 @@ class CloudClient:
         *,
         shapes: BodyParser = DEFAULT_PARSER,
     ) -> None:
-        self._shapes = shapes
+        self._parser = shapes
         self._endpoints = endpoints
         self._credentials = credentials
-        self._wire = CloudTransport(http, clock, USER_AGENT, limits.in_flight, observe)
+        self._transport = CloudTransport(http, clock, USER_AGENT, limits.in_flight, observe)
         self._clock = clock
         self._rng = rng
         self._limits = limits
@@ -169,7 +169,7 @@ class CloudClient:
         if isinstance(response, Failure):
             return response
         body = read_json(response.body)
-        return self._shapes.parse(call.path, body if isinstance(body, dict) else {})
+        return self._parser.parse(call.path, body if isinstance(body, dict) else {})
 
     async def download(self, tenant: str, path: str, deadline: Deadline) -> Raw | Failure:
         """Reads confidential data, which is neither cached nor shared with other passes."""
@@ -186,7 +186,7 @@ class CloudClient:
 
     async def drain(self, seconds: float) -> None:
         """Waits up to `seconds` for running requests, then cancels them."""
-        await self._wire.tasks.drain(seconds)
+        await self._transport.tasks.drain(seconds)
 
     async def _with_credential(
         self,
@@ -230,8 +230,8 @@ class CloudClient:
 
     def _connect(self, credential: Credential, endpoints: CloudUrls) -> _Connection:
         scheduler = PassScheduler(self._clock, self._rng, self._limits.rate, self._current_pass.get)
-        session = CloudSession(credential, endpoints, self._wire, self._clock, self._rng, scheduler)
-        pager = Pager(session, self._clock, self._limits.page_size, self._shapes)
-        listings = ListingCache(session, pager, self._wire.tasks, self._clock)
-        items = ItemCache(session, listings, self._wire.tasks, self._clock, self._shapes)
+        session = CloudSession(credential, endpoints, self._transport, self._clock, self._rng, scheduler)
+        pager = Pager(session, self._clock, self._limits.page_size, self._parser)
+        listings = ListingCache(session, pager, self._transport.tasks, self._clock)
+        items = ItemCache(session, listings, self._transport.tasks, self._clock, self._parser)
         return _Connection(credential, session, listings, items, VisibilityCheck(session, listings, items))

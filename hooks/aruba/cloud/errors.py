@@ -38,8 +38,8 @@ def classify_response(status: int, headers: Mapping[str, str], body: bytes, now:
 
     `now` is used if `Retry-After` is a date and the response has no `Date` header.
     """
-    lower = {name.lower(): value for name, value in headers.items()}
-    problem = parse_problem(lower.get("content-type", ""), body)
+    lowered = {name.lower(): value for name, value in headers.items()}
+    problem = parse_problem(lowered.get("content-type", ""), body)
     detail = _format_detail(problem)
     suffix = f" (HTTP {status}, trace {problem.trace})" if problem.trace else f" (HTTP {status})"
     text = f"{problem.title.rstrip('.')}: {detail}" if detail else problem.title
@@ -53,7 +53,7 @@ def classify_response(status: int, headers: Mapping[str, str], body: bytes, now:
         title=problem.title,
         detail=detail,
         trace=problem.trace,
-        retry_after=_parse_retry_after(lower, now),
+        retry_after=_parse_retry_after(lowered, now),
         sent=sent,
         unexplained=not (sent or any(error.field for error in problem.errors) or status == 429),
     )
@@ -113,10 +113,10 @@ def _parse_retry_after(headers: Mapping[str, str], now: datetime | None) -> floa
     text = headers.get("retry-after", "").strip()
     if text.isascii() and text.isdigit():
         return min(float(text[:6]), MAX_RETRY_AFTER)
-    until, at = _parse_date(text), _parse_date(headers.get("date", "")) or now
-    if until is None or at is None:
+    until, sent_at = _parse_date(text), _parse_date(headers.get("date", "")) or now
+    if until is None or sent_at is None:
         return None
-    return min(max((until - at).total_seconds(), 0.0), MAX_RETRY_AFTER)
+    return min(max((until - sent_at).total_seconds(), 0.0), MAX_RETRY_AFTER)
 
 
 def _parse_date(text: str) -> datetime | None:

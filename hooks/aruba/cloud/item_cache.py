@@ -52,7 +52,7 @@ class ItemCache:
         clock: Clock,
         shapes: BodyParser = DEFAULT_PARSER,
     ) -> None:
-        self._shapes = shapes
+        self._parser = shapes
         self._session = session
         self._listings = listings
         self._tasks = tasks
@@ -132,9 +132,13 @@ class ItemCache:
         if isinstance(response, Failure):
             return ItemRead(None, started) if response.cause is Cause.GONE else response
         body = read_json(response.body)
-        path, _, wanted = url.rpartition("/")
-        live = self._shapes.parse(path, body) if isinstance(body, dict) else None
-        if live is not None and wanted != live.id and unstamped(wanted).lower() == live.name.lower() != wanted.lower():
+        path, _, item_id = url.rpartition("/")
+        live = self._parser.parse(path, body) if isinstance(body, dict) else None
+        if (
+            live is not None
+            and item_id != live.id
+            and unstamped(item_id).lower() == live.name.lower() != item_id.lower()
+        ):
             return ItemRead(None, started)  # another resource has this name now
         if live is None or last_segment(url) not in (live.id.lower(), live.name.lower()):
             text = f"the response to GET {url} (HTTP {response.status}) does not contain this resource"

@@ -54,10 +54,10 @@ class CollectionRead:
 
     @cached_property
     def by_name(self) -> Mapping[str, tuple[Live, ...]]:
-        named: dict[str, list[Live]] = {}
+        groups: dict[str, list[Live]] = {}
         for row in self.rows:
-            named.setdefault(row.name, []).append(row)
-        return {name: tuple(rows) for name, rows in named.items()}
+            groups.setdefault(row.name, []).append(row)
+        return {name: tuple(rows) for name, rows in groups.items()}
 
     @property
     def proves_absence(self) -> bool:
@@ -84,7 +84,7 @@ class Pager:
     def __init__(
         self, session: CloudSession, clock: Clock, size: int = PAGE_SIZE, shapes: BodyParser = DEFAULT_PARSER
     ) -> None:
-        self._shapes = shapes
+        self._parser = shapes
         self._session = session
         self._clock = clock
         self._size = size
@@ -121,9 +121,11 @@ class Pager:
                 return CollectionRead(rows, number, False, started)
             previous_rows = page.rows
             if not _has_next(page, offset):
-                counted = totals == {len(rows)} or (totals == {None} and offset == len(rows) and not page.has_next_link)
+                count_ok = totals == {len(rows)} or (
+                    totals == {None} and offset == len(rows) and not page.has_next_link
+                )
                 empty_last_page = number > 1 and not page.length and offset < self._size
-                return CollectionRead(rows, number - empty_last_page, counted, started, missing=page.missing)
+                return CollectionRead(rows, number - empty_last_page, count_ok, started, missing=page.missing)
         return CollectionRead(rows, MAX_PAGES, False, started)
 
     async def _read_page(self, path: str, offset: int, deadline: Deadline) -> ListingPage | Failure:
@@ -131,14 +133,14 @@ class Pager:
         response = await self._session.read(path, deadline, params, MAX_PAGE_WAIT)
         if isinstance(response, Failure):
             return ListingPage((), 0, offset, missing=True) if response.cause is Cause.GONE else response
-        page = _parse_page(response, partial(self._shapes.parse, path))
+        page = _parse_page(response, partial(self._parser.parse, path))
         rows = page.rows if isinstance(page, ListingPage) else ()
         for row in rows[:1] if project_of(path) else rows:  # one row is enough to show that a project is not empty
             self._session.record_seen(f"{path}/{row.id}")
         return page
 
 
-def _parse_page(response: RawResponse, live: Callable[[Mapping[str, Any]], Live]) -> ListingPage | Failure:
+def _parse_page(response: RawResponse, parse: Callable[[Mapping[str, Any]], Live]) -> ListingPage | Failure:
     """Parses a page. An empty body means an empty collection only with status 204."""
     body = read_json(response.body)
     if response.status == 204:
@@ -148,7 +150,7 @@ def _parse_page(response: RawResponse, live: Callable[[Mapping[str, Any]], Live]
     values = body.get("values")
     values = values if isinstance(values, list) else []
     compact_rows(values)
-    rows = tuple(live(row) for row in values if isinstance(row, dict))
+    rows = tuple(parse(row) for row in values if isinstance(row, dict))
     return ListingPage(rows, len(values), _total_of(body), bool(body.get("next")))
 
 

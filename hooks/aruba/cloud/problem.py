@@ -62,7 +62,7 @@ def parse_problem(content_type: str, body: bytes) -> Problem:
     return Problem(UNKNOWN_TITLE, detail, "", (), from_api=not body.strip() and not html)
 
 
-def _parse_object(body: Mapping[str, Any], declared: bool) -> Problem:
+def _parse_object(body: Mapping[str, Any], has_problem_type: bool) -> Problem:
     title = _first_text(body, "title", "error")
     detail = _first_text(body, "detail", "error_description", "message")
     return Problem(
@@ -70,7 +70,7 @@ def _parse_object(body: Mapping[str, Any], declared: bool) -> Problem:
         one_line(detail),
         one_line(_first_text(body, "traceid", "trace_id"), 128),
         tuple(parse_field_errors(body.get("errors"))),
-        from_api=declared or "title" in body or "status" in body,
+        from_api=has_problem_type or "title" in body or "status" in body,
     )
 
 
@@ -97,8 +97,8 @@ def _walk_errors(value: Any, field: str, depth: int) -> Iterator[FieldError]:
 def _parse_entry(value: Any, field: str, depth: int) -> Iterator[FieldError]:
     """Reads one item of a list: an object with field and message, under any of the known keys."""
     if isinstance(value, Mapping):
-        folded = _lowercase_keys(value)
-        name, message = _first_text(folded, *_FIELD_KEYS), _first_text(folded, *_MESSAGE_KEYS)
+        lowered = _lowercase_keys(value)
+        name, message = _first_text(lowered, *_FIELD_KEYS), _first_text(lowered, *_MESSAGE_KEYS)
         if name or message:
             yield FieldError(one_line(_join_path(field, name), 200), one_line(message, 300))
             return

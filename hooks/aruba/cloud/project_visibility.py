@@ -40,10 +40,10 @@ class VisibilityCheck:
         if isinstance(read, Failure):
             return read
         if read.live is not None:
-            appeared = await self._read_again(path, resource_id, read.started + TICK, deadline)
-            return appeared or ProjectVisibility.PROJECT_ANSWERS
-        others = await self._check_others(project, since, deadline)
-        return ProjectVisibility.PROJECT_GONE if others is ProjectVisibility.PROJECT_ANSWERS else others
+            failure = await self._read_again(path, resource_id, read.started + TICK, deadline)
+            return failure or ProjectVisibility.PROJECT_ANSWERS
+        result = await self._check_project_list(project, since, deadline)
+        return ProjectVisibility.PROJECT_GONE if result is ProjectVisibility.PROJECT_ANSWERS else result
 
     async def _read_again(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> Failure | None:
         """Reads the missing resource again after the project has responded. Returns a failure if it exists now."""
@@ -60,12 +60,14 @@ class VisibilityCheck:
 
     async def _check_project(self, project: str, since: timedelta, deadline: Deadline) -> ProjectVisibility | Failure:
         """Checks the other projects. An account may have deleted its only project, but only if that was empty."""
-        others = await self._check_others(project, since, deadline)
-        if others is ProjectVisibility.NOTHING_VISIBLE and self._session.was_only_project(project):
+        result = await self._check_project_list(project, since, deadline)
+        if result is ProjectVisibility.NOTHING_VISIBLE and self._session.was_only_project(project):
             return ProjectVisibility.LAST_PROJECT_GONE
-        return others
+        return result
 
-    async def _check_others(self, project: str, since: timedelta, deadline: Deadline) -> ProjectVisibility | Failure:
+    async def _check_project_list(
+        self, project: str, since: timedelta, deadline: Deadline
+    ) -> ProjectVisibility | Failure:
         """Checks whether other projects are listed. It is a failure if this one is listed, too."""
         read = await self._listings.get(paths.PROJECTS, since, deadline, proof=True)
         if isinstance(read, Failure):

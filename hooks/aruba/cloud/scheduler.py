@@ -40,18 +40,18 @@ _MAX_STREAKS, _STREAK_TTL = 1024, 60.0
 class PassTicket:
     """The scheduling state of one pass. `share` is the share that admitted it; None if it uses spare capacity."""
 
-    asker: Requester
+    requester: Requester
     admitted: bool = False
     share: RateShare | None = None
     requests: int = 0
 
     @property
     def flow(self) -> Flow:
-        return Flow(self.asker.namespace, project_of(self.asker.path or "/"))
+        return Flow(self.requester.namespace, project_of(self.requester.path or "/"))
 
     @property
     def collection(self) -> tuple[str, str]:
-        return self.asker.namespace, self.asker.path
+        return self.requester.namespace, self.requester.path
 
 
 @dataclass
@@ -101,13 +101,13 @@ class PassScheduler:
     def _queue_limits(self, ticket: PassTicket) -> dict[object, float]:
         """Returns the maximum number of queued passes for each group that this pass belongs to."""
         per_kind = min(self._per_second / 3, MAX_QUEUED_PER_KIND)
-        kind = collection_label(ticket.asker.path or "/")
+        kind = collection_label(ticket.requester.path or "/")
         return {ticket.collection: MAX_QUEUED_PER_COLLECTION, kind: per_kind, None: self._per_second * MAX_QUEUE_WAIT}
 
     def admit_read(self) -> Failure | None:
         """Admits the pass, or returns a failure. Objects at rest are exempt, because one read serves many of them."""
         ticket = self.current_pass()
-        return None if ticket is None or ticket.asker.activity is Activity.AT_REST else self._admit(ticket)
+        return None if ticket is None or ticket.requester.activity is Activity.AT_REST else self._admit(ticket)
 
     def admit_write(self) -> Failure | None:
         """Admits the pass, or returns a failure with a requeue time."""
@@ -140,7 +140,7 @@ class PassScheduler:
             return
         streak = self._streaks.pop(ticket.collection, _FailureStreak())
         if failed:
-            self._had_failures[ticket.asker.namespace] = None
+            self._had_failures[ticket.requester.namespace] = None
             gap = seconds if seconds >= SLOW_FAILURE else 0.0
             self._streaks[ticket.collection] = _FailureStreak(streak.length + 1, gap, streak.next_write)
 
@@ -152,7 +152,7 @@ class PassScheduler:
         if ticket.admitted:
             return None
         flow = ticket.flow
-        if ticket.asker.activity is Activity.FAILING or self._failure_streak(ticket) is not None:
+        if ticket.requester.activity is Activity.FAILING or self._failure_streak(ticket) is not None:
             if self._failing.is_exhausted() or not self._failing.has_room(flow):
                 text = "failing objects have used their share of the rate limit for this API key"
                 return busy_failure(text, self._failing_requeues.schedule(flow))

@@ -117,7 +117,7 @@ class CloudSession:
     async def prepare_write(self, deadline: Deadline) -> Failure | None:
         """Gets a token and reserves a rate slot for the write that follows."""
         ticket = self._scheduler.current_pass()
-        token = self._throttles.check(ticket.asker.path if ticket else "") or await self._tokens.get(deadline)
+        token = self._throttles.check(ticket.requester.path if ticket else "") or await self._tokens.get(deadline)
         if isinstance(token, Failure):
             return token
         failure = await self._take_slot(deadline, MAX_SLOT_WAIT)

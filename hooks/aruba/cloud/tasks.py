@@ -29,10 +29,10 @@ class DetachedTasks:
         running = set(self._tasks)
         if not running:
             return
-        _, late = await asyncio.wait(running, timeout=seconds)
-        for task in late:
+        _, pending = await asyncio.wait(running, timeout=seconds)
+        for task in pending:
             task.cancel()
-        await asyncio.gather(*late, return_exceptions=True)
+        await asyncio.gather(*pending, return_exceptions=True)
 
 
 async def wait_for(task: asyncio.Task[T], seconds: float) -> T | None:

@@ -8,7 +8,7 @@ from hooks.aruba.cloud.paths import collection_label, project_of
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.clock import Clock
 
-FIRST_WIDE_THROTTLE = 5.0
+INITIAL_SCOPE_THROTTLE = 5.0
 """Seconds for which two throttled parts throttle their scope. Each further part doubles it, up to `Retry-After`."""
 _MAX_DOUBLINGS = 7
 _SCOPE_NAMES = ("this API key", "this project", "this collection")
@@ -43,8 +43,8 @@ class Throttles:
             parts = self._throttled.setdefault(scope[:depth], {})
             parts[part] = now + seconds
             if len(parts) > 1:
-                wide = FIRST_WIDE_THROTTLE * 2 ** min(len(parts) - 2, _MAX_DOUBLINGS)
-                self._extend(scope[:depth], now + min(seconds, wide))
+                duration = INITIAL_SCOPE_THROTTLE * 2 ** min(len(parts) - 2, _MAX_DOUBLINGS)
+                self._extend(scope[:depth], now + min(seconds, duration))
 
     def record_success(self, path: str) -> None:
         """Forgets the evidence that the project or the credential is limited. Active throttles remain."""

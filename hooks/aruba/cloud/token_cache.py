@@ -44,13 +44,13 @@ class TokenCache:
             self._start_fetch()
         return token.value
 
-    async def replace(self, refused: str, deadline: Deadline) -> str | Failure | None:
+    async def replace(self, old_token: str, deadline: Deadline) -> str | Failure | None:
         """Returns a new token after the API rejected one, or None if new tokens are rejected too.
 
         If parallel requests report the same token, it is replaced once.
         """
         token = self._token
-        if token is not None and token.value == refused:
+        if token is not None and token.value == old_token:
             if self._clock.monotonic() < self._replace_at:
                 return None
             self._token = None

@@ -87,9 +87,9 @@ class CloudTransport:
             too_late = _check_time_left(message, now, remaining)
             if too_late is not None:
                 return too_late
-            held = acquired.pop_all()
+            held_slots = acquired.pop_all()
         task = self.tasks.start(self._send_and_observe(message, remaining))
-        task.add_done_callback(lambda _: held.close())
+        task.add_done_callback(lambda _: held_slots.close())
         return await wait_for(task, remaining) or Failure(
             Cause.TECHNICAL, f"{URL(message.url).host} did not answer {message.method} within {remaining:.0f} s"
         )
@@ -123,19 +123,23 @@ class CloudTransport:
 
     async def _send_request(self, message: CloudRequest, remaining: float) -> RawResponse:
         """Sends the request without the client's defaults, which include cookies set for other credentials."""
-        start = min(remaining - 0.1, self._setup_timeout(message))
+        setup_time = min(remaining - 0.1, self._setup_timeout(message))
         url = f"{message.url}?{urlencode(message.params)}" if message.params else message.url
         headers, content = {**self._headers, **message.headers}, message.content
         if message.data is not None:
             headers["content-type"], content = "application/x-www-form-urlencoded", urlencode(message.data).encode()
         origin = "/".join(url.split("/", 3)[:3])
         if isinstance(self._http, OutboundClient) and (pool := self._http.pool_for(origin)):
-            connect = min(CONNECT_TIMEOUT, 2 * start, remaining - 0.1)
+            connect = min(CONNECT_TIMEOUT, 2 * setup_time, remaining - 0.1)
             bounds = RequestLimits(connect=connect, respond=remaining - 0.1, max_bytes=MAX_RESPONSE_BYTES)
             return await pool.exchange(message.method, url.removeprefix(origin), headers, content, bounds)
-        timeout = Timeout(remaining - 0.1, connect=min(CONNECT_TIMEOUT, start), pool=min(MAX_SLOT_WAIT, start))
-        times = {"timeout": timeout.as_dict()}
-        return await self._send_httpx(Request(message.method, url, headers=headers, content=content, extensions=times))
+        timeout = Timeout(
+            remaining - 0.1, connect=min(CONNECT_TIMEOUT, setup_time), pool=min(MAX_SLOT_WAIT, setup_time)
+        )
+        extensions = {"timeout": timeout.as_dict()}
+        return await self._send_httpx(
+            Request(message.method, url, headers=headers, content=content, extensions=extensions)
+        )
 
     def _setup_timeout(self, message: CloudRequest) -> float:
         """Returns the time limit for each of the three steps before sending: pool, connection, TLS handshake."""

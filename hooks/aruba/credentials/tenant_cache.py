@@ -121,18 +121,18 @@ class TenantCredentialCache:
 
     async def _refresh(self, tenant: str, entry: _Entry) -> None:
         try:
-            found = await self._run(self._look_up, tenant)
+            result = await self._run(self._look_up, tenant)
         finally:
             entry.lookup, entry.rejected = None, False
-        self._observe(found.outcome, found.text)
+        self._observe(result.outcome, result.text)
         now = self._clock.monotonic()
-        if found.credential is not None:
-            entry.credential, entry.read_at, entry.error = found.credential, now, ""
+        if result.credential is not None:
+            entry.credential, entry.read_at, entry.error = result.credential, now, ""
             entry.next_lookup, entry.backoff = now, FAILED_BACKOFF[0]
             return
-        if found.outcome in (LookupOutcome.MISSING, LookupOutcome.DENIED):
+        if result.outcome in (LookupOutcome.MISSING, LookupOutcome.DENIED):
             entry.credential = None  # not an outage: Vault says that access was withdrawn
-        entry.error = found.text
+        entry.error = result.text
         entry.next_lookup, entry.backoff = now + entry.backoff, min(2 * entry.backoff, FAILED_BACKOFF[1])
 
 

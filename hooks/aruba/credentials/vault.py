@@ -36,7 +36,7 @@ _REFUSALS = (Forbidden, InvalidPath, InvalidRequest, Unauthorized)
 
 
 def login(config: VaultConfig) -> VaultLease:
-    """Logs in with the method from the settings. Raises Refused or Down."""
+    """Logs in with the method from the settings. Raises LoginRefusedError or VaultDownError."""
     if config.auth == "token":
         return VaultLease(_read_login_file(config.token_file, "vault-token-file"), 0.0, False)
     try:
@@ -47,7 +47,7 @@ def login(config: VaultConfig) -> VaultLease:
 
 
 def renew(config: VaultConfig, lease: VaultLease) -> VaultLease | None:
-    """Renews the lease. Returns None if Vault refuses, so that a new login is needed. Raises Down."""
+    """Renews the lease. Returns None if Vault refuses, so that a login is needed. Raises VaultDownError."""
     try:
         return _parse_lease(_request(config, lease.token, lambda client: client.auth.token.renew_self()))
     except VaultError:
@@ -55,7 +55,7 @@ def renew(config: VaultConfig, lease: VaultLease) -> VaultLease | None:
 
 
 def is_token_valid(config: VaultConfig, token: str) -> bool:
-    """Whether Vault accepts this token at all. Raises Down."""
+    """Whether Vault accepts this token at all. Raises VaultDownError."""
     try:
         _request(config, token, lambda client: client.auth.token.lookup_self())
     except VaultError:
@@ -64,7 +64,7 @@ def is_token_valid(config: VaultConfig, token: str) -> bool:
 
 
 def read_api_key(config: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
-    """Reads client ID and secret of a tenant from one version of its secret. Raises Denied, Missing or Down."""
+    """Reads a tenant's client ID and secret. Raises ReadDeniedError, SecretMissingError or VaultDownError."""
     try:
         body = _request(config, token, lambda client: _read_latest_version(client, config, tenant))
     except Forbidden:

@@ -28,11 +28,11 @@ EXPIRY_MARGIN = 0.5
 """A token is not used any more in the last seconds of its lifetime."""
 REFUSED_BACKOFF = (10.0, 300.0)
 """Initial and maximum backoff in seconds after a refused login. Each attempt may use up the `secret_id`."""
-NEW_LOGIN_AFTER = 300.0
+MIN_AGE_FOR_RELOGIN = 300.0
 """If a read is denied, a valid token is replaced only if its login is older than this, in seconds."""
 REPLICATION_DELAY = 10.0
 """Seconds in which a standby node may not know a new token yet. A denial then counts as an outage."""
-UNKNOWN_TOKEN = "it does not know the token that it has just issued"  # noqa: S105 - a message
+UNKNOWN_TOKEN_TEXT = "it does not know the token that it has just issued"  # noqa: S105 - a message
 DOWN_BACKOFF = 3.0
 """Seconds before the next attempt if Vault does not respond, or if a file cannot be read."""
 
@@ -75,7 +75,7 @@ class _Login(NamedTuple):
     logged_in_at: float
     renew_at: float | None
     expires_at: float | None
-    proven: threading.Event
+    has_worked: threading.Event
     """Set when a read with this token has worked. Other threads may still use it after it was replaced."""
 
 
@@ -124,10 +124,10 @@ class VaultReader:
             return self._read_with(login, tenant)
         except ReadDeniedError as denied:
             age = self._clock.monotonic() - login.logged_in_at
-            if age < NEW_LOGIN_AFTER and self._vault.is_token_valid(config, login.lease.token):
+            if age < MIN_AGE_FOR_RELOGIN and self._vault.is_token_valid(config, login.lease.token):
                 raise
-            if age < REPLICATION_DELAY and config.auth != "token" and not login.proven.is_set():
-                raise VaultDownError(UNKNOWN_TOKEN) from None
+            if age < REPLICATION_DELAY and config.auth != "token" and not login.has_worked.is_set():
+                raise VaultDownError(UNKNOWN_TOKEN_TEXT) from None
             new_login = self._ensure_login(config, login.lease.token)
             if new_login.lease.token == login.lease.token:
                 raise self._explain_denial(denied, config, login.lease.token) from None
@@ -136,11 +136,11 @@ class VaultReader:
         except ReadDeniedError:
             if self._vault.is_token_valid(config, new_login.lease.token):
                 raise
-            raise VaultDownError(UNKNOWN_TOKEN) from None
+            raise VaultDownError(UNKNOWN_TOKEN_TEXT) from None
 
     def _read_with(self, login: _Login, tenant: str) -> tuple[str, str]:
         found = self._vault.read_api_key(login.config, login.lease.token, tenant)
-        login.proven.set()
+        login.has_worked.set()
         return found
 
     def _explain_denial(
@@ -151,11 +151,11 @@ class VaultReader:
             return denied
         return LoginRefusedError("the token in vault-token-file is not valid any more")
 
-    def _ensure_login(self, config: VaultConfig, refused: str) -> _Login:
-        """Returns a login whose token is not `refused`. Only one of several parallel callers logs in."""
+    def _ensure_login(self, config: VaultConfig, denied_token: str) -> _Login:
+        """Returns a login whose token is not `denied_token`. Only one of several parallel callers logs in."""
         with self._lock:
             now, login = self._clock.monotonic(), self._login
-            if login is None or login.config != config or login.lease.token == refused or _has_expired(login, now):
+            if login is None or login.config != config or login.lease.token == denied_token or _has_expired(login, now):
                 return self._log_in(config, now)
             if login.renew_at is None or now < login.renew_at:
                 return login
@@ -193,7 +193,7 @@ class VaultReader:
         if lease is None or (login.expires_at is not None and now + lease.seconds <= login.expires_at + 1):
             return self._log_in(login.config, now)
         self._login = _build_login(login.config, lease, now)._replace(
-            logged_in_at=login.logged_in_at, proven=login.proven
+            logged_in_at=login.logged_in_at, has_worked=login.has_worked
         )
         return self._login
 

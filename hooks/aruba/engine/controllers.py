@@ -66,8 +66,8 @@ def _controller_for(
         return run
 
     def customize(call: CustomizeCall) -> CustomizeReply:
-        grants = settings().for_kind(kind).requires_grants
-        return CustomizeReply(relatedResources=related_rules(kind, catalog, call.parent, grants))
+        needs_grants = settings().for_kind(kind).requires_grants
+        return CustomizeReply(relatedResources=related_rules(kind, catalog, call.parent, needs_grants))
 
     return Controller(
         kind.names.plural,

@@ -11,7 +11,7 @@ from hooks.aruba.engine.act.outcome import Done
 from hooks.aruba.engine.act.stale_calls import have_same_policies, is_at_rest
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.rate_class import rate_limit_identity
-from hooks.aruba.engine.decide.step import Step, apply_mode
+from hooks.aruba.engine.decide.step import Step, restrict_step
 from hooks.aruba.engine.observe.attachments import observe_attachments
 from hooks.aruba.engine.observe.claimants import CandidateCache
 from hooks.aruba.engine.observe.deletion_facts import DeletionState, observe_deletion
@@ -89,20 +89,22 @@ async def _run_pass(
     meta = call.parent.metadata
     if meta.deleting and not call.finalizing:  # Metacontroller calls `finalize` next
         return SyncReply(status=dict(call.parent.status or {}), resyncAfterSeconds=MAX_WAIT)
-    view = cache.replies.classify(call.parent)
-    if view is CallFreshness.BEHIND:
+    freshness = cache.replies.classify(call.parent)
+    if freshness is CallFreshness.BEHIND:
         return RETRY_WHEN_STORED
-    if view is CallFreshness.UNKNOWN and (retry := await _reject_stale_deletion(kind, call, ports, settings, deadline)):
+    if freshness is CallFreshness.UNKNOWN and (
+        retry := await _reject_stale_deletion(kind, call, ports, settings, deadline)
+    ):
         return retry
 
     read = await _read_context(kind, catalog, call, ports, settings, deadline)
     if isinstance(read, KubeFailure):
         subject = "Namespace or Project" if omitted(kind, call.parent.spec) else "Namespace"
         return retry_kubernetes(call.parent, read, ports.clock.now(), f"cannot read the {subject}: ")
-    ctx, awaited = read
-    ctx.first_poll = cache.durations.first_poll(kind, meta.uid, ctx.previous)
-    ctx.shows_last_reply = view is CallFreshness.CURRENT
-    ctx.keeps_changing = ctx.previous.phase == Phase.ACTIVE and cache.replies.is_flapping(call.parent)
+    ctx, dependents = read
+    ctx.first_poll_delay = cache.durations.first_poll(kind, meta.uid, ctx.previous)
+    ctx.shows_last_reply = freshness is CallFreshness.CURRENT
+    ctx.is_flapping = ctx.previous.phase == Phase.ACTIVE and cache.replies.is_flapping(call.parent)
 
     ports.cloud.begin_pass(rate_limit_identity(ctx))
     lookup_deadline = deadline.within(ports.clock.monotonic(), LOOKUP_TIMEOUT)
@@ -110,7 +112,7 @@ async def _run_pass(
     observation = await observe_attachments(ctx, observation, ports.cloud, lookup_deadline)
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
-    deletion = DeletionState(awaited) if awaited else None
+    deletion = DeletionState(dependents) if dependents else None
     deletion = deletion or await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
@@ -119,7 +121,7 @@ async def _run_pass(
     diff = prioritize_changes(ctx, await block_protected_detach(ctx, diff, ports.kube, deadline))
 
     assessment = assess(ctx, observation, diff, deletion, owners)
-    step = apply_mode(assessment.decided_step, ctx)
+    step = restrict_step(assessment.decided_step, ctx)
 
     outcome = diff.failure or await act(step, assessment, ports, deadline)
     connection = await sync_secret(step, assessment, ports, deadline) if isinstance(outcome, Done | Failure) else None
@@ -166,8 +168,8 @@ async def _read_context(
     if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and was_just_deleted(ctx)):
         return ctx, awaited
     live = await read_deletion_state(kind, catalog, call.parent, live, ports.kube, deadline)
-    _, cached = ctx.namespaces_used[0]
-    if not (live.failure or live.crd_deleting) and have_same_policies(live.own_namespace, cached):
+    _, cached_namespace = ctx.namespaces_used[0]
+    if not (live.failure or live.crd_deleting) and have_same_policies(live.own_namespace, cached_namespace):
         ctx.ancestors = live.owners
         return ctx, awaited
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), live)

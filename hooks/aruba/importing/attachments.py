@@ -11,25 +11,27 @@ from hooks.aruba.model.live import Ids
 from hooks.aruba.model.marks import To
 
 
-def infer_attachments(found: Sequence[FoundResource]) -> list[FoundResource]:
+def infer_attachments(resources: Sequence[FoundResource]) -> list[FoundResource]:
     """Returns the resources, with the attachments that follow from the others."""
-    return [_complete_resource(resource, found) for resource in found]
+    return [_complete_resource(resource, resources) for resource in resources]
 
 
-def _complete_resource(resource: FoundResource, found: Sequence[FoundResource]) -> FoundResource:
+def _complete_resource(resource: FoundResource, resources: Sequence[FoundResource]) -> FoundResource:
     hidden = [field for field in resource.kind.attachments if field.read(resource.live) is None]
-    inferred: dict[str, Any] = {field.name: ids for field in hidden if (ids := _attached_ids(resource, field, found))}
-    inferred |= _source_ids(resource, found)
+    inferred: dict[str, Any] = {
+        field.name: ids for field in hidden if (ids := _attached_ids(resource, field, resources))
+    }
+    inferred |= _source_ids(resource, resources)
     return resource._replace(live=resource.live._replace(known=inferred)) if inferred else resource
 
 
-def _source_ids(copy: FoundResource, found: Sequence[FoundResource]) -> dict[str, Any]:
+def _source_ids(copy: FoundResource, resources: Sequence[FoundResource]) -> dict[str, Any]:
     """Returns the ID of a copy's source if the copy shows only its name and owner, as for a database backup."""
     sources = {field.name: str(field.read(copy.live)) for field in copy.kind.references if field.source}
     return {
         name: item.key[1]
         for name, value in sources.items()
-        for item in found
+        for item in resources
         if item.kind.collection.by_name
         and copy.kind.by_name[name].to == To(str(item.kind))
         and item.live.name.lower() == value
@@ -37,12 +39,14 @@ def _source_ids(copy: FoundResource, found: Sequence[FoundResource]) -> dict[str
     }
 
 
-def _attached_ids(user: FoundResource, field: FieldSpec, found: Sequence[FoundResource]) -> Ids:
+def _attached_ids(user: FoundResource, field: FieldSpec, resources: Sequence[FoundResource]) -> Ids:
     """Returns the IDs of the resources that link to the user. A required field defaults to the only one in the VPC."""
     others = [other for other in user.kind.references if other not in user.kind.attachments]
     linked = {item for other in others for item in as_set(other.read(user.live))}  # such as its VPC and boot volume
     rows = [
-        item for item in found if field.to is not None and str(item.kind) == field.to.kind and item.key[1] not in linked
+        item
+        for item in resources
+        if field.to is not None and str(item.kind) == field.to.kind and item.key[1] not in linked
     ]
     ids = ids_linked_to(user.live, (row.live for row in rows))
     if ids or field.optional:

@@ -41,7 +41,7 @@ async def read_project(
     a group may fail, because not every account has their service.
     """
     rows: dict[str, list[FoundResource]] = {root.kind.names.kind: [root]}
-    notes: list[str] = []
+    warnings: list[str] = []
     refused: list[str] = []
     for kind in sorted(catalog, key=lambda item: len(item.collection.placeholders)):
         owner = kind.owner
@@ -52,18 +52,22 @@ async def read_project(
                 if not kind.group:
                     return listing._replace(text=f"{kind.names.plural} at {path}: {listing.text}")
                 unusable = parent is root and listing.status in REFUSAL_STATUSES
-                (refused if unusable else notes).append(f"{kind.names.plural} at {path} are left out: {listing.text}")
+                (refused if unusable else warnings).append(
+                    f"{kind.names.plural} at {path} are left out: {listing.text}"
+                )
                 continue
             if not listing.complete:
-                notes.append(f"the list of {kind.names.plural} at {path} may be incomplete: run the import again")
+                warnings.append(f"the list of {kind.names.plural} at {path} may be incomplete: run the import again")
             for live in listing.rows:
                 if not _is_valid_id(live.id):
-                    notes.append(f"{FoundResource(kind, path, live)} is left out: the cloud returns no valid ID for it")
+                    warnings.append(
+                        f"{FoundResource(kind, path, live)} is left out: the cloud returns no valid ID for it"
+                    )
                 elif classify_state(kind.states, live.state) is not StateClass.GONE and not live.is_mirror:
                     rows.setdefault(kind.names.kind, []).append(
                         FoundResource(kind, path, await _complete_row(kind, path, live, getter))
                     )
-    return ProjectContents(tuple(item for items in rows.values() for item in items), tuple(notes), tuple(refused))
+    return ProjectContents(tuple(item for items in rows.values() for item in items), tuple(warnings), tuple(refused))
 
 
 def _is_valid_id(resource_id: str) -> bool:

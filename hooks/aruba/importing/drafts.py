@@ -43,21 +43,21 @@ Drafts = Mapping[ResourceKey, ObjectDraft]
 
 
 def build_drafts(
-    found: Sequence[FoundResource], objects: Sequence[Raw], namespace: str
+    resources: Sequence[FoundResource], objects: Sequence[Raw], namespace: str
 ) -> dict[ResourceKey, ObjectDraft]:
     """Returns a draft for each resource, completed with values from related resources and existing objects."""
     taken = {(obj["kind"], obj["metadata"]["name"]) for obj in objects if obj["metadata"]["namespace"] == namespace}
-    names = assign_names(found, taken)
-    allowed = {str(kind): allowed_values(kind) for kind in {str(res.kind): res.kind for res in found}.values()}
-    paths = {res.live.id.lower(): res.item_path for res in found}
+    names = assign_names(resources, taken)
+    allowed = {str(kind): allowed_values(kind) for kind in {str(res.kind): res.kind for res in resources}.values()}
+    paths = {res.live.id.lower(): res.item_path for res in resources}
     drafts = {
         res.key: ObjectDraft(
             res, names[res.key], _draft_values(res, allowed[str(res.kind)], paths), read_references(res)
         )
-        for res in found
+        for res in resources
     }
     for draft in drafts.values():
-        draft.targets.update(_naming_reference(draft.resource, found) | find_suppliers(draft.resource, found))
+        draft.targets.update(_naming_reference(draft.resource, resources) | find_suppliers(draft.resource, resources))
         for field in draft.resource.kind.references:
             if field.supplies is not None and field.name in draft.targets:
                 del draft.values[field.supplies.field]
@@ -72,7 +72,7 @@ def build_drafts(
     for user in drafts.values():
         for key in _all_targets(user):
             if key in drafts:
-                _fill_shared_fields(drafts[key], user, spelling=False)
+                _fill_shared_fields(drafts[key], user, fix_case=False)
     return drafts
 
 
@@ -94,12 +94,16 @@ def _draft_values(resource: FoundResource, allowed: tuple[str, ...], paths: Mapp
     return result
 
 
-def _naming_reference(resource: FoundResource, found: Sequence[FoundResource]) -> dict[str, tuple[ResourceKey, ...]]:
+def _naming_reference(
+    resource: FoundResource, resources: Sequence[FoundResource]
+) -> dict[str, tuple[ResourceKey, ...]]:
     """Returns the reference that determines the resource's name, such as the user of a grant."""
     field = resource.kind.by_name[by_name.field] if (by_name := resource.kind.collection.by_name) else None
     if field is None or field.to is None:
         return {}
-    same_name = (other for other in found if (str(other.kind), other.live.name) == (field.to.kind, resource.live.name))
+    same_name = (
+        other for other in resources if (str(other.kind), other.live.name) == (field.to.kind, resource.live.name)
+    )
     keys = tuple(other.key for other in same_name if resource.path.startswith(other.path.rpartition("/")[0] + "/"))
     return {field.name: keys} if keys else {}
 
@@ -107,18 +111,18 @@ def _naming_reference(resource: FoundResource, found: Sequence[FoundResource]) -
 def _copy_from_targets(draft: ObjectDraft, drafts: Drafts) -> None:
     for key in _all_targets(draft):
         if key in drafts:
-            _fill_shared_fields(draft, drafts[key], spelling=True)
+            _fill_shared_fields(draft, drafts[key], fix_case=True)
 
 
 def _all_targets(draft: ObjectDraft) -> list[ResourceKey]:
     return [key for keys in draft.targets.values() for key in keys]
 
 
-def _fill_shared_fields(draft: ObjectDraft, other: ObjectDraft, *, spelling: bool) -> None:
-    """Copies missing values from a related draft; with `spelling`, also values that differ only in case."""
+def _fill_shared_fields(draft: ObjectDraft, other: ObjectDraft, *, fix_case: bool) -> None:
+    """Copies missing values from a related draft; with `fix_case`, also values that differ only in case."""
     for name in SHARED_FIELDS:
         value, current = other.values.get(name), draft.values.get(name)
-        same = spelling and str(current).casefold() == str(value).casefold()
+        same = fix_case and str(current).casefold() == str(value).casefold()
         if value and name in draft.resource.kind.by_name and (current is None or same):
             draft.values[name] = value
 

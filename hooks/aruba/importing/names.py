@@ -16,12 +16,12 @@ _NAME = re.compile(rf"{_LABEL}(?:\.{_LABEL})*")
 NAMESPACE = re.compile(rf"(?=.{{1,63}}$){_LABEL}")
 
 
-def assign_names(found: Sequence[FoundResource], taken: Collection[tuple[str, str]] = ()) -> dict[ResourceKey, str]:
+def assign_names(resources: Sequence[FoundResource], taken: Collection[tuple[str, str]] = ()) -> dict[ResourceKey, str]:
     """Returns names that are unique within a kind and the same at every import: duplicates get a part of their ID.
 
     `taken` are the kinds and names of existing objects, which a manifest must not overwrite.
     """
-    proposed = {item.key: propose_name(item) for item in found}
+    proposed = {item.key: propose_name(item) for item in resources}
     names, length = proposed, MIN_SUFFIX_LENGTH
     while clashing := _find_duplicates(names) | {key for key, name in names.items() if (key[0], name) in taken}:
         longest = max(len(resource_id) for _, resource_id in clashing)
@@ -34,14 +34,14 @@ def assign_names(found: Sequence[FoundResource], taken: Collection[tuple[str, st
     return names
 
 
-def propose_name(found: FoundResource) -> str:
+def propose_name(resource: FoundResource) -> str:
     """Returns the name in the cloud if it is valid, otherwise its letters and digits in lower case with hyphens."""
-    name = found.live.name
+    name = resource.live.name
     if _NAME.fullmatch(name) and len(name) <= MAX_NAME_LENGTH:
         return name
     plain = unicodedata.normalize("NFKD", name.lower()).encode("ascii", "ignore").decode()
     slug = re.sub(r"[^a-z0-9]+", "-", plain)[:MAX_NAME_LENGTH].strip("-")
-    return slug or _append_id(found.kind.names.singular, found.key, MAX_NAME_LENGTH)
+    return slug or _append_id(resource.kind.names.singular, resource.key, MAX_NAME_LENGTH)
 
 
 def _append_id(base: str, key: ResourceKey, length: int) -> str:
@@ -50,5 +50,5 @@ def _append_id(base: str, key: ResourceKey, length: int) -> str:
 
 
 def _find_duplicates(names: dict[ResourceKey, str]) -> set[ResourceKey]:
-    taken = Counter((kind, names[kind, resource_id]) for kind, resource_id in names)
-    return {key for key, name in names.items() if taken[key[0], name] > 1}
+    counts = Counter((kind, names[kind, resource_id]) for kind, resource_id in names)
+    return {key for key, name in names.items() if counts[key[0], name] > 1}

@@ -15,23 +15,25 @@ def objects_by_resource(objects: Sequence[Raw]) -> dict[ResourceKey, Raw]:
     return {(obj["kind"], id_.lower()): obj for obj, id_ in (*adopting, *owning) if id_}
 
 
-def find_matching(found: Sequence[FoundResource], query: str) -> list[FoundResource]:
+def find_matching(resources: Sequence[FoundResource], query: str) -> list[FoundResource]:
     """Returns the resources with this ID, name or KIND/NAME."""
     return [
         res
-        for res in found
+        for res in resources
         if query.lower() in map(str.lower, (res.live.id, res.live.name, f"{res.kind}/{res.live.name}"))
     ]
 
 
-def with_targets(
-    chosen: Iterable[FoundResource], found: Sequence[FoundResource], managed: Collection[ResourceKey]
+def with_referenced(
+    chosen: Iterable[FoundResource], resources: Sequence[FoundResource], managed: Collection[ResourceKey]
 ) -> set[ResourceKey]:
     """Returns the chosen resources and all that they refer to, as far as they have no object yet."""
-    unmanaged = {item.key: item for item in found if item.key not in managed}
+    unmanaged = {item.key: item for item in resources if item.key not in managed}
     needed, queue = set(), [item.key for item in chosen]
     while queue:
         if item := unmanaged.pop(queue.pop(), None):
             needed.add(item.key)
-            queue += [key for keys in (read_references(item) | find_suppliers(item, found)).values() for key in keys]
+            queue += [
+                key for keys in (read_references(item) | find_suppliers(item, resources)).values() for key in keys
+            ]
     return needed

@@ -17,7 +17,7 @@ from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.importing.attachments import infer_attachments
 from hooks.aruba.importing.drafts import ImportTarget, ObjectDraft, build_drafts, build_manifest
 from hooks.aruba.importing.resource import FoundResource, ResourceKey
-from hooks.aruba.importing.scope import objects_by_resource, with_targets
+from hooks.aruba.importing.scope import objects_by_resource, with_referenced
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, Phase
@@ -51,13 +51,13 @@ class SkippedResource(NamedTuple):
 class ImportResult(NamedTuple):
     """The result of an import. Referenced resources come before those that refer to them."""
 
-    adopted: tuple[ImportedResource, ...]
+    imported: tuple[ImportedResource, ...]
     skipped: tuple[SkippedResource, ...]
 
 
 def build_import(
     catalog: Catalog,
-    found: Sequence[FoundResource],
+    resources: Sequence[FoundResource],
     target: ImportTarget,
     objects: Sequence[Raw] = (),
     only: Sequence[FoundResource] = (),
@@ -66,37 +66,37 @@ def build_import(
 
     `objects` are those of the cluster. Their resources get no manifest, and references lead to them.
     """
-    managed, found = objects_by_resource(objects), infer_attachments(found)
+    managed, resources = objects_by_resource(objects), infer_attachments(resources)
     chosen = {res.key for res in only}
-    only = [res for res in found if res.key in chosen]
-    needed = with_targets(only or _without_parts(found), found, managed)
-    usable = [res for res in found if res.key in managed or not _check_adoptable(res, target)]
+    only = [res for res in resources if res.key in chosen]
+    needed = with_referenced(only or _without_cloud_made(resources), resources, managed)
+    usable = [res for res in resources if res.key in managed or not _check_adoptable(res, target)]
     drafts = build_drafts(usable, objects, target.namespace)
-    by_key = {res.key: res for res in found}
+    by_key = {res.key: res for res in resources}
     adopted: dict[ResourceKey, ImportedResource] = {}
     skipped: list[SkippedResource] = []
     related: Related = {}
-    present = managed.keys() & by_key.keys()
-    for key in present:
+    with_object = managed.keys() & by_key.keys()
+    for key in with_object:
         status = {**(managed[key].get("status") or {}), "phase": Phase.ACTIVE, "resourceID": by_key[key].live.id}
         _add_related(related, {**managed[key], "status": status})
     for res in sort_by_references(catalog, [by_key[key] for key in needed]):
-        reason = _check_adoptable(res, target) or _check_targets(drafts[res.key], present, by_key)
+        reason = _check_adoptable(res, target) or _check_references(drafts[res.key], with_object, by_key)
         item = {} if reason else build_manifest(drafts[res.key], drafts, target)
         reason = reason or _schema_errors(res.kind, item) or _engine_errors(catalog, res, item, related)
         if reason:
             skipped.append(SkippedResource(res, one_line(reason)))
             continue
         adopted[res.key] = ImportedResource(res, item, build_remarks(res, by_key))
-        present.add(res.key)
+        with_object.add(res.key)
         _add_related(related, _as_stored(res, item))
     return ImportResult(tuple(adopted.values()), tuple(skipped))
 
 
-def _without_parts(found: Sequence[FoundResource]) -> list[FoundResource]:
+def _without_cloud_made(resources: Sequence[FoundResource]) -> list[FoundResource]:
     """Leaves out what the cloud made for another resource and deletes with it, and the contents of that."""
-    parts = {part for item in found for part in item.kind.part_ids(item.live)}
-    return [item for item in found if parts.isdisjoint(item.item_path.lower().split("/"))]
+    parts = {part for item in resources for part in item.kind.part_ids(item.live)}
+    return [item for item in resources if parts.isdisjoint(item.item_path.lower().split("/"))]
 
 
 def _add_related(related: Related, item: Raw) -> None:
@@ -104,10 +104,10 @@ def _add_related(related: Related, item: Raw) -> None:
     group[f"{item['metadata']['namespace']}/{item['metadata']['name']}"] = item
 
 
-def sort_by_references(catalog: Catalog, found: Sequence[FoundResource]) -> list[FoundResource]:
+def sort_by_references(catalog: Catalog, resources: Sequence[FoundResource]) -> list[FoundResource]:
     """Sorts referenced kinds first, then by name."""
     depths = {str(kind): _reference_depth(catalog, kind) for kind in catalog}
-    return sorted(found, key=lambda item: (depths[str(item.kind)], str(item.kind), item.live.name, item.live.id))
+    return sorted(resources, key=lambda item: (depths[str(item.kind)], str(item.kind), item.live.name, item.live.id))
 
 
 def _reference_depth(catalog: Catalog, kind: Kind, visited: tuple[str, ...] = ()) -> int:
@@ -132,7 +132,7 @@ def _check_adoptable(resource: FoundResource, target: ImportTarget) -> str:
     return ""
 
 
-def _check_targets(
+def _check_references(
     draft: ObjectDraft, present: Collection[ResourceKey], by_key: Mapping[ResourceKey, FoundResource]
 ) -> str:
     """Returns which reference has no object to refer to."""
@@ -143,8 +143,8 @@ def _check_targets(
             if key not in present:
                 return f"it refers to {key[0]} {key[1]}, which was not found in this project"
         if len(keys) > 1 and not draft.resource.kind.by_name[name].many:
-            named = ", ".join(str(by_key[key]) for key in keys)
-            return f"spec.{name} can refer to one resource only, but the cloud shows {named}"
+            names = ", ".join(str(by_key[key]) for key in keys)
+            return f"spec.{name} can refer to one resource only, but the cloud shows {names}"
     return ""
 
 

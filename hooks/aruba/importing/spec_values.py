@@ -72,12 +72,12 @@ def _spec_value(kind: Kind, field: FieldSpec, raw: dict[str, Any], actual: Any, 
     return raw[field.name]
 
 
-def read_references(found: FoundResource) -> dict[str, tuple[ResourceKey, ...]]:
+def read_references(resource: FoundResource) -> dict[str, tuple[ResourceKey, ...]]:
     """Returns the targets of each reference, from the path or the response, sorted by ID."""
-    kind = found.kind
-    parents = kind.collection.ids(found.path)
+    kind = resource.kind
+    parents = kind.collection.ids(resource.path)
     on_path = {kind.parent_field(name).name: resource_id.lower() for name, resource_id in parents.items()}
-    actual = actual_values(kind, found.live)
+    actual = actual_values(kind, resource.live)
     targets: dict[str, tuple[ResourceKey, ...]] = {}
     for field in kind.references:
         ids = as_set(on_path.get(field.name, actual.get(field.name)))
@@ -86,17 +86,17 @@ def read_references(found: FoundResource) -> dict[str, tuple[ResourceKey, ...]]:
     return targets
 
 
-def find_suppliers(resource: FoundResource, found: Sequence[FoundResource]) -> dict[str, tuple[ResourceKey, ...]]:
+def find_suppliers(resource: FoundResource, resources: Sequence[FoundResource]) -> dict[str, tuple[ResourceKey, ...]]:
     """Finds the subnets behind the ranges of a route, except parts of other resources. This orders the deletion."""
     targets: dict[str, tuple[ResourceKey, ...]] = {}
     for field in resource.kind.references:
         if field.within is None or field.supplies is None or field.supplies.read is None or field.to is None:
             continue
         value = resource.kind.by_name[field.supplies.field].read(resource.live)
-        through = read_references(resource)[field.within.reference]
-        owners = [read_references(other).get(field.within.field) for other in found if other.key in through]
-        parts = {part for other in found for part in other.kind.part_ids(other.live)}
-        for other in found:
+        via_keys = read_references(resource)[field.within.reference]
+        owners = [read_references(other).get(field.within.field) for other in resources if other.key in via_keys]
+        parts = {part for other in resources for part in other.kind.part_ids(other.live)}
+        for other in resources:
             if str(other.kind) != field.to.kind or other.kind.owner is None or other.key[1] in parts:
                 continue
             status = {name: other.live.get(mark.path) for name, mark in other.kind.status_marks if isinstance(mark, At)}

@@ -54,11 +54,11 @@ class ContainerRegistryStatus(CommonStatus):
     """Set, or Missing while the administrator has no password. The operator cannot set it: use Aruba's console."""
 
 
-RESERVED = "spec.adminUsername must not be admin, which the cloud reserves: choose another name"
+RESERVED_NAME_TEXT = "spec.adminUsername must not be admin, which the cloud reserves: choose another name"
 
 
 def username_is_free(spec: ContainerRegistrySpec) -> str | None:
-    return RESERVED if spec.adminUsername.lower() == "admin" else None
+    return RESERVED_NAME_TEXT if spec.adminUsername.lower() == "admin" else None
 
 
 def volume_must_not_be_bootable(volume: Mapping[str, Any]) -> str | None:
@@ -110,7 +110,7 @@ CONTAINER_REGISTRY = Kind(
     fixed={"preset": False},
     changes=(Put(("tags", "billingPeriod"), body=("billingPlan", "publicIp")),),
     checks=(Check(("adminUsername",), username_is_free),),
-    impossible=(Impossible(matches("self.adminUsername", "[Aa][Dd][Mm][Ii][Nn]"), RESERVED),),
+    impossible=(Impossible(matches("self.adminUsername", "[Aa][Dd][Mm][Ii][Nn]"), RESERVED_NAME_TEXT),),
     reference_checks=(ReferenceCheck("volumeReference", volume_must_not_be_bootable),),
     prerequisites=_RULES,
     recreate=False,

@@ -14,8 +14,8 @@ OCTETS = r"^([0-9]{1,3}\.){3}[0-9]{1,3}"
 CIDR = OCTETS + r"\/[0-9]{1,2}$"
 IS_RANGE = Field(pattern=CIDR)
 RANGE = f"{ADDRESS}/{PREFIX}"
-_PRIVATE = "10[.].*/(0?[89]|[1-3].)|172[.](1[6-9]|2.|3[01])[.].*/(1[2-9]|[23].)|192[.]168[.].*/(1[6-9]|[23].)"
-_OUTSIDE = "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
+_PRIVATE_REGEX = "10[.].*/(0?[89]|[1-3].)|172[.](1[6-9]|2.|3[01])[.].*/(1[2-9]|[23].)|192[.]168[.].*/(1[6-9]|[23].)"
+_NOT_PRIVATE_TEXT = "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
 
 
 def validate_range(name: str, text: str | None, *, private: bool = True) -> str | None:
@@ -26,7 +26,7 @@ def validate_range(name: str, text: str | None, *, private: bool = True) -> str 
         network = IPv4Network(text)
     except ValueError as error:
         return f"spec.{name} {text} is not an IPv4 range: {error}"
-    return f"spec.{name} {text} {_OUTSIDE}" if private and not any(map(network.subnet_of, PRIVATE)) else None
+    return f"spec.{name} {text} {_NOT_PRIVATE_TEXT}" if private and not any(map(network.subnet_of, PRIVATE)) else None
 
 
 def range_warnings(name: str, *, private: bool = True) -> tuple[Impossible, ...]:
@@ -35,7 +35,9 @@ def range_warnings(name: str, *, private: bool = True) -> tuple[Impossible, ...]
         f"has({field}) && !{matches(field, RANGE)}",
         f"spec.{name} is not an IPv4 range such as 10.20.1.0/24: it needs four numbers up to 255, and one up to 32",
     )
-    public = Impossible(f"{cel_is_range(field)} && !{matches(field, _PRIVATE)}", f"spec.{name} {_OUTSIDE}")
+    public = Impossible(
+        f"{cel_is_range(field)} && !{matches(field, _PRIVATE_REGEX)}", f"spec.{name} {_NOT_PRIVATE_TEXT}"
+    )
     host_bits = Impossible(
         f"{cel_is_range(field)} && {cel_range_start(field)} % {cel_range_size(field)} != 0",
         f"spec.{name} must begin with the first address of its range, as in 10.20.1.0/24",

@@ -103,8 +103,8 @@ def normalize(values: dict[str, Any]) -> dict[str, Any]:
 
 
 def server_has_no_power_state(spec: Mapping[str, Any]) -> str | None:
-    undone = "has spec.powerState, so the operator would undo each run of the job: remove that field from the server"
-    return undone if spec.get("powerState") else None
+    text = "has spec.powerState, so the operator would undo each run of the job: remove that field from the server"
+    return text if spec.get("powerState") else None
 
 
 def disabled_note(spec: ScheduledJobSpec, live: Live) -> str | None:
@@ -123,7 +123,7 @@ def _cron_field(value: str) -> str:
 
 
 _MONTHS = "0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)"
-_FIELDS = (
+_CRON_FIELDS = (
     "[0-5]?[0-9]",
     "[01]?[0-9]|2[0-3]",
     "0?[1-9]|[12][0-9]|3[01]",
@@ -138,7 +138,7 @@ _RULES = (
     ("!has(self.action) || has(self.cron) != has(self.at)", "set either spec.cron, for many runs, or spec.at, for one"),
     ("has(self.cron) == has(self.until)", "spec.cron and spec.until go together, because the cloud needs an end"),
     (
-        f"!has(self.cron) || {matches('self.cron', ' '.join(map(_cron_field, _FIELDS)))}",
+        f"!has(self.cron) || {matches('self.cron', ' '.join(map(_cron_field, _CRON_FIELDS)))}",
         "spec.cron needs five fields, such as 0 20 * * 1-5: minute 0-59, hour 0-23, day 1-31, month 1-12, weekday 0-7",
     ),
     *(

@@ -68,16 +68,16 @@ class SecurityRuleStatus(CommonStatus):
 
 def port_fits(spec: SecurityRuleSpec) -> str | None:
     """Checks that a rule for TCP or UDP has a valid port, and that a rule for ICMP or ALL has none."""
-    anything = spec.port.upper() in ("ALL", "*", "")
+    any_port = spec.port.upper() in ("ALL", "*", "")
     if spec.protocol in ("ICMP", "ALL"):
         text = f"spec.port {spec.port!r} is not possible with {spec.protocol}: remove it or set it to ALL"
-        return None if anything else text
+        return None if any_port else text
     if spec.port.upper() in ("ALL", "*"):
         return None
-    found = PORTS.fullmatch(spec.port)
-    if found is None:
+    match = PORTS.fullmatch(spec.port)
+    if match is None:
         return f"spec.port {spec.port!r} is not a port, a range such as 80-90, or ALL"
-    first, last = int(found[1]), int(found[2] or found[1])
+    first, last = int(match[1]), int(match[2] or match[1])
     if not 1 <= first <= last <= 65535:
         return f"spec.port {spec.port!r} is not a range from a lower to a higher port within 1-65535"
     return None
@@ -87,8 +87,8 @@ def target_fits(spec: SecurityRuleSpec) -> str | None:
     """Checks that the target is a CIDR or a named reference. The cloud checks this only during the create."""
     if spec.target.type != "Ip":
         group = spec.target.securityGroupReference
-        named = spec.target.value is not None or (group is not None and group.name)
-        return None if named else "spec.target.securityGroupReference needs a name"
+        has_target = spec.target.value is not None or (group is not None and group.name)
+        return None if has_target else "spec.target.securityGroupReference needs a name"
     if spec.target.elasticIPReference is not None and spec.target.value is None:
         return None if spec.target.elasticIPReference.name else "spec.target.elasticIPReference needs a name"
     try:
@@ -105,10 +105,10 @@ def target_group(spec: SecurityRuleSpec) -> str | None:
 
 def to_request(properties: Raw) -> Raw:
     """Converts protocol ALL to `ANY` and port ALL to `*`, and removes the port for `ANY` and ICMP."""
-    sent = dict(properties)
-    sent["protocol"] = _normalize_protocol(sent.get("protocol"))
-    port = _normalize_port(sent.pop("port", None), sent["protocol"])
-    return sent if port is None else {**sent, "port": port}
+    request = dict(properties)
+    request["protocol"] = _normalize_protocol(request.get("protocol"))
+    port = _normalize_port(request.pop("port", None), request["protocol"])
+    return request if port is None else {**request, "port": port}
 
 
 def from_response(live: Live) -> Live:

@@ -8,12 +8,17 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, Column, Inherited, Seen, Supplies, To, Within
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
 
-_SHAPES = ("cloudSubnet", "cloudSubnet.cidr", "cloudSubnet.properties.network.address", "cloudSubnet.network.address")
+_CIDR_PATHS = (
+    "cloudSubnet",
+    "cloudSubnet.cidr",
+    "cloudSubnet.properties.network.address",
+    "cloudSubnet.network.address",
+)
 
 
 def cloud_subnet(live: Live) -> str | None:
     """Returns the range. Responses have it as a string, in a reference, or in one of two forms of the subnet."""
-    return next((value for value in map(live.get, _SHAPES) if value and isinstance(value, str)), None)
+    return next((value for value in map(live.get, _CIDR_PATHS) if value and isinstance(value, str)), None)
 
 
 class VPNRouteSpec(LocatedSpec):

@@ -16,7 +16,7 @@ from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, Exclusiv
 from hooks.aruba.model.schema import InVpcSpec, Ref, RotatingStatus, Schema, SecretKey
 
 _SITE = Field(min_length=1)
-NO_ADDRESS = "spec.peerAddress must be an IPv4 address such as 203.0.113.1, not a name or a range"
+INVALID_PEER_TEXT = "spec.peerAddress must be an IPv4 address such as 203.0.113.1, not a name or a range"
 
 
 class KeyFrom(Schema):
@@ -70,7 +70,7 @@ def cidr_must_be_valid(spec: VPNTunnelSpec) -> str | None:
 
 
 def peer_must_be_an_address(spec: VPNTunnelSpec) -> str | None:
-    return None if re.fullmatch(ADDRESS, spec.peerAddress) else NO_ADDRESS
+    return None if re.fullmatch(ADDRESS, spec.peerAddress) else INVALID_PEER_TEXT
 
 
 def key_required(spec: VPNTunnelSpec) -> str | None:
@@ -122,7 +122,7 @@ VPN_TUNNEL = Kind(
     ),
     impossible=(
         *range_warnings("cidr"),
-        Impossible(f"!{matches('self.peerAddress', ADDRESS)}", NO_ADDRESS),
+        Impossible(f"!{matches('self.peerAddress', ADDRESS)}", INVALID_PEER_TEXT),
         *ipsec.IMPOSSIBLE,
         Impossible("!has(self.psk.secretFrom)", f"spec.psk.secretFrom must name a Secret of the type {PASSWORD}"),
     ),

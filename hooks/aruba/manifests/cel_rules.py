@@ -48,7 +48,7 @@ def mutability_of(kind: Kind, field: FieldSpec) -> Mutability:
         return Mutability.SEEDS
     if kind.is_bound(field):
         return Mutability.RENAMES
-    if field.name in kind.mutable or field.late or not (field.compared or field.to or field.confidential):
+    if field.name in kind.mutable or field.attached_later or not (field.compared or field.to or field.confidential):
         return Mutability.FREE
     return Mutability.BOUND
 
@@ -77,10 +77,10 @@ def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule |
         return _build_rule(_cel_or(NOT_CREATED, same, *exemptions), text, f".spec.{name}")
     if mutability is Mutability.GROWS:
         verb = "go up" if field.version else "grow" if field.default is not None else "be turned on or raised"
-        keep = f"Set it to status.{name}, or else start anew. " if field.version else ""
+        hint = f"Set it to status.{name}, or else start anew. " if field.version else ""
         return _build_rule(
             _cel_or(NOT_CREATED, *_cel_not_decreased(field), *_cel_undo_increase(kind, name), *exemptions),
-            f"{name} can only {verb} once the resource exists. {keep}{advice}",
+            f"{name} can only {verb} once the resource exists. {hint}{advice}",
             f".spec.{name}",
         )
     return None
@@ -94,13 +94,13 @@ def _cel_differs(field: FieldSpec) -> str:
 
 def _edit_advice(kind: Kind, name: str) -> str:
     """Returns the advice for a refused edit. kubectl, Flux and Argo CD offer to force it, which deletes the object."""
-    follow = "If the cloud has the new value already, wait until status.differingFields names the field. Otherwise"
+    intro = "If the cloud has the new value already, wait until status.differingFields names the field. Otherwise"
     by_name = kind.collection.by_name
     if by_name and by_name.field != name and kind.recreate:  # a second one would have the same name in the cloud
-        return f"{follow} delete this {kind} and create it again. It holds no data, but has no effect in between"
-    last, data = ("delete this one", "") if kind.recreate else ("keep this one while you need it", " and its data")
+        return f"{intro} delete this {kind} and create it again. It holds no data, but has no effect in between"
+    then, data = ("delete this one", "") if kind.recreate else ("keep this one while you need it", " and its data")
     return (
-        f"{follow} create another {kind} with a new name, and {last}. "
+        f"{intro} create another {kind} with a new name, and {then}. "
         f"Do not use --force: it deletes the cloud resource{data}, unless deletion-protection is set"
     )
 

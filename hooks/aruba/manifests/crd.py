@@ -68,7 +68,7 @@ def status_schema(kind: Kind) -> Schema:
             properties[field.name] = {**structural_schema(Ref), "description": text}
     for field in kind.keyed:
         text = f"The items of spec.{field.name} that the operator made, with date and request. It removes no others."
-        properties[field.made_field] = {"description": text, "type": "array", "items": {"type": "string"}}
+        properties[field.owned_items_field] = {"description": text, "type": "array", "items": {"type": "string"}}
     all_properties = {**properties, **ids, "conditions": conditions}
     return {**schema, "default": {"observedGeneration": -1}, "properties": all_properties}
 

@@ -115,8 +115,8 @@ def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> 
     if implied := _reference_status_fields(kind):
         sections["Status"] = f"{sections['Status'].rstrip()}\n\nFrom its references: {', '.join(implied)}."
     full = samples(kind)["full"]
-    described = describe_kind(kind)._replace(samples={"full": full | {"spec": shorten_references(kind, full["spec"])}})
-    return pages.kind_page(BANNER, API_VERSION, described, _describe_relations(catalog, kind), sections)
+    served = describe_kind(kind)._replace(samples={"full": full | {"spec": shorten_references(kind, full["spec"])}})
+    return pages.kind_page(BANNER, API_VERSION, served, _describe_relations(catalog, kind), sections)
 
 
 def _section(title: str, rows: list[Row], common: list[Row]) -> str:

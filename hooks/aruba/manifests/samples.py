@@ -31,14 +31,14 @@ def stack_samples(catalog: Catalog, kind: Kind) -> dict[str, dict[str, Any]]:
         for needed in user.prerequisites:
             if needed.kind == str(kind):
                 custom[f"shop-{needed.test.__name__.replace('_', '-')}"] = {**kind.sample, **needed.sample}
-        refused = {check.reference for check in user.reference_checks if check.test(kind.sample)}
+        need_full_refs = {check.reference for check in user.reference_checks if check.test(kind.sample)}
         for field, ref in named_references(user, user.full_sample or user.sample, "default"):
             if field.to is None or field.to.kind != str(kind):
                 continue
             if field.name in user.sample_needs:
                 custom[ref.name] = {**kind.sample, **user.sample_needs[field.name]}
             else:
-                needs_full[ref.name] = needs_full.get(ref.name, False) or field.name in refused
+                needs_full[ref.name] = needs_full.get(ref.name, False) or field.name in need_full_refs
                 if field.overwrites:
                     consents[ref.name] = {"annotations": {ALLOW_RESTORE: f"shop-{user.names.singular}"}}
     specs = {

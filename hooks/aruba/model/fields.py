@@ -51,8 +51,7 @@ class FieldSpec(NamedTuple):
     optional: bool
     grows: bool
     ignored: Ignored | None
-    word: bool
-    """Compared without regard to case."""
+    ignores_case: bool
     exclusive: bool
     source: bool
     default: Any
@@ -75,7 +74,7 @@ class FieldSpec(NamedTuple):
     overwrites: bool = False
 
     @property
-    def late(self) -> bool:
+    def attached_later(self) -> bool:
         """Whether this is a reference that is attached only after the resource was created."""
         return self.to is not None and self.seen is not None and self.at is None
 
@@ -89,7 +88,7 @@ class FieldSpec(NamedTuple):
         return self.stem + ("IDs" if self.name.endswith("References") else "ID")
 
     @property
-    def made_field(self) -> str:
+    def owned_items_field(self) -> str:
         """The status field that lists the items of a keyed list that the operator created."""
         return f"{self.name}Made"
 
@@ -109,7 +108,7 @@ class FieldSpec(NamedTuple):
             return live.known[self.name]
         if self.seen is not None:
             seen = self.seen.read(live)
-            return None if self.word and seen == "" else seen
+            return None if self.ignores_case and seen == "" else seen
         if self.at_meta is not None:
             return live.meta(self.at_meta.path) or None
         value = live.get(self.at.path) if self.at is not None else None
@@ -155,7 +154,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             optional=optional or not info.is_required(),
             grows=_find_mark(info, Grows) is not None,
             ignored=_find_mark(info, Ignored),
-            word=get_origin(inner) is Literal or _find_mark(info, CaseInsensitive) is not None,
+            ignores_case=get_origin(inner) is Literal or _find_mark(info, CaseInsensitive) is not None,
             exclusive=_find_mark(info, Exclusive) is not None,
             source=_find_mark(info, Source) is not None,
             default=None if info.is_required() else info.default,

@@ -41,7 +41,7 @@ def differences(field: FieldSpec, first: Items, second: Items) -> Iterator[tuple
             continue
         for part in field.parts:
             left, right = first[key].get(part.name), second[key].get(part.name)
-            if str(left).casefold() != str(right).casefold() if part.word else left != right:
+            if str(left).casefold() != str(right).casefold() if part.ignores_case else left != right:
                 yield f"{name}.{part.name}", left, right
 
 

@@ -437,7 +437,7 @@ class Kind:
 
     def is_bound(self, field: FieldSpec) -> bool:
         """Whether the field is a reference that must lead to the same resource for as long as this one exists."""
-        changes = field.name in self.mutable or field.name in self.replace.fields or field.late
+        changes = field.name in self.mutable or field.name in self.replace.fields or field.attached_later
         return field.to is not None and not (changes or field.seed)
 
     def uses(self, kind: str) -> list[FieldSpec]:

@@ -116,8 +116,8 @@ class ShadowCloud:
             return rows
         live = rows.get(resource_id.lower())
         if live is None and (kind := self._kinds.get(path.rpartition("/")[2])) and kind.collection.by_name:
-            named = (row for row in rows.find({resource_id}) if row.name == resource_id)
-            return Reading(next(named, None), self._clock.now())
+            matches = (row for row in rows.find({resource_id}) if row.name == resource_id)
+            return Reading(next(matches, None), self._clock.now())
         if live is None and not _is_planned(path) and not _is_planned(resource_id):
             found = await self._load_item(tenant, path, resource_id)
             if isinstance(found, Failure):
@@ -180,10 +180,10 @@ class ShadowCloud:
             live = kind.collection.by_name.live(call.path, call.body or {})
             return rows.get(live.id.lower()) or rows.put(live)
         self._created_count += 1
-        new = f"new-{kind.names.singular}-{self._created_count}"
+        new_id = f"new-{kind.names.singular}-{self._created_count}"
         if shape := kind.collection.tag_in_name:
-            return rows.put(shape.live(call.path, {**(call.body or {}), shape.id: new, "status": "Active"}))
-        metadata = {**(call.body or {}).get("metadata", {}), "id": new}
+            return rows.put(shape.live(call.path, {**(call.body or {}), shape.id: new_id, "status": "Active"}))
+        metadata = {**(call.body or {}).get("metadata", {}), "id": new_id}
         if call.path.startswith(f"{PROJECTS}/"):
             metadata["project"] = {"id": call.path.split("/")[2]}
         state = {} if kind.states is States.EXISTS else {"state": "Active"}

@@ -41,7 +41,7 @@ _IDENTITY_ANNOTATIONS = (RESOURCE_ID, RESOURCE_NAME, ADOPTION_POLICY)
 class ShadowObjects(KubePort):
     """The `KubePort` of the simulated engine, with the tasks of Metacontroller. `events` collects the Events."""
 
-    def __init__(self, catalog: Catalog, found: Iterable[Raw], namespaces: Mapping[str, Raw]) -> None:
+    def __init__(self, catalog: Catalog, objects: Iterable[Raw], namespaces: Mapping[str, Raw]) -> None:
         self._catalog = catalog
         self._plurals = {kind.names.kind: kind.names.plural for kind in catalog}
         self._items: dict[ObjectKey, Raw] = {}
@@ -59,7 +59,7 @@ class ShadowObjects(KubePort):
         """The objects whose deletion this plan asks for, in that order."""
         self.refused: dict[ObjectKey, int] = {}
         """The generation that the cloud has refused."""
-        for item in found:
+        for item in objects:
             self._put(self.key(item), item)
             status = item.get("status") or {}
             ready = conditions_by_type(status.get("conditions")).get("Ready", {})
@@ -101,9 +101,7 @@ class ShadowObjects(KubePort):
         return key
 
     def _is_same_spec(self, kind: str, spec: Raw, stored: Raw | None) -> bool:
-        """Whether two specs are equal with their defaults, which the API server fills in again if a manifest drops
-        them.
-        """
+        """Whether two specs are equal after defaulting: the API server restores defaults that a manifest drops."""
         model = self._catalog[kind].spec
         try:
             return spec == stored or model.model_validate(spec) == model.model_validate(stored)
@@ -112,12 +110,12 @@ class ShadowObjects(KubePort):
 
     def followed_secrets(self, keys: Iterable[ObjectKey] | None = None) -> dict[SecretName, dict[ObjectKey, str]]:
         """Returns the Secrets that these objects follow, or all objects: each with its followers and their keys."""
-        found: dict[SecretName, dict[ObjectKey, str]] = defaultdict(dict)
+        secrets: dict[SecretName, dict[ObjectKey, str]] = defaultdict(dict)
         for key in self._items if keys is None else keys:
             item = self._items[key]
-            if named := rotated_key(self._catalog[item["kind"]], item.get("spec") or {}):
-                found[key[1], named[1].name][key] = named[1].key
-        return found
+            if key_ref := rotated_key(self._catalog[item["kind"]], item.get("spec") or {}):
+                secrets[key[1], key_ref[1].name][key] = key_ref[1].key
+        return secrets
 
     def can_compare(self, followers: Mapping[ObjectKey, str], manifest: Raw) -> bool:
         """Whether a manifest alone tells what these objects send. A status of an earlier release lacks the digest."""
@@ -163,10 +161,12 @@ class ShadowObjects(KubePort):
     def stamp_deletions(self, now: str) -> list[ObjectKey]:
         """Sets the deletionTimestamps that were asked for. Returns the objects that got one."""
         keys, self._unstamped = self._unstamped, []
-        fresh = [key for key in keys if key in self._items and "deletionTimestamp" not in self._items[key]["metadata"]]
-        for key in fresh:
+        stamped = [
+            key for key in keys if key in self._items and "deletionTimestamp" not in self._items[key]["metadata"]
+        ]
+        for key in stamped:
             self._write(key, self._items[key], {"deletionTimestamp": now})
-        return fresh
+        return stamped
 
     def remove(self, key: ObjectKey) -> None:
         item = self._items.pop(key)
@@ -178,8 +178,10 @@ class ShadowObjects(KubePort):
     def with_referrers(self, applied: Iterable[ObjectKey]) -> list[ObjectKey]:
         """Returns the applied objects and all objects that refer to them, directly or indirectly."""
         found = dict.fromkeys(applied)
-        waiting = {key: set(self._referenced_keys(key)) for key in self._items if key not in found}
-        while more := [key for key, refs in waiting.items() if key not in found and not found.keys().isdisjoint(refs)]:
+        references = {key: set(self._referenced_keys(key)) for key in self._items if key not in found}
+        while more := [
+            key for key, refs in references.items() if key not in found and not found.keys().isdisjoint(refs)
+        ]:
             found.update(dict.fromkeys(more))
         return list(found)
 
@@ -257,8 +259,8 @@ class ShadowObjects(KubePort):
             return Stale("the object has changed since")
         meta = dict(item["metadata"])
         for part, changes in (("annotations", annotations), ("labels", labels)):
-            kept = {**(meta.get(part) or {}), **changes}
-            meta[part] = {key: value for key, value in kept.items() if value is not None}
+            merged = {**(meta.get(part) or {}), **changes}
+            meta[part] = {key: value for key, value in merged.items() if value is not None}
         self._write((plural, namespace, name), item, meta)
         return Patched(self._items[plural, namespace, name])
 

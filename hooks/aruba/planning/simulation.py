@@ -131,11 +131,11 @@ class PlanSimulation:
 
     async def run(self, keys: list[ObjectKey], on_pass: Callable[[], None]) -> None:
         """Runs the passes when they are due. A change queues its object and the objects that watch it."""
-        queue, start, last = _WorkQueue(), self._clock.at, 0.0
+        queue, start, changed_at = _WorkQueue(), self._clock.at, 0.0
         for key in (*keys, *self._objects.stamp_deletions(format_time(start))):
             queue.add(key, 0.0)
-        while found := queue.pop(min(last + QUIET_PERIOD, MAX_DURATION)):
-            now, key = found
+        while entry := queue.pop(min(changed_at + QUIET_PERIOD, MAX_DURATION)):
+            now, key = entry
             self._clock.at = start + timedelta(seconds=now)
             changed, after = await self._run_pass(key)
             on_pass()
@@ -144,7 +144,7 @@ class PlanSimulation:
             deleted = self._objects.stamp_deletions(format_time(self._clock.at))
             for other in (*deleted, *self._objects.pop_triggered(), *([key] if changed else ())):
                 queue.wake(other)
-            last = now if changed else last
+            changed_at = now if changed else changed_at
 
     async def _run_pass(self, key: ObjectKey) -> tuple[bool, float]:
         """Runs one pass. Returns whether it changed anything, and the seconds until the next one."""
@@ -155,10 +155,10 @@ class PlanSimulation:
             return False, MAX_DURATION
         parent = Parent.model_validate(item)
         call = SyncCall(parent=parent, related=self._objects.watch_related(key, parent), finalizing=finalizing)
-        calls, events = len(self._resources.sent), len(self._objects.events)
+        calls_before, events_before = len(self._resources.sent), len(self._objects.events)
         deadline = Deadline(self._clock.monotonic() + PASS_TIMEOUT)
         reply = await reconcile(kind, self._catalog, call, self._ports, self._settings, deadline)
-        self._record_actions(key, self._resources.sent[calls:], self._objects.events[events:])
+        self._record_actions(key, self._resources.sent[calls_before:], self._objects.events[events_before:])
         if isinstance(reply, RetryLater):
             return self._objects.get(key) != item, float(reply.retry_after)
         if isinstance(reply, FinalizeReply) and reply.finalized:
@@ -175,9 +175,9 @@ class PlanSimulation:
         for call in calls:
             if call.method == "DELETE":
                 # The cloud deletes only an empty project, and only the record of a restore.
-                lost = not (kind.recreate or kind.inventory or kind.overwrites)
+                loses_data = not (kind.recreate or kind.inventory or kind.overwrites)
                 self.planned.append(
-                    action(call, PlanVerb.DESTROY, remark=call.path.rpartition("/")[2], irreversible=lost)
+                    action(call, PlanVerb.DESTROY, remark=call.path.rpartition("/")[2], irreversible=loses_data)
                 )
             elif self._resources.last_change is not None:
                 fields = tuple(changed_values(kind, *self._resources.last_change, self._objects.names))
@@ -222,8 +222,8 @@ def _has_moved(item: Raw | None) -> bool:
 
 
 def _describe_overwrite(kind: Kind, item: Raw) -> str:
-    named = named_references(kind, item.get("spec") or {}, item["metadata"].get("namespace"))
-    targets = (f"{field.to.kind} {ref.namespace}/{ref.name}" for field, ref in named if field.overwrites and field.to)
+    refs = named_references(kind, item.get("spec") or {}, item["metadata"].get("namespace"))
+    targets = (f"{field.to.kind} {ref.namespace}/{ref.name}" for field, ref in refs if field.overwrites and field.to)
     return next((f"overwrites all data of {target}" for target in targets), "")
 
 

@@ -68,8 +68,10 @@ async def renew_token(
         if not board.is_unauthorized():
             continue
         try:
-            async with (await connect())[0] as fresh:
-                if fresh.auth and fresh.base_url == kube.base_url:  # the current context may be another one by now
-                    kube.auth = fresh.auth
+            async with (await connect())[0] as new_kube:
+                if (
+                    new_kube.auth and new_kube.base_url == kube.base_url
+                ):  # the current context may be another one by now
+                    kube.auth = new_kube.auth
         except KubeconfigError as error:
             print(f"dashboard: {error}", file=sys.stderr)

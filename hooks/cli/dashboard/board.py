@@ -159,10 +159,10 @@ class Board:
     def _list_problems(self) -> list[str]:
         """Describes the collections that cannot be read. Users of one operator need no permission for the other."""
         operators: tuple[list[Informer[Any]], ...] = (self._cloud_informers, [self._component_informer])
-        used = [item for group in operators if any(m.status not in (403, 404) for m in group) for item in group]
-        relevant = (*(used or self._informers), *self._event_informers)
+        in_use = [item for group in operators if any(m.status not in (403, 404) for m in group) for item in group]
+        relevant = (*(in_use or self._informers), *self._event_informers)
         found = [informer.problem for informer in relevant if informer.problem and informer not in self._without_crd]
-        return list(dict.fromkeys(found)) if found or used else [NO_CRDS_MESSAGE]
+        return list(dict.fromkeys(found)) if found or in_use else [NO_CRDS_MESSAGE]
 
 
 def _matches(terms: list[str], values: Iterable[object]) -> bool:
@@ -186,7 +186,7 @@ def _to_component_entry(raw: Raw) -> tuple[ObjectView, list[InventoryEntry]]:
 
 
 def _strip_object(obj: ObjectView) -> ObjectView:
-    """Keeps only what a `ObjectTree` reads."""
+    """Keeps only what an `ObjectTree` reads."""
     annotations = {OWNER_ID: obj.annotations.get(OWNER_ID, "")}
     return obj._replace(references=(), raw={"metadata": {"annotations": annotations}})
 

@@ -22,15 +22,15 @@ class CallLogReader:
         since = self._since
         try:
             response = await self._http.get(f"{self._admin_url}/calls", params={"since": since})
-            fresh = [{field: call[field] for field in SHOWN_FIELDS} for call in response.raise_for_status().json()]
+            new_calls = [{field: call[field] for field in SHOWN_FIELDS} for call in response.raise_for_status().json()]
         except (HTTPError, InvalidURL, ValueError):
             return None
-        if since and not fresh:  # the last call is always read again, so the simulator was reset
+        if since and not new_calls:  # the last call is always read again, so the simulator was reset
             self._since, self._calls = 0, []
             return await self.fetch_newest()
-        running = [call for call in fresh[-MAX_EVENTS:] if call["status"] is None]
-        self._since = (running or fresh[-1:])[0]["n"] - 1 if fresh else 0
-        calls = [*reversed(fresh), *(call for call in self._calls if call["n"] <= since)]
+        running = [call for call in new_calls[-MAX_EVENTS:] if call["status"] is None]
+        self._since = (running or new_calls[-1:])[0]["n"] - 1 if new_calls else 0
+        calls = [*reversed(new_calls), *(call for call in self._calls if call["n"] <= since)]
         reads = [call for call in calls if call["method"] == "GET"]
         writes = [call for call in calls if call["method"] != "GET"]
         self._calls = sorted(reads[:MAX_EVENTS] + writes[:MAX_EVENTS], key=lambda call: -call["n"])

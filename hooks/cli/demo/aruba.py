@@ -27,16 +27,16 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
         view.print_output(await kubectl("apply", "-f", str(file)))
         active = await view.wait_until(kubectl, all_active(_count_manifests()), start, "not all objects became Active")
         view.print_values(resource_ids(active))
-        to_active = clock.monotonic() - start
+        create_time = clock.monotonic() - start
 
         view.announce("kubectl delete projects.arubacloud.com shop (deletes everything that belongs to it)")
         start = clock.monotonic()
         view.print_output(await kubectl("delete", "projects.arubacloud.com", "shop", "--wait=false"))
         await view.wait_until(kubectl, all_deleted(endpoints), start, "not everything was deleted")
-        to_deleted = clock.monotonic() - start
+        delete_time = clock.monotonic() - start
         stats = await fetch_statistics(endpoints)
         view.announce("Summary")
-        view.print_values(format_summary(to_active, to_deleted, stats), width=18)
+        view.print_values(format_summary(create_time, delete_time, stats), width=18)
     check_statistics(stats, _count_manifests())
     view.announce("demo: everything went as expected, and no process is left running")
     return 0
@@ -66,11 +66,11 @@ def resource_ids(objects: list[Raw]) -> dict[str, str]:
     return found
 
 
-def format_summary(to_active: float, to_deleted: float, stats: RunStatistics) -> dict[str, str]:
+def format_summary(create_time: float, delete_time: float, stats: RunStatistics) -> dict[str, str]:
     methods = ", ".join(f"{method} {count}" for method, count in sorted(stats.methods.items()))
     return {
-        "all Active after": f"{to_active:.1f} s",
-        "all gone after": f"{to_deleted:.1f} s",
+        "all Active after": f"{create_time:.1f} s",
+        "all gone after": f"{delete_time:.1f} s",
         "cloud calls": f"{sum(stats.methods.values())} ({methods}), refused {stats.refused}",
         "hook calls": str(stats.webhook_calls),
         "resources made": str(stats.created),

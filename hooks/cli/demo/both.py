@@ -25,17 +25,17 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
         start = clock.monotonic()
         view.print_output(await kubectl("apply", "-f", str(MANIFESTS)))
         objects = await view.wait_until(kubectl, _is_ready, start, "the Component did not become Ready")
-        to_ready = clock.monotonic() - start
+        create_time = clock.monotonic() - start
         view.print_output(await _check_ready(objects))
 
         view.announce("kubectl delete component shop (first the application, then the server, and the Project last)")
         start = clock.monotonic()
         view.print_output(await kubectl("delete", "component", "shop", "--wait=false"))
         await view.wait_until(kubectl, aruba.all_deleted(endpoints), start, "not everything was deleted")
-        to_deleted = clock.monotonic() - start
+        delete_time = clock.monotonic() - start
         stats = await fetch_statistics(endpoints)
         view.announce("Summary")
-        view.print_values(aruba.format_summary(to_ready, to_deleted, stats), width=18)
+        view.print_values(aruba.format_summary(create_time, delete_time, stats), width=18)
     aruba.check_statistics(stats, RESOURCE_COUNT)
     view.announce("demo: everything went as expected, and no process is left running")
     return 0
@@ -50,11 +50,11 @@ def _cloud_objects(objects: list[Raw]) -> list[Raw]:
 
 
 def _to_rows(objects: list[Raw]) -> list[DemoRow]:
-    running = [item.get("status", {}).get("readyReplicas") for item in _of_kind("Deployment", objects)]
+    ready_counts = [item.get("status", {}).get("readyReplicas") for item in _of_kind("Deployment", objects)]
     return [
         *component.to_rows(_of_kind("Component", objects))[:1],
         *(row._replace(name=f"  cloud: {row.name}") for row in aruba.to_rows(_cloud_objects(objects))),
-        *(DemoRow("  application: Deployment shop", "Ready" if replicas else "Creating") for replicas in running),
+        *(DemoRow("  application: Deployment shop", "Ready" if replicas else "Creating") for replicas in ready_counts),
     ]
 
 

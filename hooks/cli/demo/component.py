@@ -111,10 +111,10 @@ def _ready_at_revision(revision: int) -> Predicate:
 def _check_waves(inventory: Iterable[Raw]) -> None:
     """Checks that no object is written before all objects of earlier waves are ready."""
     items = list(inventory)
-    unfinished = min((item["applyOrder"] for item in items if item["phase"] not in FINISHED_PHASES), default=0)
+    current_wave = min((item["applyOrder"] for item in items if item["phase"] not in FINISHED_PHASES), default=0)
     for item in items:
-        if item["phase"] in ("Creating", "Updating") and item["applyOrder"] > unfinished:
-            raise DemoFailed(f"{item['kind']} {item['name']} was written before wave {unfinished} was ready")
+        if item["phase"] in ("Creating", "Updating") and item["applyOrder"] > current_wave:
+            raise DemoFailed(f"{item['kind']} {item['name']} was written before wave {current_wave} was ready")
 
 
 async def _is_deleted(components: list[Raw]) -> bool:
@@ -143,7 +143,7 @@ async def _check_cluster(kubectl: Kubectl, version: int) -> str:
 async def _list_all_objects(kubectl: Kubectl) -> set[str]:
     """Returns all objects in the cluster, except for Events."""
     kinds = (await kubectl("api-resources", "--verbs=list", "-o", "name")).split()
-    listed = ",".join(kind for kind in kinds if not kind.startswith("events"))
+    kind_list = ",".join(kind for kind in kinds if not kind.startswith("events"))
     line = '{.kind} {.metadata.namespace}/{.metadata.name}{"\\n"}'
-    found = await kubectl("get", listed, "--all-namespaces", "-o", f"jsonpath={{range .items[*]}}{line}{{end}}")
+    found = await kubectl("get", kind_list, "--all-namespaces", "-o", f"jsonpath={{range .items[*]}}{line}{{end}}")
     return set(found.splitlines())

@@ -144,10 +144,10 @@ async def fetch_statistics(endpoints: StackEndpoints) -> RunStatistics:
     async with AsyncClient(timeout=30, trust_env=False) as http:
         calls = (await http.get(f"{endpoints.admin}/calls")).json()
         state = (await http.get(f"{endpoints.admin}/state", params={"all": "1"})).json()["resources"]
-    api = [call for call in calls if "/openid-connect/" not in call["path"]]
-    writes = [call for call in api if call["method"] != "GET"]
+    api_calls = [call for call in calls if "/openid-connect/" not in call["path"]]
+    writes = [call for call in api_calls if call["method"] != "GET"]
     return RunStatistics(
-        Counter(call["method"] for call in api),
+        Counter(call["method"] for call in api_calls),
         sum(1 for call in writes if (call["status"] or 500) >= 400),
         count_duplicates(state),
         sum(1 for resource in state if resource["deletedAt"] is None),

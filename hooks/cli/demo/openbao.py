@@ -27,13 +27,13 @@ TenantKeys = Mapping[str, tuple[str, str]]
 @asynccontextmanager
 async def run_openbao(folder: Path, keys: TenantKeys, clock: Clock, rng: Random) -> AsyncIterator[dict[str, str]]:
     """Runs the server while the block runs, and yields the operator's settings for it."""
-    address, root = f"127.0.0.1:{_find_free_port()}", f"root-{rng.getrandbits(128):032x}"
-    args = ["server", "-dev", f"-dev-listen-address={address}", f"-dev-root-token-id={root}", "-dev-no-store-token"]
+    address, token = f"127.0.0.1:{_find_free_port()}", f"root-{rng.getrandbits(128):032x}"
+    args = ["server", "-dev", f"-dev-listen-address={address}", f"-dev-root-token-id={token}", "-dev-no-store-token"]
     with (folder / "bao.log").open("wb") as log:
         environ = {"HOME": str(folder)}
         process = await asyncio.create_subprocess_exec(_find_binary(), *args, stdout=log, stderr=log, env=environ)
     try:
-        headers = {"X-Vault-Token": root}
+        headers = {"X-Vault-Token": token}
         async with AsyncClient(base_url=f"http://{address}/v1/", headers=headers, timeout=10, trust_env=False) as http:
             await _wait_until_ready(http, process, clock)
             yield {"ARUBA_VAULT_ADDRESS": f"http://{address}", **await _configure(http, keys)}

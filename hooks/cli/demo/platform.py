@@ -51,28 +51,28 @@ async def run_scenario(
     start = clock.monotonic()
     view.print_output(await kubectl("apply", "-f", str(MANIFESTS)))
     objects = await view.wait_until(kubectl, _is_ready, start, "the Component did not become Ready")
-    to_ready = clock.monotonic() - start
+    create_time = clock.monotonic() - start
     remote = await _connect_to_new_cluster(kubectl, folder)
     view.print_output(await _check_ready(objects, kubectl, remote, endpoints))
 
     view.announce(
         "kubectl patch secret shop-password (the new password goes to the cloud, and then to the new cluster)"
     )
-    to_arrive = await _change_password(kubectl, remote, folder, clock, timeout)
+    delay = await _change_password(kubectl, remote, folder, clock, timeout)
     await _check_password(kubectl, remote, endpoints)
-    view.print_output(f"checked: after {to_arrive:.1f} s, the database and the application have the new password")
+    view.print_output(f"checked: after {delay:.1f} s, the database and the application have the new password")
 
     view.announce("kubectl delete component shop (first the application, then the cloud, and the Project last)")
     start = clock.monotonic()
     view.print_output(await kubectl("delete", "component", "shop", "--wait=false"))
     await view.wait_until(kubectl, aruba.all_deleted(endpoints), start, "not everything was deleted")
-    to_deleted = clock.monotonic() - start
+    delete_time = clock.monotonic() - start
     await _wait_until_deleted(remote, APP_OBJECTS, clock)
     await _wait_until_deleted(kubectl, WRITTEN_SECRETS, clock)
     stats = await fetch_statistics(endpoints)
     view.announce("Summary")
-    summary = aruba.format_summary(to_ready, to_deleted, stats)
-    view.print_values({"password after": f"{to_arrive:.1f} s"} | summary, width=18)
+    summary = aruba.format_summary(create_time, delete_time, stats)
+    view.print_values({"password after": f"{delay:.1f} s"} | summary, width=18)
     aruba.check_statistics(stats, RESOURCE_COUNT)
 
 

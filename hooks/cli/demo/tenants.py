@@ -65,11 +65,11 @@ async def _run_scenario(
     view.announce("Calls with each API key, as the cloud recorded them")
     _check_isolation(view, await _fetch_calls(endpoints), owners)
     view.announce("team-green uses the tenant of team-blue")
-    await kubectl("apply", "-f", _write_manifests(folder / "tenant.yaml", [_foreign_tenant()]))
+    await kubectl("apply", "-f", _write_manifests(folder / "tenant.yaml", [_with_foreign_tenant()]))
     view.print_output(await _wait_for_refusal(kubectl, clock, FOREIGN_TENANT, "TenantNotAllowed"))
     view.announce("team-green tries to adopt the project of team-blue by its ID")
     blue_project = _project_id(objects, "team-blue")
-    await kubectl("apply", "-f", _write_manifests(folder / "project.yaml", [_foreign_project(blue_project)]))
+    await kubectl("apply", "-f", _write_manifests(folder / "project.yaml", [_with_foreign_project_id(blue_project)]))
     view.print_output(await _wait_for_refusal(kubectl, clock, FOREIGN_PROJECT, "Forbidden"))
     _check_isolation(view, await _fetch_calls(endpoints), owners)
 
@@ -84,9 +84,9 @@ async def _run_scenario(
 
 def tenant_manifests(seed: int) -> list[Raw]:
     """Returns the manifests of the default demo for each namespace, in an order that depends on the seed."""
-    found = [_with_tenant(doc, namespace, owner) for namespace, owner in TENANTS.items() for doc in _load_manifests()]
-    seeded_random(seed).shuffle(found)
-    return found
+    docs = [_with_tenant(doc, namespace, tenant) for namespace, tenant in TENANTS.items() for doc in _load_manifests()]
+    seeded_random(seed).shuffle(docs)
+    return docs
 
 
 def _load_manifests() -> Iterator[Raw]:
@@ -119,11 +119,11 @@ def _project_object(name: str, tenant: str, annotations: dict[str, str]) -> Raw:
     return {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": meta, "spec": {"tenant": tenant}}
 
 
-def _foreign_tenant() -> Raw:
+def _with_foreign_tenant() -> Raw:
     return _project_object(FOREIGN_TENANT, TENANTS["team-blue"], {})
 
 
-def _foreign_project(project: str) -> Raw:
+def _with_foreign_project_id(project: str) -> Raw:
     return _project_object(FOREIGN_PROJECT, TENANTS["team-green"], {"arubacloud.com/resource-id": project})
 
 

@@ -80,7 +80,7 @@ def run(args: Namespace) -> int:
         _print_stderr(*(f"note: {note}" for note in (*source.notes, *note_large_numbers(args.set))))
         secrets = find_secrets(source.files, templates=not source.literal)
         build = partial(build_bundle, args.name, source, values, _spec_fields(args))
-        built = build(secrets if args.secret_files else ())
+        bundle = build(secrets if args.secret_files else ())
     except (BadInput, InvalidFileError) as error:
         _print_stderr(*error.args)
         return 2
@@ -89,21 +89,21 @@ def run(args: Namespace) -> int:
             "warning: the values have a private key, which readers of the Component can see: use spec.valuesFrom"
         )
     if args.output:
-        _report_secrets(secrets, built)
-        secret = built.secret(args.namespace)
+        _report_secrets(secrets, bundle)
+        secret = bundle.secret(args.namespace)
         if secret:
             _print_stderr("warning: the output has this Secret unencrypted: apply it, but do not commit it")
-        sys.stdout.buffer.write(as_yaml([*filter(None, [secret]), *built.objects(args.namespace)]).encode())
+        sys.stdout.buffer.write(as_yaml([*filter(None, [secret]), *bundle.objects(args.namespace)]).encode())
         return 0
     try:
-        return with_cluster("deploy", args, partial(_deploy, built, build, secrets, args))
+        return with_cluster("deploy", args, partial(_deploy, bundle, build, secrets, args))
     except KeyboardInterrupt:
         _print_stderr("interrupted. The operator goes on with what it has received; run the command again to follow it")
         return 130
 
 
 async def _deploy(
-    built: Bundle,
+    bundle: Bundle,
     build: Callable[[Collection[str]], Bundle],
     secrets: Mapping[str, str],
     args: Namespace,
@@ -111,12 +111,12 @@ async def _deploy(
 ) -> int:
     """Applies the bundle and waits for the Component. `build` returns a bundle with the given files in the Secret."""
     namespace = args.namespace or cluster.namespace
-    print(one_line(f"Component {namespace}/{built.name} at {cluster.server}: {built.summary}"), flush=True)
+    print(one_line(f"Component {namespace}/{bundle.name} at {cluster.server}: {bundle.summary}"), flush=True)
     try:
-        if secrets and args.secret_files is None and await has_secret_files(built.name, namespace, cluster):
-            built = build(secrets)
-        _report_secrets(secrets, built)
-        component = await apply_bundle(built, namespace, cluster, args.templates is not None, _print_stderr)
+        if secrets and args.secret_files is None and await has_secret_files(bundle.name, namespace, cluster):
+            bundle = build(secrets)
+        _report_secrets(secrets, bundle)
+        component = await apply_bundle(bundle, namespace, cluster, args.templates is not None, _print_stderr)
     except DeployError as error:
         _print_stderr(str(error))
         return 1
@@ -129,19 +129,19 @@ async def _deploy(
     if code:
         _print_stderr(
             text,
-            f"for the cause, run: {args.program} why component/{built.name} -n {namespace}{_connection_flags(args)}",
+            f"for the cause, run: {args.program} why component/{bundle.name} -n {namespace}{_connection_flags(args)}",
         )
     else:
         print(one_line(text))
     return code
 
 
-def _report_secrets(secrets: Mapping[str, str], built: Bundle) -> None:
+def _report_secrets(secrets: Mapping[str, str], bundle: Bundle) -> None:
     """Names each file with a secret, and says where it is stored."""
-    if built.secret_files:
-        _print_stderr(f"note: kept in the Secret {secret_name(built.name)}: {', '.join(secrets)}")
+    if bundle.secret_files:
+        _print_stderr(f"note: kept in the Secret {secret_name(bundle.name)}: {', '.join(secrets)}")
     elif secrets:
-        ignore_file = ".helmignore" if "Chart.yaml" in built.blueprint.get("files", ()) else ".component-ignore"
+        ignore_file = ".helmignore" if "Chart.yaml" in bundle.blueprint.get("files", ()) else ".component-ignore"
         _print_stderr(
             *(f"warning: {path} {finding}" for path, finding in secrets.items()),
             "warning: all readers of the Blueprint can read these files. Add --secret-files to keep them in a Secret "

@@ -69,10 +69,10 @@ async def apply_bundle(
     component_write = _build_write(paths[1], new_component, component, MANAGED_FIELDS)
     for write in (files_write, component_write):
         await _send_write(cluster, write, dryRun="All")
-    secret = _FilesSecretWriter(bundle, namespace, cluster)
-    await secret.dry_run()
+    secret_writer = _FilesSecretWriter(bundle, namespace, cluster)
+    await secret_writer.dry_run()
     if component is None:
-        await secret.update(await _send_write(cluster, files_write), blueprint, notify)
+        await secret_writer.update(await _send_write(cluster, files_write), blueprint, notify)
         return await _send_write(cluster, component_write)
     # With its new digest, the Component waits for the new files. It may have had no digest, so it is written first.
     stored = await _send_write(cluster, component_write)
@@ -84,9 +84,11 @@ async def apply_bundle(
         except DeployError:
             raise DeployError(f"{error}. The Component now waits for these files: run the command again") from None
         raise
-    await secret.update(owner, blueprint, notify)
-    before = dig(component, "spec", "values")
-    if removed := sorted(set(before if isinstance(before, dict) else ()) - set(bundle.component.get("values", ()))):
+    await secret_writer.update(owner, blueprint, notify)
+    old_values = dig(component, "spec", "values")
+    if removed := sorted(
+        set(old_values if isinstance(old_values, dict) else ()) - set(bundle.component.get("values", ()))
+    ):
         notify(f"note: these values of the last run are no longer set: {list_first(removed)}")
     return stored
 
@@ -177,9 +179,9 @@ def _check_ownership(name: str, namespace: str, blueprint: Raw | None, component
 
 def _loses_templates(bundle: Bundle, live: Raw) -> bool:
     """Whether templates would now be applied literally, so that their text would replace a generated password."""
-    is_new = bundle.component.get("skipTemplates") and not dig(live, "spec", "skipTemplates")
+    starts_skipping = bundle.component.get("skipTemplates") and not dig(live, "spec", "skipTemplates")
     texts = (*bundle.blueprint.get("files", {}).values(), *map(as_text, bundle.secret_files.values()))
-    return bool(is_new) and any("{{" in text for text in texts)
+    return bool(starts_skipping) and any("{{" in text for text in texts)
 
 
 def _build_write(collection: str, desired: Raw, live: Raw | None, fields: tuple[str, ...]) -> WriteRequest:

@@ -75,9 +75,9 @@ def build_bundle(
     content = _build_blueprint_spec(source.files)
     if isinstance(error := decode_files(content), str):
         raise BadInput(error)
-    hidden = {path: source.files[path] for path in secret_paths}
-    if hidden:
-        content = _without_secret_files(source.files, hidden)
+    in_secret = {path: source.files[path] for path in secret_paths}
+    if in_secret:
+        content = _without_secret_files(source.files, in_secret)
     blueprint = content.model_dump(exclude_none=True)
     texts = (content.files or {}) | (content.binaryFiles or {})
     sizes = {path: _stored_size(path, text) for path, text in texts.items()}
@@ -95,7 +95,7 @@ def build_bundle(
     }
     count = len(source.files)
     summary = f"{source.kind}, {count} file{'s' * (count > 1)}, {ceil(size / 1024)} KiB"
-    return Bundle(name, blueprint, {field: value for field, value in component.items() if value}, summary, hidden)
+    return Bundle(name, blueprint, {field: value for field, value in component.items() if value}, summary, in_secret)
 
 
 def too_large_message(size: str, largest_files: str) -> str:
@@ -113,15 +113,15 @@ def _build_blueprint_spec(files: Mapping[str, bytes]) -> BlueprintSpec:
     return BlueprintSpec(files=texts or None, binaryFiles=binaries or None)
 
 
-def _without_secret_files(files: Mapping[str, bytes], hidden: Mapping[str, bytes]) -> BlueprintSpec:
-    value, digest = secret_files.encode(hidden)
+def _without_secret_files(files: Mapping[str, bytes], in_secret: Mapping[str, bytes]) -> BlueprintSpec:
+    value, digest = secret_files.encode(in_secret)
     if len(value) > MAX_SECRET_BYTES:
-        largest = max(hidden, key=lambda path: len(hidden[path]))
+        largest = max(in_secret, key=lambda path: len(in_secret[path]))
         raise BadInput(
             f"the files with secrets have {ceil(len(value) / 1024)} KiB in base64, and a Secret holds 1 MiB: "
             f"move the secrets of {largest} into a file of their own, or encrypt them with SOPS"
         )
-    public = {path: content for path, content in files.items() if path not in hidden}
+    public = {path: content for path, content in files.items() if path not in in_secret}
     spec = _build_blueprint_spec(public | {secret_files.GUARD_PATH: b""})
     return spec.model_copy(update={"secretFilesDigest": digest})
 

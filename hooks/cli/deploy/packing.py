@@ -31,26 +31,26 @@ def pack_files(location: Path, templates: bool | None, values_files: Collection[
     names = list(reader.walk())
     if names == ["/"]:
         reader.read(names)
-    kept = _filter_ignored(reader, names)
-    notes = _note_omitted(f"by {IGNORE_FILE}", names, kept)
+    unignored = _filter_ignored(reader, names)
+    notes = _note_omitted(f"by {IGNORE_FILE}", names, unignored)
     if CHART_FILE in names:
         rules = reader.read({ignore.HELMIGNORE} & set(names))
-        loaded = ignore.apply_helmignore(dict.fromkeys(kept, b"") | rules).keys() & kept
-        notes += _note_omitted(f"by {ignore.HELMIGNORE}", kept, loaded)
-        source = PackedFiles("a chart", reader.read(sorted(loaded | {CHART_FILE})))
+        chart_files = ignore.apply_helmignore(dict.fromkeys(unignored, b"") | rules).keys() & unignored
+        notes += _note_omitted(f"by {ignore.HELMIGNORE}", unignored, chart_files)
+        source = PackedFiles("a chart", reader.read(sorted(chart_files | {CHART_FILE})))
     elif templates or (templates is None and CONFIG_FILE in names):
-        values = {os.path.realpath(file) for file in values_files}
-        used = [name for name in kept if os.path.realpath(reader.path(name)) not in values]
-        source = _pack_with_bases(reader.root, used, _read_templates(reader, names, used))
+        value_paths = {os.path.realpath(file) for file in values_files}
+        sources = [name for name in unignored if os.path.realpath(reader.path(name)) not in value_paths]
+        source = _pack_with_bases(reader.root, sources, _read_templates(reader, names, sources))
         notes = _note_omitted(f"by {IGNORE_FILE} or as values", names, files_below(source.files, source.path))
     else:
-        is_kustomization = any(name in kept for name in KUSTOMIZATION_FILES)
+        is_kustomization = any(name in unignored for name in KUSTOMIZATION_FILES)
         if is_kustomization:
-            source = _pack_with_bases(reader.root, kept)
+            source = _pack_with_bases(reader.root, unignored)
         else:
-            source = _pack_manifests(location, reader.read(_manifest_candidates(kept)))
+            source = _pack_manifests(location, reader.read(_manifest_candidates(unignored)))
         reason = "because no kustomization names them" if is_kustomization else "because they are no manifests"
-        candidates = [name for name in kept if name != IGNORE_FILE]
+        candidates = [name for name in unignored if name != IGNORE_FILE]
         notes += _note_omitted(reason, candidates, files_below(source.files, source.path))
     return source._replace(notes=notes + _note_outside_files(reader, source))
 
@@ -65,8 +65,8 @@ def _pack_single_file(file: Path, templates: bool) -> PackedFiles:
     unpacked = unpack(content)
     if isinstance(unpacked, str):
         raise BadInput(f"{file}: {unpacked}")
-    tops = {name.partition("/")[0] for name in unpacked}
-    inner = files_below(unpacked, tops.pop()) if len(tops) == 1 else {}
+    top_dirs = {name.partition("/")[0] for name in unpacked}
+    inner = files_below(unpacked, top_dirs.pop()) if len(top_dirs) == 1 else {}
     if CHART_FILE not in inner:
         raise BadInput(f"{file} is no packed chart: unpack it, and name the folder with the manifests")
     # Helm does not apply .helmignore to an archive, but the operator would apply it to these files.
@@ -102,41 +102,43 @@ def _pack_manifests(location: Path, files: Mapping[str, bytes]) -> PackedFiles:
     return PackedFiles("plain manifests", selected, literal=True)
 
 
-def _read_templates(reader: FolderReader, names: Sequence[str], used: Sequence[str]) -> dict[str, bytes]:
+def _read_templates(reader: FolderReader, names: Sequence[str], sources: Sequence[str]) -> dict[str, bytes]:
     """Reads the templates, and the ignored files that they name. Only `readFile` is to use those."""
-    files = reader.read(used)
+    files = reader.read(sources)
     callers = b"\n".join(content for content in files.values() if b"readFile" in content)
     needed = (name for name in names if name in (CONFIG_FILE, IGNORE_FILE) or b'"%b"' % as_bytes(name) in callers)
     return files | reader.read(name for name in needed if name not in files)
 
 
-def _pack_with_bases(folder: Path, kept: Sequence[str], templates: Mapping[str, bytes] | None = None) -> PackedFiles:
+def _pack_with_bases(folder: Path, names: Sequence[str], templates: Mapping[str, bytes] | None = None) -> PackedFiles:
     """Packs from the nearest ancestor folder that contains all bases. They must be in the same git repository."""
     parents = [folder, *folder.parents]
-    last = max((level for level, root in enumerate(parents) if os.path.lexists(root / ".git")), default=len(parents))
+    git_level = max(
+        (level for level, root in enumerate(parents) if os.path.lexists(root / ".git")), default=len(parents)
+    )
     errors = []
-    for root in parents[: last + 1]:
+    for root in parents[: git_level + 1]:
         reader, path = FolderReader(root), resolve_path("", as_text(os.fsencode(folder.relative_to(root)))) or ""
         try:
             if templates is None:
                 return PackedFiles(
-                    "a kustomization", _read_kustomization(reader, path, kept, {}), path=path, literal=True
+                    "a kustomization", _read_kustomization(reader, path, names, {}), path=path, literal=True
                 )
-            return PackedFiles("templates", _add_includes(reader, path, kept, templates), path=path)
+            return PackedFiles("templates", _add_includes(reader, path, names, templates), path=path)
         except OutsideSourceError as error:
             errors.append(error)
-    cause = str(errors[min(last, len(errors) - 1) if last < len(parents) else 0]).partition(" is outside")[0]
+    cause = str(errors[min(git_level, len(errors) - 1) if git_level < len(parents) else 0]).partition(" is outside")[0]
     raise BadInput(f"{cause} is an absolute path, or outside the git repository: use a relative path inside it")
 
 
 def _read_kustomization(
-    reader: FolderReader, path: str, kept: Sequence[str], files: dict[str, bytes]
+    reader: FolderReader, path: str, own_names: Sequence[str], files: dict[str, bytes]
 ) -> dict[str, bytes]:
     """Builds the kustomization, and adds what that has read to `files`."""
-    inside = {posixpath.join(path, name) for name in kept}
+    own_paths = {posixpath.join(path, name) for name in own_names}
 
     def load(names: Sequence[str]) -> dict[str, bytes]:
-        existing = (name for name in names if (name in inside if is_inside(path, name) else reader.has_file(name)))
+        existing = (name for name in names if (name in own_paths if is_inside(path, name) else reader.has_file(name)))
         files.update(found := reader.read(existing))
         return found
 
@@ -146,7 +148,7 @@ def _read_kustomization(
 
 
 def _add_includes(
-    reader: FolderReader, path: str, kept: Sequence[str], templates: Mapping[str, bytes]
+    reader: FolderReader, path: str, names: Sequence[str], templates: Mapping[str, bytes]
 ) -> dict[str, bytes]:
     """Adds to templates what their settings include, and the bases that can be found without rendering."""
     files = {posixpath.join(path, name): content for name, content in templates.items()}
@@ -159,11 +161,11 @@ def _add_includes(
                 target = resolve_path(folder, str(entry))
                 if target is None:
                     raise OutsideSourceError(f'{config_path}: "{entry}" in {field} is outside the source')
-                files |= _read_include(reader, target, rendered=field != "includedFiles")
+                files |= _read_include(reader, target, templated=field != "includedFiles")
                 folders += [target] * (field != "includedFiles" and target not in folders)
     for folder in (folder for folder in folders if kustomization_in(files, folder)):
         try:
-            _read_kustomization(reader, folder, kept if folder == path else list(files_below(files, folder)), files)
+            _read_kustomization(reader, folder, names if folder == path else list(files_below(files, folder)), files)
         except OutsideSourceError:
             raise
         except BadInput:  # templates need not be valid before they are rendered
@@ -171,21 +173,21 @@ def _add_includes(
     return files
 
 
-def _read_include(reader: FolderReader, target: str, rendered: bool) -> dict[str, bytes]:
+def _read_include(reader: FolderReader, target: str, templated: bool) -> dict[str, bytes]:
     if not reader.path(target).is_dir() or reader.is_in_git(target):
         return reader.read([target] * (not reader.is_in_git(target)))
     inner = FolderReader(reader.path(target))
     names = list(inner.walk())
-    files = _read_templates(inner, names, _filter_ignored(inner, names)) if rendered else inner.read(names)
+    files = _read_templates(inner, names, _filter_ignored(inner, names)) if templated else inner.read(names)
     return {posixpath.join(target, name): content for name, content in files.items()}
 
 
-def _note_omitted(reason: str, names: Iterable[str], kept: Collection[str]) -> list[str]:
+def _note_omitted(reason: str, names: Iterable[str], packed: Collection[str]) -> list[str]:
     """Returns a note on the omitted files. A folder that is omitted entirely is named once."""
-    kept_names = set(kept)
-    used = {name.partition("/")[0] for name in kept_names}
-    omitted = (name.partition("/") for name in names if name not in kept_names)
-    entries = list(dict.fromkeys(root + slash + rest * (root in used) for root, slash, rest in omitted))
+    packed_names = set(packed)
+    tops = {name.partition("/")[0] for name in packed_names}
+    omitted = (name.partition("/") for name in names if name not in packed_names)
+    entries = list(dict.fromkeys(root + slash + rest * (root in tops) for root, slash, rest in omitted))
     return [f"left out {reason}: {list_first(entries)}"] if entries else []
 
 

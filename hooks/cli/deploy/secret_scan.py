@@ -105,9 +105,9 @@ class _Scanner:
         """Searches the documents in a text, and those in their values, such as inline patches."""
         if not levels or not _WORTH_PARSING.search(text):
             return
-        rendered = mask_actions(text) if self._templates else text
-        for leaves in parse_leaves(rendered):
-            if finding := _scan_document(leaves, is_template=rendered != text):
+        masked = mask_actions(text) if self._templates else text
+        for leaves in parse_leaves(masked):
+            if finding := _scan_document(leaves, is_template=masked != text):
                 self.findings.setdefault(path, finding)
             self._scan_generators(path, leaves)
             self._scan_patches(path, leaves)
@@ -132,9 +132,9 @@ class _Scanner:
 
     def _scan_generators(self, path: str, leaves: Sequence[Leaf]) -> None:
         for kind in ("secretgenerator", "configmapgenerator"):
-            listed = (leaf.path[:2] for leaf in leaves if str(leaf.path[0]).lower() == kind)
+            inline = (leaf.path[:2] for leaf in leaves if str(leaf.path[0]).lower() == kind)
             plugins = (leaf.path[:-1] for leaf in leaves if leaf.path[-1] == "kind" and leaf.value.lower() == kind)
-            for prefix in {*listed, *plugins}:
+            for prefix in {*inline, *plugins}:
                 for field, value in ((str(leaf.path[0]).lower(), leaf.value) for leaf in leaves_below(leaves, prefix)):
                     file = self._resolve_file(path, value.split("=", 1)[-1] if field == "files" else value)
                     if field in ("files", "envs", "env") and file:
@@ -178,9 +178,9 @@ def _scan_document(leaves: Sequence[Leaf], is_template: bool) -> str | None:
     kinds = {(leaf.path[:-1], leaf.value) for leaf in leaves if leaf.path[-1] == "kind"}
     for path, value in leaves:
         for depth, field in enumerate(path):
-            owner = path[:depth]
-            is_secret = (owner, "Secret") in kinds or (
-                owner[-2:-1] == ("items",) and (owner[:-2], "SecretList") in kinds
+            parent = path[:depth]
+            is_secret = (parent, "Secret") in kinds or (
+                parent[-2:-1] == ("items",) and (parent[:-2], "SecretList") in kinds
             )
             if field in _DATA_FIELDS and is_secret and _is_secret_value(str(path[-1]), value, is_template):
                 return SECRET_MANIFEST

@@ -62,21 +62,21 @@ def _parse_assignments(line: str, convert: Callable[[str], Any]) -> Iterator[tup
             items, position = _parse_list(line, position + 1, steps)
             yield steps, [convert(item) for item in items]
         else:
-            found = _TEXT.match(line, position)
-            assert found is not None, "it matches the empty text"
+            match = _TEXT.match(line, position)
+            assert match is not None, "it matches the empty text"
             # Helm does not convert the empty text at the end of a line.
-            yield steps, convert(_unescape(found[1])) if found[0] else ""
-            position = found.end()
+            yield steps, convert(_unescape(match[1])) if match[0] else ""
+            position = match.end()
 
 
 def _parse_key(line: str, offset: int) -> tuple[KeyPath, int]:
     steps: KeyPath = []
-    while found := _KEY.match(line, offset):
-        steps += [_unescape(found[1]), *map(_parse_index, re.findall(r"\[([^\]]*)\]", found[2]))]
+    while match := _KEY.match(line, offset):
+        steps += [_unescape(match[1]), *map(_parse_index, re.findall(r"\[([^\]]*)\]", match[2]))]
         if sum(isinstance(step, str) for step in steps) > MAX_DEPTH + 1:
             raise ValueError(f"a key has more than {MAX_DEPTH} levels: use --values")
-        offset = found.end()
-        if found[3] == "=":
+        offset = match.end()
+        if match[3] == "=":
             return steps, offset
     # The rest is not quoted: after a comma, it is often a part of a password.
     raise ValueError(f"there is no KEY=VALUE at character {offset + 1}: write a.b[0]=c, and \\, for a comma in a value")
@@ -90,10 +90,10 @@ def _parse_index(text: str) -> int:
 
 def _parse_list(line: str, position: int, steps: KeyPath) -> tuple[list[str], int]:
     items = []
-    while found := _ITEM.match(line, position):
-        items.append(_unescape(found[1]))
-        position = found.end()
-        if found[2] != ",":
+    while match := _ITEM.match(line, position):
+        items.append(_unescape(match[1]))
+        position = match.end()
+        if match[2] != ",":
             return items, position
     raise ValueError(f"the list for {_format_path(steps)} does not end: add }}, or write \\{{ for a text")
 
@@ -106,14 +106,14 @@ def _assign(values: Raw, steps: KeyPath, value: Any) -> None:
         if number == len(steps):
             container[step] = value
             return
-        needed = list if isinstance(steps[number], int) else dict
+        child_type = list if isinstance(steps[number], int) else dict
         if isinstance(step, str):
-            container.setdefault(step, needed())
-        elif container[step] is None or (needed is dict and not isinstance(container[step], dict)):
-            container[step] = needed()
+            container.setdefault(step, child_type())
+        elif container[step] is None or (child_type is dict and not isinstance(container[step], dict)):
+            container[step] = child_type()
         container = container[step]
-        if not isinstance(container, needed):
-            expected = "a list" if needed is list else "an object"
+        if not isinstance(container, child_type):
+            expected = "a list" if child_type is list else "an object"
             key = _format_path(steps[:number])
             raise ValueError(f"{key} already has a value that is not {expected}: remove one of the two")
 

@@ -8,7 +8,7 @@ from datetime import timedelta
 from hooks.cli.shared.cluster import dig
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.history import FAILURE_GRACE, is_untouched, is_upgrading
+from hooks.component.engine.decide.history import FAILURE_GRACE, has_nothing_to_undo, is_upgrading
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.status import Readiness, Reason, State
 
@@ -32,7 +32,7 @@ def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
     reason, component = ready_condition(live).get("reason"), read_component(live)
     if reason == Reason.SUSPENDED or not isinstance(component, Component):
         return True
-    if reason == Reason.ROLLED_BACK:  # until the operator has the new files, that is about the last upgrade
+    if reason == Reason.ROLLED_BACK:  # until the operator has the new files, this reason refers to the last upgrade
         return bool(dig(live, "status", "lastAttemptedDigest") == dig(live, "spec", "digest"))
     if dig(live, "status", "state") != State.ERROR:
         return False
@@ -57,4 +57,4 @@ def _will_remediate(component: Component) -> bool:
     if not (policy and policy.automatic and (operation := status.operation) and is_upgrading(operation)):
         return False
     can_roll_back = bool(status.history and status.history[-1].secret)
-    return (operation.retries < policy.retries or can_roll_back) and not is_untouched(component, operation)
+    return (operation.retries < policy.retries or can_roll_back) and not has_nothing_to_undo(component, operation)

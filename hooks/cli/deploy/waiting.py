@@ -38,17 +38,17 @@ class _ProgressPrinter:
     def print_changes(self, live: Raw, now: float) -> None:
         rows, remediation = _inventory_rows(live), _describe_remediation(live)
         state = dig(live, "status", "state")
-        error = state == State.ERROR and ready_condition(live).get("reason") != Reason.ROLLED_BACK
-        if (rows, remediation, error) != (self._rows, self._remediation, self._in_error):
+        in_error = state == State.ERROR and ready_condition(live).get("reason") != Reason.ROLLED_BACK
+        if (rows, remediation, in_error) != (self._rows, self._remediation, self._in_error):
             self.changed_at = now
         if remediation and remediation != self._remediation:
             self._print(remediation, now)
         for line in _describe_changes(self._rows, rows):
             self._print(line, now)
-        if error and not self._in_error and not has_failed(live, timedelta(0)):
+        if in_error and not self._in_error and not has_failed(live, timedelta(0)):
             self._last_message = ready_condition(live).get("message", "")
             self._print(f"error, but the operator goes on: {one_line(self._last_message, 4096)}", now)
-        self._rows, self._remediation, self._in_error = rows, remediation, error
+        self._rows, self._remediation, self._in_error = rows, remediation, in_error
 
     def print_waiting(self, reason: str, now: float) -> None:
         if reason != self._last_message and now >= self._printed_at + SILENCE_LIMIT:
@@ -122,6 +122,6 @@ def _inventory_rows(live: Raw) -> InventoryRows:
 
 def _describe_changes(before: InventoryRows, after: InventoryRows) -> Iterator[str]:
     changed = [(*row[:2], key) for key, row in after.items() if row[1] and row != before.get(key)]
-    absent = [(row[0], "Removed", obj) for obj, row in before.items() if obj not in after and row[0].startswith("wave")]
-    for wave, phase, key in (*changed, *absent):
+    gone = [(row[0], "Removed", obj) for obj, row in before.items() if obj not in after and row[0].startswith("wave")]
+    for wave, phase, key in (*changed, *gone):
         yield f"{one_line(wave):<13} {one_line(phase):<10} {one_line(str(key))}"

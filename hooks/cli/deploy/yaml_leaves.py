@@ -51,11 +51,11 @@ def parse_leaves(text: str) -> Iterator[list[Leaf]]:
         lines, leaves = document.split("\n"), list[Leaf]()
         for _ in range(MAX_SKIPPED_LINES):
             attempt: list[Leaf] = []
-            invalid = _collect_leaves("\n".join(lines), attempt)
+            error_line = _collect_leaves("\n".join(lines), attempt)
             leaves = max(attempt, leaves, key=len)
-            if invalid is None or invalid >= len(lines):
+            if error_line is None or error_line >= len(lines):
                 break
-            del lines[invalid]
+            del lines[error_line]
         yield leaves
 
 

@@ -21,7 +21,7 @@ from hooks.aruba.names import operator_names
 from hooks.cli.doctor import component
 from hooks.cli.doctor.aruba_objects import check_go_operator, check_objects
 from hooks.cli.doctor.aruba_settings import check_aruba_settings
-from hooks.cli.doctor.downgrade import check_downgrade, has_crd
+from hooks.cli.doctor.downgrade import check_downgrade, shares_any_crd
 from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, Level, skip, warn
 from hooks.cli.doctor.installation import check_installation
@@ -66,11 +66,11 @@ def run(args: Namespace) -> int:
         checks = []
         as_text = args.output == "text"
         operators = [args.operator] if args.operator else await find_installed_operators(cluster)
-        async with outbound_client(timeout=10.0) as direct:
+        async with outbound_client(timeout=10.0) as http:
             for name in operators:
                 if as_text and len(operators) > 1:
                     print(f"--operator {name}")
-                async for finding in _run_checks(name, operators, cluster, direct, args, older_crds):
+                async for finding in _run_checks(name, operators, cluster, http, args, older_crds):
                     checks.append({"operator": name, **finding._asdict()})
                     if as_text:
                         print(finding, flush=True)
@@ -103,13 +103,13 @@ def _read_older_crds(name: str) -> list[Raw]:
 
 
 def _run_checks(
-    operator: str, operators: list[str], cluster: ApiClient, direct: AsyncClient, args: Namespace, older_crds: list[Raw]
+    operator: str, operators: list[str], cluster: ApiClient, http: AsyncClient, args: Namespace, older_crds: list[Raw]
 ) -> AsyncIterator[Finding]:
     if args.back_to:
         return _check_operator_downgrade(operator, operators, cluster, older_crds)
     if operator == "aruba":
-        return check_aruba(cluster, direct, discover(), args.namespace)
-    return component.check_component_operator(cluster, direct, args.namespace)
+        return check_aruba(cluster, http, discover(), args.namespace)
+    return component.check_component_operator(cluster, http, args.namespace)
 
 
 async def _check_operator_downgrade(
@@ -117,7 +117,9 @@ async def _check_operator_downgrade(
 ) -> AsyncIterator[Finding]:
     """Checks the downgrade of one operator. It is no failure if the path has only the other operator's CRDs."""
     current = {name: aruba_crds(discover()) if name == "aruba" else component_crds() for name in operators}
-    if not has_crd(current[operator], older_crds) and any(has_crd(others, older_crds) for others in current.values()):
+    if not shares_any_crd(current[operator], older_crds) and any(
+        shares_any_crd(crds, older_crds) for crds in current.values()
+    ):
         fix = "if it goes back too, name the whole checkout of the older version"
         yield warn(f"--operator {operator} not checked: --back-to has only the CRDs of the other operator", fix)
         return
@@ -138,13 +140,13 @@ async def find_installed_operators(cluster: ApiClient) -> list[str]:
 
 
 async def check_aruba(
-    cluster: ApiClient, direct: AsyncClient, catalog: Catalog, namespace: str = ""
+    cluster: ApiClient, http: AsyncClient, catalog: Catalog, namespace: str = ""
 ) -> AsyncIterator[Finding]:
-    """Runs all checks of the Aruba operator. `direct` sends requests to URLs outside the cluster's API."""
+    """Runs all checks of the Aruba operator. `http` sends requests to URLs outside the cluster's API."""
     all_kinds, catalog = catalog, await find_enabled_kinds(cluster, catalog)
     names = operator_names(catalog)
     expected = ExpectedManifests(names, aruba_crds(catalog), groups=catalog.groups)
-    findings, operator = await check_installation(cluster, direct, expected, namespace)
+    findings, operator = await check_installation(cluster, http, expected, namespace)
     for finding in findings:
         yield finding
     if operator is None:
@@ -158,9 +160,7 @@ async def check_aruba(
     if operator.local and operator.workload is None:
         yield skip("settings not checked: local mode has its own")
     else:
-        for finding in await check_aruba_settings(
-            cluster, direct, operator.namespace, operator.workload, operator.peers
-        ):
+        for finding in await check_aruba_settings(cluster, http, operator.namespace, operator.workload, operator.peers):
             yield finding
     objects = await check_objects(cluster, catalog)
     go_findings = check_go_operator(operator.workloads, objects.with_go_finalizer, operator.controllers.base_urls)

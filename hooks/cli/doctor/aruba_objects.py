@@ -25,7 +25,7 @@ class ObjectReport(NamedTuple):
 async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
     """Lists all objects and reports those that need attention."""
     findings: list[Finding] = []
-    with_go_finalizer, stalled, refused, counts = [], [], [], {}
+    with_go_finalizer, stalled, no_login, counts = [], [], [], {}
     with cluster.progress.display():
         listed = await cluster.list_kinds(catalog, slim=True)
     for kind, items in listed.items():
@@ -39,16 +39,16 @@ async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
             conditions = conditions_by_type(dig(item, "status", "conditions"))
             with_go_finalizer += [name] if finalizer in (meta(item).get("finalizers") or ()) else []
             stalled += [name] if dig(conditions, "Stalled", "status") == "True" else []
-            refused += [name] if dig(conditions, "Ready", "reason") == "CredentialsUnavailable" else []
-    findings += _summarize(sum(counts.values()), stalled, refused)
+            no_login += [name] if dig(conditions, "Ready", "reason") == "CredentialsUnavailable" else []
+    findings += _summarize(sum(counts.values()), stalled, no_login)
     return ObjectReport(findings, with_go_finalizer, counts)
 
 
-def _summarize(count: int, stalled: list[str], refused: list[str]) -> list[Finding]:
+def _summarize(count: int, stalled: list[str], no_login: list[str]) -> list[Finding]:
     findings = []
-    if refused:
+    if no_login:
         fix = "check client-id, client-secret and realm-api; the objects' status.message quotes the response"
-        findings.append(fail(f"credentials are refused or missing for {_format_names(refused)}", fix))
+        findings.append(fail(f"credentials are refused or missing for {_format_names(no_login)}", fix))
     if stalled:
         fix = "kubectl aruba why NAME shows what each object needs"
         findings.append(warn(f"stalled: {_format_names(stalled)}", fix))

@@ -17,13 +17,13 @@ _DEFAULTS = Settings()
 
 
 async def check_aruba_settings(
-    cluster: ApiClient, direct: AsyncClient, namespace: str, workload: Workload | None, peers: Mapping[str, str]
+    cluster: ApiClient, http: AsyncClient, namespace: str, workload: Workload | None, peers: Mapping[str, str]
 ) -> list[Finding]:
     """Reports missing and invalid keys, and unreachable addresses. `peers` are the operator's connection states."""
     sources, findings = await read_sources(cluster, namespace, workload)
     if sources is None:
         return findings
-    return [*findings, *_check_keys(sources), *await _check_addresses(direct, sources, peers)]
+    return [*findings, *_check_keys(sources), *await _check_addresses(http, sources, peers)]
 
 
 def _check_keys(sources: SettingsSources) -> Iterator[Finding]:
@@ -54,19 +54,19 @@ def _check_keys(sources: SettingsSources) -> Iterator[Finding]:
         yield ok(f"settings: {sources.origin} are complete")
 
 
-async def _check_addresses(direct: AsyncClient, sources: SettingsSources, peers: Mapping[str, str]) -> list[Finding]:
+async def _check_addresses(http: AsyncClient, sources: SettingsSources, peers: Mapping[str, str]) -> list[Finding]:
     gateway, keycloak, realm = (sources.value(key) or _default_value(key) for key in REQUIRED_KEYS)
     issuer = f"{keycloak.rstrip('/')}/realms/{realm}/.well-known/openid-configuration"
     addresses = [("keycloak-url", issuer, "token endpoint"), ("api-gateway", gateway, "cloud")]
     if sources.value("vault-enabled") == "true" and sources.value("vault-address"):
         addresses.append(("vault-address", f"{sources.value('vault-address').rstrip('/')}/v1/sys/health", "vault"))
     readable = [(key, url, peer) for key, url, peer in addresses if key not in sources.unreadable]
-    return [await _check_address(direct, key, url, peers.get(peer, "")) for key, url, peer in readable]
+    return [await _check_address(http, key, url, peers.get(peer, "")) for key, url, peer in readable]
 
 
-async def _check_address(direct: AsyncClient, key: str, url: str, peer_state: str) -> Finding:
+async def _check_address(http: AsyncClient, key: str, url: str, peer_state: str) -> Finding:
     """Checks that a URL responds, with any status. It may be open to the operator and closed to this machine."""
-    response = await fetch_url(direct, url)
+    response = await fetch_url(http, url)
     if not isinstance(response, KubeFailure):
         return ok(f"{key} is reachable: {url} answered {response.status_code}")
     if peer_state == "ok":

@@ -16,18 +16,18 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.manifests import crds
-from hooks.component.manifests.rbac import narrow_rules, watch_rbac
+from hooks.component.manifests.rbac import metacontroller_watch_rbac, narrow_rules
 from hooks.component.model.names import API_VERSION, OBJECT_NAME
 from hooks.component.names import KEY_SECRET, operator_names
 from hooks.component.settings import Settings
 
 
 async def check_component_operator(
-    cluster: ApiClient, direct: AsyncClient, namespace: str = ""
+    cluster: ApiClient, http: AsyncClient, namespace: str = ""
 ) -> AsyncIterator[Finding]:
-    """Runs all checks. `direct` sends requests to URLs outside the cluster's API."""
+    """Runs all checks. `http` sends requests to URLs outside the cluster's API."""
     expected = ExpectedManifests(operator_names(), crds(), "component-operator/")
-    findings, installed = await check_installation(cluster, direct, expected, namespace)
+    findings, installed = await check_installation(cluster, http, expected, namespace)
     for finding in findings:
         yield finding
     if installed is None:
@@ -60,7 +60,9 @@ async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperato
     rules = narrow_rules(names)
     key_role = {"rules": rules["key"], "metadata": {"namespace": settings.namespace}}
     roles: list[Raw] = [{"rules": rules["cluster"]}, key_role]
-    findings = await installed.check_rbac(cluster, permissions_in(roles), permissions_in(watch_rbac(names)))
+    findings = await installed.check_rbac(
+        cluster, permissions_in(roles), permissions_in(metacontroller_watch_rbac(names))
+    )
     if installed.metacontroller and settings.watched:
         account = (installed.metacontroller.namespace, installed.metacontroller.account)
         subject = "Metacontroller, for the setting watched,"
@@ -104,9 +106,9 @@ async def _check_without_default_account(
     if is_admin is True:
         return [warn("everybody who may create a Component has all rights in the cluster", fix)]
     identity_fields = ("serviceAccountName", "kubeConfig")
-    unbound = [path_name(item) for item in items if not any(dig(item, "spec", field) for field in identity_fields)]
-    message = f"Components without a ServiceAccount have only the limited rights of the hooks: {list_first(unbound)}"
-    return [warn(message, fix)] if unbound and is_admin is False else []
+    no_account = [path_name(item) for item in items if not any(dig(item, "spec", field) for field in identity_fields)]
+    message = f"Components without a ServiceAccount have only the limited rights of the hooks: {list_first(no_account)}"
+    return [warn(message, fix)] if no_account and is_admin is False else []
 
 
 async def _check_random_key(cluster: ApiClient, namespace: str) -> Finding:

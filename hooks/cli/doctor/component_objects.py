@@ -32,16 +32,16 @@ def check_components(items: list[Raw], now: datetime) -> list[Finding]:
 def _check_stuck(item: Raw, now: datetime) -> Finding | None:
     name, state = f"Component {path_name(item)}", dig(item, "status", "state")
     ready = conditions_by_type(dig(item, "status", "conditions")).get("Ready", {})
-    deleted = parse_time(meta(item).get("deletionTimestamp"))
+    deleted_at = parse_time(meta(item).get("deletionTimestamp"))
     if dig(item, "status", "observedGeneration") != meta(item).get("generation"):
         edits = [entry.get("time") for entry in meta(item).get("managedFields") or () if not entry.get("subresource")]
         times = filter(None, map(parse_time, (*edits, meta(item).get("creationTimestamp"))))
-        late = now - (deleted or max(times, default=now)) > MAX_OBSERVE_DELAY
+        is_overdue = now - (deleted_at or max(times, default=now)) > MAX_OBSERVE_DELAY
         message = f"{name} was edited, but its status does not follow"
-        return warn(message, "see the logs of Metacontroller and of the hooks") if late else None
+        return warn(message, "see the logs of Metacontroller and of the hooks") if is_overdue else None
     if state == State.READY or ready.get("reason") == Reason.SUSPENDED:
         return None
-    age = now - (deleted or parse_time(ready.get("lastTransitionTime")) or now)
+    age = now - (deleted_at or parse_time(ready.get("lastTransitionTime")) or now)
     if state != State.ERROR and age < STUCK_AFTER:
         return None
     message = f"{name} is {state} for {age // timedelta(minutes=1)} min: {one_line(ready.get('message') or '', 200)}"

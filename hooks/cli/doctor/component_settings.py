@@ -27,21 +27,21 @@ async def check_settings(cluster: ApiClient, workload: Workload | None) -> tuple
 
 async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], list[str]]:
     """Returns the settings as environment variables, and notes about those that stay unknown."""
-    running = await list_workloads(cluster)
-    if not isinstance(running, list):
+    workloads = await list_workloads(cluster)
+    if not isinstance(workloads, list):
         deployments = await cluster.list_items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
-        running = [Workload("Deployment", item) for item in deployments] if isinstance(deployments, list) else []
-    servers = [workload for workload in running if _serves_components(workload)]
+        workloads = [Workload("Deployment", item) for item in deployments] if isinstance(deployments, list) else []
+    servers = [workload for workload in workloads if _serves_components(workload)]
     advice = "Name them in variables such as COMPONENT_DEFAULT_SERVICE_ACCOUNT, or the defaults count"
     if len(servers) != 1:
         return {}, [f"the operator's settings are unknown: you see {len(servers) or 'no'} Deployments of it. {advice}"]
     sources, findings = await read_sources(cluster, servers[0].namespace, servers[0], Settings.PREFIX, ())
     assert sources is not None, "a workload without settings has the defaults"
     files = {Settings.variable(key.removeprefix(Settings.PREFIX)): text for key, text in sources.config.items() if text}
-    unread = [finding.what for finding in findings if finding.what.startswith("ConfigMap")]
+    unreadable = [finding.what for finding in findings if finding.what.startswith("ConfigMap")]
     public = [field.name for field in Settings.all_fields() if field.repr]
-    unread += [name for name in public if name.replace("_", "-") in sources.unreadable]
-    notes = [f"some settings of the operator are unknown: {list_first(unread)}. {advice}"] if unread else []
+    unreadable += [name for name in public if name.replace("_", "-") in sources.unreadable]
+    notes = [f"some settings of the operator are unknown: {list_first(unreadable)}. {advice}"] if unreadable else []
     return {**sources.environ, **files}, notes
 
 

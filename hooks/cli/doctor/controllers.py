@@ -31,23 +31,23 @@ async def check_controllers(cluster: ApiClient, expected: ExpectedManifests, loc
     if crd is None:
         fix = f"{INSTALL_HINT}, then {expected.apply_command()}"
         return ControllerReport([fail("Metacontroller's CRD compositecontrollers is missing", fix)])
-    found = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
-    if not isinstance(found, list):
-        return ControllerReport([not_checked("CompositeControllers", found)])
+    controllers = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
+    if not isinstance(controllers, list):
+        return ControllerReport([not_checked("CompositeControllers", controllers)])
     bases, problems, matching = [], [], 0
     for plural in expected.kinds:
-        base, finding = _check_controller(expected, plural, found)
+        base, finding = _check_controller(expected, plural, controllers)
         bases += [base] if base else []
         problems += [finding] if finding is not None else []
         matching += finding is None
     urls = _format_urls(bases)
     summary = [ok(f"CompositeControllers: {matching} of {len(expected.kinds)} match this version and call {urls}")]
-    findings = [*(summary if matching else []), *problems, *_check_duplicates(expected, found)]
-    return ControllerReport(findings, tuple(dict.fromkeys(bases)), _resync_periods(expected, found))
+    findings = [*(summary if matching else []), *problems, *_check_duplicates(expected, controllers)]
+    return ControllerReport(findings, tuple(dict.fromkeys(bases)), _resync_periods(expected, controllers))
 
 
-def _resync_periods(expected: ExpectedManifests, found: list[Raw]) -> dict[str, float]:
-    periods = {meta(item).get("name"): dig(item, "spec", "resyncPeriodSeconds") for item in found}
+def _resync_periods(expected: ExpectedManifests, controllers: list[Raw]) -> dict[str, float]:
+    periods = {meta(item).get("name"): dig(item, "spec", "resyncPeriodSeconds") for item in controllers}
     by_kind = {kind: periods.get(f"{plural}.{expected.names.group}") for plural, kind in expected.kinds.items()}
     return {kind: float(period) for kind, period in by_kind.items() if isinstance(period, int) and period > 0}
 
@@ -56,9 +56,9 @@ def _format_urls(bases: list[str]) -> str:
     return " and ".join(dict.fromkeys(bases)) or "no URL"
 
 
-def _check_controller(expected: ExpectedManifests, plural: str, found: list[Raw]) -> tuple[str, Finding | None]:
+def _check_controller(expected: ExpectedManifests, plural: str, controllers: list[Raw]) -> tuple[str, Finding | None]:
     name, kind, fix = f"{plural}.{expected.names.group}", expected.kinds[plural], expected.apply_command()
-    live = next((item for item in found if meta(item).get("name") == name), None)
+    live = next((item for item in controllers if meta(item).get("name") == name), None)
     if live is None:
         return "", fail(f"CompositeController {name} is missing: {kind} objects are not reconciled", fix)
     hooks = {hook: dig(live, "spec", "hooks", hook) for hook in WEBHOOKS}
@@ -107,19 +107,19 @@ def _check_timeouts(name: str, hooks: Raw) -> Finding | None:
     for hook in ("sync", "finalize"):
         text = str(dig(hooks[hook], "webhook", "timeout") or "10s")
         try:
-            short = parse_duration(text).total_seconds() < WEBHOOK_TIMEOUT
+            too_short = parse_duration(text).total_seconds() < WEBHOOK_TIMEOUT
         except ValueError:
-            short = True
-        if short:
+            too_short = True
+        if too_short:
             message = f"CompositeController {name} has a timeout of {text} for {hook}, which cuts off longer reconciles"
             return warn(message, f"set spec.hooks.{hook}.webhook.timeout to {WEBHOOK_TIMEOUT}s")
     return None
 
 
-def _check_duplicates(expected: ExpectedManifests, found: list[Raw]) -> list[Finding]:
+def _check_duplicates(expected: ExpectedManifests, controllers: list[Raw]) -> list[Finding]:
     """Reports further controllers for a kind: each would add its finalizer and create resources."""
     findings = []
-    for item in found:
+    for item in controllers:
         parent, name = dig(item, "spec", "parentResource"), str(meta(item).get("name", ""))
         group = str(dig(parent, "apiVersion") or "").partition("/")[0]
         resource = dig(parent, "resource")

@@ -26,11 +26,11 @@ async def check_crds(cluster: ApiClient, expected: ExpectedManifests) -> CrdRepo
     found = await asyncio.gather(*(cluster.get(path) for path in paths))
     if all(isinstance(live, KubeFailure) for live in found):
         return CrdReport([not_checked("CRDs", next(live for live in found if isinstance(live, KubeFailure)))], False)
-    checked = [
+    results = [
         _check_crd(crd, live, expected.names.version, expected.apply_command("crds"))
         for crd, live in zip(desired, found, strict=True)
     ]
-    problems = [finding for finding in checked if finding is not None]
+    problems = [finding for finding in results if finding is not None]
     local = any(isinstance(crd, dict) and SESSION_ANNOTATION in (meta(crd).get("annotations") or {}) for crd in found)
     matching = len(desired) - len(problems)
     count = f"{matching} of {len(desired)}" if problems else f"all {len(desired)}"

@@ -10,7 +10,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 
 
-def has_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
+def shares_any_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
     """Whether the older files have any CRD of this operator."""
     return any(crd["metadata"]["name"] in _crds_by_name(older) for crd in crds)
 
@@ -18,7 +18,7 @@ def has_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
 async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequence[Raw]) -> AsyncIterator[Finding]:
     """Yields a failure for each object that the older version does not know or would misread."""
     older_by_name = _crds_by_name(older)
-    if not has_crd(crds, older):
+    if not shares_any_crd(crds, older):
         yield fail("--back-to has no CRD of this operator", "name the checkout of the older version")
         return
     findings = []

@@ -25,7 +25,7 @@ def runs_hooks_as_waves(crd: Raw) -> bool:
 
 
 async def check_repeated_hooks(cluster: ApiClient, items: Sequence[Raw]) -> AsyncIterator[Finding]:
-    """Yields a failure if the status names the hooks, and a warning if only a render could tell."""
+    """Yields a failure if the status lists such hooks, and a warning if only a render could tell."""
     for item in items:
         component = read_component(item) if dig(item, "status", "operation") else None
         if not isinstance(component, Component) or component.deleting or dig(item, "spec", "suspend"):

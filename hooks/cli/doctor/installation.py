@@ -66,22 +66,22 @@ class InstalledOperator(NamedTuple):
 
 
 async def check_installation(
-    cluster: ApiClient, direct: AsyncClient, expected: ExpectedManifests, namespace: str
+    cluster: ApiClient, http: AsyncClient, expected: ExpectedManifests, namespace: str
 ) -> tuple[list[Finding], InstalledOperator | None]:
     """Runs the shared checks. Returns None as the operator if the Kubernetes API does not respond."""
     version = await cluster.get("/version")
     if not isinstance(version, dict):
         reason = "there is no Kubernetes API at this address" if version is None else version.text
         return [fail(f"{cluster.server}: {reason}", "check the server and the credentials in the kubeconfig")], None
-    api = ok(f"the Kubernetes API answers: {version.get('gitVersion', 'of unknown version')} at {cluster.server}")
+    api_ok = ok(f"the Kubernetes API answers: {version.get('gitVersion', 'of unknown version')} at {cluster.server}")
     crd_report = await check_crds(cluster, expected)
     controller_report = await check_controllers(cluster, expected, crd_report.local)
-    running = await list_workloads(cluster)
-    controller_findings, controller = check_metacontroller(running)
-    if crd_report.local and controller is None:
-        controller_findings = [skip("Metacontroller not checked: in local mode, it runs outside the cluster")]
+    workloads = await list_workloads(cluster)
+    mc_findings, metacontroller = check_metacontroller(workloads)
+    if crd_report.local and metacontroller is None:
+        mc_findings = [skip("Metacontroller not checked: in local mode, it runs outside the cluster")]
     servers = [
-        await check_server(cluster, direct, base, running if isinstance(running, list) else [])
+        await check_server(cluster, http, base, workloads if isinstance(workloads, list) else [])
         for base in controller_report.base_urls
     ]
     server_findings = [finding for server in servers for finding in server.findings]
@@ -89,10 +89,10 @@ async def check_installation(
     operator_namespace = namespace or next(
         (server.service.namespace for server in servers if server.service), expected.names.namespace
     )
-    findings = [api, *crd_report.findings, *await _check_ambiguous_names(cluster, expected)]
-    findings += [*controller_report.findings, *controller_findings, *server_findings]
+    findings = [api_ok, *crd_report.findings, *await _check_ambiguous_names(cluster, expected)]
+    findings += [*controller_report.findings, *mc_findings, *server_findings]
     return findings, InstalledOperator(
-        expected, controller_report, running, controller, servers, operator_namespace, crd_report.local
+        expected, controller_report, workloads, metacontroller, servers, operator_namespace, crd_report.local
     )
 
 
@@ -101,18 +101,20 @@ async def _check_ambiguous_names(cluster: ApiClient, expected: ExpectedManifests
 
     A group that does not respond is skipped, as kubectl does.
     """
-    own = expected.names.group
-    listed = dig(await cluster.get("/apis"), "groups") or ()
-    versions = [str(dig(group, "preferredVersion", "groupVersion")) for group in listed if dig(group, "name") != own]
+    own_group = expected.names.group
+    groups = dig(await cluster.get("/apis"), "groups") or ()
+    versions = [
+        str(dig(group, "preferredVersion", "groupVersion")) for group in groups if dig(group, "name") != own_group
+    ]
     served = await asyncio.gather(*(cluster.get(f"/apis/{version}") for version in versions))
     findings = []
     for plural in (crd["spec"]["names"]["plural"] for crd in expected.crds):
-        others = [
+        clashes = [
             f"{plural}.{version.partition('/')[0]}"
             for version, found in zip(versions, served, strict=True)
             if any(dig(resource, "name") == plural for resource in dig(found, "resources") or ())
         ]
-        if others:
-            message = f"`kubectl get {plural}` shows only one of {plural}.{own} and {', '.join(others)}"
-            findings.append(warn(message, f"write the full name in scripts, such as {others[0]}"))
+        if clashes:
+            message = f"`kubectl get {plural}` shows only one of {plural}.{own_group} and {', '.join(clashes)}"
+            findings.append(warn(message, f"write the full name in scripts, such as {clashes[0]}"))
     return findings

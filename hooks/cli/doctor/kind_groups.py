@@ -36,7 +36,7 @@ async def check_kind_groups(
     """Reports groups that are enabled in only some places. `enabled_groups` are those with CompositeControllers."""
     setting = await _read_groups_setting(cluster, installed)
     disabled = [kind for kind in await cluster.served_kinds(catalog) if kind.group and kind.group not in enabled_groups]
-    used = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled)).items() if dig(items, 0)}
+    in_use = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled)).items() if dig(items, 0)}
     for group in catalog.groups:
         if group in enabled_groups and setting is not None and group not in setting:
             text = f"the group {group} has CompositeControllers, but the hooks do not serve it"
@@ -44,7 +44,7 @@ async def check_kind_groups(
         elif group not in enabled_groups and group in (setting or ()):
             text = f"the setting kind-groups names {group}, but the group has no CompositeControllers"
             yield fail(text, f"install its CRDs, rights and controllers, or remove it from the setting: {ENABLE_HINT}")
-        elif group in used:
+        elif group in in_use:
             yield fail(f"the group {group} is off, so its objects are not reconciled", f"enable it: {ENABLE_HINT}")
         elif group in enabled_groups:
             yield ok(f"the group {group} is on")
@@ -61,8 +61,8 @@ async def _read_groups_setting(cluster: ApiClient, installed: InstalledOperator)
     """Returns the setting `kind-groups`, or None if it is unknown. The check of the settings reports why."""
     if installed.workload is None:
         return None
-    sources, unread = await read_sources(cluster, installed.namespace, installed.workload)
-    if sources is None or "kind-groups" in sources.unreadable or (unread and not sources.value("kind-groups")):
+    sources, problems = await read_sources(cluster, installed.namespace, installed.workload)
+    if sources is None or "kind-groups" in sources.unreadable or (problems and not sources.value("kind-groups")):
         return None
     try:
         return parse_groups(sources.value("kind-groups"))

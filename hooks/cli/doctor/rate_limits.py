@@ -41,7 +41,7 @@ class MetacontrollerFlags(NamedTuple):
     burst: int = DEFAULT_BURST
     workers: int = DEFAULT_WORKERS
     flush_interval: float = DEFAULT_FLUSH_INTERVAL
-    default_qps: bool = True
+    qps_is_default: bool = True
     invalid: tuple[str, ...] = ()
 
 
@@ -51,15 +51,15 @@ def check_limits(workload: Workload, loads: Mapping[str, KindLoad]) -> list[Find
     if flags.invalid:
         message = f"Metacontroller ({workload}) has flags with invalid values: {', '.join(flags.invalid)}"
         return [fail(message, _INVALID_FLAGS_FIX)]
-    checked = [_check_qps(flags, loads), _check_workers(flags, loads)]
-    problems = [finding for finding in checked if finding is not None]
+    results = [_check_qps(flags, loads), _check_workers(flags, loads)]
+    problems = [finding for finding in results if finding is not None]
     if problems:
         return problems
-    count, need = sum(load.objects for load in loads.values()), _required_qps(flags, loads)
+    count, resync_qps = sum(load.objects for load in loads.values()), _required_qps(flags, loads)
     rate = f"{flags.qps:g}" if flags.qps > 0 else "any number of"
     limits = f"{flags.workers} workers per kind and {rate} requests per second"
-    needed = PASSES_PER_RESYNC * need
-    return [ok(f"Metacontroller's limits suffice: {limits}, of which {count} objects need {needed:.1f}")]
+    total_qps = PASSES_PER_RESYNC * resync_qps
+    return [ok(f"Metacontroller's limits suffice: {limits}, of which {count} objects need {total_qps:.1f}")]
 
 
 _INVALID_FLAGS_FIX = "set valid numbers, such as --client-go-qps=500 --client-go-burst=1000 --workers=20"
@@ -86,13 +86,13 @@ def parse_flags(workload: Workload) -> MetacontrollerFlags:
 
 def _iter_flags(workload: Workload) -> Iterator[tuple[str, str]]:
     """Yields flags with their values, written as `--name=value` or `--name value`. Ignores sidecar containers."""
-    own = [item for item in workload.containers if "metacontroller" in f"{item.get('image')} {item.get('name')}"]
-    for container in own or workload.containers:
+    main = [item for item in workload.containers if "metacontroller" in f"{item.get('image')} {item.get('name')}"]
+    for container in main or workload.containers:
         args = [str(arg) for part in ("command", "args") for arg in container.get(part) or ()]
         for arg, following in zip(args, [*args, ""][1:], strict=True):
-            found = _FLAG.fullmatch(arg)
-            if found is not None:
-                yield found[1], following if found[2] is None else found[2]
+            match = _FLAG.fullmatch(arg)
+            if match is not None:
+                yield match[1], following if match[2] is None else match[2]
 
 
 def _parse_finite(text: str) -> float:
@@ -119,14 +119,14 @@ def _resync_period(flags: MetacontrollerFlags, load: KindLoad) -> float:
 def _check_qps(flags: MetacontrollerFlags, loads: Mapping[str, KindLoad]) -> Finding | None:
     if flags.qps < 0:  # client-go: no limit
         return None
-    count, need = sum(load.objects for load in loads.values()), _required_qps(flags, loads)
-    fix = f"set {_recommend_flags(need)}"
+    count, resync_qps = sum(load.objects for load in loads.values()), _required_qps(flags, loads)
+    fix = f"set {_recommend_flags(resync_qps)}"
     limit = f"Metacontroller sends at most {flags.qps:g} requests per second to the Kubernetes API"
-    limit += " (its default)" if flags.default_qps else ""
-    resync = f"the resync of {count} objects needs {need:.1f}"
-    if flags.qps < need:
+    limit += " (its default)" if flags.qps_is_default else ""
+    resync = f"the resync of {count} objects needs {resync_qps:.1f}"
+    if flags.qps < resync_qps:
         return fail(f"{limit}, but {resync}: it never catches up", fix)
-    if flags.qps < PASSES_PER_RESYNC * need:
+    if flags.qps < PASSES_PER_RESYNC * resync_qps:
         return warn(f"{limit}; {resync} and their requeues as many again, which leaves none for changes", fix)
     if flags.qps < MIN_QPS:
         return warn(f"{limit}: everything is slower than necessary", fix)
@@ -136,9 +136,9 @@ def _check_qps(flags: MetacontrollerFlags, loads: Mapping[str, KindLoad]) -> Fin
     return None
 
 
-def _recommend_flags(need: float) -> str:
-    """Returns flags for four times the need, rounded up to fifty."""
-    qps = max(RECOMMENDED_QPS, 50 * math.ceil(2 * PASSES_PER_RESYNC * need / 50))
+def _recommend_flags(resync_qps: float) -> str:
+    """Returns flags for four times the request rate of the resync, rounded up to a multiple of 50."""
+    qps = max(RECOMMENDED_QPS, 50 * math.ceil(2 * PASSES_PER_RESYNC * resync_qps / 50))
     return f"--client-go-qps={qps} --client-go-burst={2 * qps}"
 
 

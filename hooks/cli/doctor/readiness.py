@@ -9,10 +9,10 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.responses import json_body, to_failure
 
 
-async def fetch_url(direct: AsyncClient, url: str) -> Response | KubeFailure:
+async def fetch_url(http: AsyncClient, url: str) -> Response | KubeFailure:
     """Requests a URL outside the Kubernetes API."""
     try:
-        return await direct.get(url)
+        return await http.get(url)
     except (HTTPError, InvalidURL, OSError, ValueError) as error:
         return KubeFailure(f"no answer from {url} ({type(error).__name__}{f': {error}' if str(error) else ''})")
 

@@ -61,11 +61,11 @@ def parse_service_url(base_url: str) -> ServiceAddress | None:
     return ServiceAddress(match[2], match[1], url.port or (443 if url.scheme == "https" else 80), url.scheme)
 
 
-async def check_server(cluster: ApiClient, direct: AsyncClient, url: str, workloads: list[Workload]) -> ServerReport:
+async def check_server(cluster: ApiClient, http: AsyncClient, url: str, workloads: list[Workload]) -> ServerReport:
     """Checks the Service behind a base URL, its workload, and `/readyz`."""
     service = parse_service_url(url)
     if service is None:
-        response = await fetch_url(direct, f"{url}/readyz")
+        response = await fetch_url(http, f"{url}/readyz")
         hint = "check that the URL in the CompositeControllers leads to the hooks"
         findings, peers = check_readyz(url, response, hint)
         return ServerReport(findings, peers=peers)
@@ -75,15 +75,15 @@ async def check_server(cluster: ApiClient, direct: AsyncClient, url: str, worklo
     workload = _find_workload(raw, service, workloads)
     findings = [*_check_port(raw, service), *await _check_endpoints(cluster, service)]
     findings += _check_replicas(workload, service)
-    probed = await _find_metrics_service(cluster, service) or service
-    response = await cluster.request("GET", f"{probed.proxy_path}/readyz")
+    target = await _find_metrics_service(cluster, service) or service
+    response = await cluster.request("GET", f"{target.proxy_path}/readyz")
     unreached = isinstance(response, KubeFailure) or (response.is_server_error and "ready" not in json_body(response))
-    if unreached and probed != service and all(finding.level is Level.OK for finding in findings):
-        message = f"/readyz not checked: the Pods are ready, but the API server does not reach Service {probed.path}"
+    if unreached and target != service and all(finding.level is Level.OK for finding in findings):
+        message = f"/readyz not checked: the Pods are ready, but the API server does not reach Service {target.path}"
         fix = "allow the API server in the NetworkPolicy (networkPolicy.metricsFrom), or use kubectl port-forward"
         return ServerReport([*findings, warn(message, fix)], workload, service)
     fix = f"kubectl -n {service.namespace} get pods,endpointslices"
-    health, peers = check_readyz(f"Service {probed.path}", response, fix)
+    health, peers = check_readyz(f"Service {target.path}", response, fix)
     return ServerReport([*findings, *health], workload, service, peers)
 
 

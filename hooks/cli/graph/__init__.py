@@ -8,7 +8,7 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator
 
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.graph.drawing import MISSING, UNREAD, GraphEdge, ObjectGraph, format_graph, remove_transitive_edges
+from hooks.cli.graph.drawing import MISSING, UNREADABLE, GraphEdge, ObjectGraph, format_graph, remove_transitive_edges
 from hooks.cli.shared.arguments import add_scope, run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster import dig
@@ -38,10 +38,10 @@ def run(args: Namespace) -> int:
 
 async def print_graph(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     reader = CachedReader(objects)
-    attached = {kind.names.kind for kind in objects.catalog if kind.used_by is not None}
+    attached_kinds = {kind.names.kind for kind in objects.catalog if kind.used_by is not None}
     with objects.cluster.progress.display():
         graph, incomplete = await build_graph(reader, namespace), (await reader.list_all(namespace)).incomplete
-        text = format_graph(remove_transitive_edges(graph, attached), args.format)
+        text = format_graph(remove_transitive_edges(graph, attached_kinds), args.format)
     for line in graph.problems:
         print(f"graph: {line}", file=sys.stderr)
     if graph.nodes or not incomplete:
@@ -51,21 +51,21 @@ async def print_graph(objects: ObjectClient, namespace: str, args: Namespace) ->
 
 async def build_graph(reader: CachedReader, namespace: str = "") -> ObjectGraph:
     """Reads the objects of both operators, and those that they refer to."""
-    survey = await reader.list_all(namespace)
+    listing = await reader.list_all(namespace)
     nodes: dict[ObjectKey, str] = {}
     edges: list[GraphEdge] = []
-    for key, obj in survey.by_key.items():
+    for key, obj in listing.by_key.items():
         if key.is_component:
-            contents = [record for record in inventory_of(obj) if record.key != key]
-            nodes |= {record.key: record.phase for record in contents}
-            edges += (GraphEdge(key, record.key) for record in contents)
+            records = [record for record in inventory_of(obj) if record.key != key]
+            nodes |= {record.key: record.phase for record in records}
+            edges += (GraphEdge(key, record.key) for record in records)
         edges += _reference_edges(obj)
-    nodes |= {key: _phase(key, obj.raw) for key, obj in survey.by_key.items()}
+    nodes |= {key: _phase(key, obj.raw) for key, obj in listing.by_key.items()}
     for end in sorted({end for edge in edges for end in edge[:2]} - set(nodes)):
-        refused = survey.failures.get(end.kind) if namespace in ("", end.namespace) else None
-        found = refused or await reader.get(end)
-        nodes[end] = MISSING if found is None else UNREAD if isinstance(found, KubeFailure) else _phase(end, found)
-    return ObjectGraph(dict(sorted(nodes.items())), sorted(edges), survey.problems)
+        failure = listing.failures.get(end.kind) if namespace in ("", end.namespace) else None
+        found = failure or await reader.get(end)
+        nodes[end] = MISSING if found is None else UNREADABLE if isinstance(found, KubeFailure) else _phase(end, found)
+    return ObjectGraph(dict(sorted(nodes.items())), sorted(edges), listing.problems)
 
 
 def _phase(key: ObjectKey, item: Raw) -> str:

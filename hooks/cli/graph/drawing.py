@@ -10,7 +10,7 @@ from hooks.aruba.model.phases import Phase
 from hooks.cli.shared.views import ObjectKey
 from hooks.common.text import one_line
 
-MISSING, UNREAD = "missing", "not readable"
+MISSING, UNREADABLE = "missing", "not readable"
 MAX_SEARCHED_EDGES = 500
 """Limits the search for a longer path, whose time would otherwise grow with the square of the edges."""
 FILL_COLOURS = MappingProxyType(
@@ -35,7 +35,7 @@ _STYLE_BY_PHASE = MappingProxyType(
         Phase.DELETED.value: "leaving",
         Phase.FAILED.value: "failed",
         MISSING: "missing",
-        UNREAD: "unread",
+        UNREADABLE: "unread",
     }
 )
 
@@ -74,8 +74,8 @@ def remove_transitive_edges(graph: ObjectGraph, attached: Container[str]) -> Obj
         del incoming[edge.end][edge]
         if edge.start not in islice(_predecessors(edge.end, incoming), MAX_SEARCHED_EDGES):
             incoming[edge.end][edge] = None
-    kept = sorted(edge for group in incoming.values() for edge in group)
-    return graph._replace(nodes={key: graph.nodes[key] for key in _order_depth_first(graph, kept)}, edges=kept)
+    drawn = sorted(edge for group in incoming.values() for edge in group)
+    return graph._replace(nodes={key: graph.nodes[key] for key in _order_depth_first(graph, drawn)}, edges=drawn)
 
 
 def _order_depth_first(graph: ObjectGraph, edges: list[GraphEdge]) -> list[ObjectKey]:
@@ -84,23 +84,23 @@ def _order_depth_first(graph: ObjectGraph, edges: list[GraphEdge]) -> list[Objec
     successors: dict[ObjectKey, list[ObjectKey]] = {key: [] for key in graph.nodes}
     for edge in sorted(edges, key=lambda edge: edge.end not in owners):
         successors[edge.start].append(edge.end)
-    found: dict[ObjectKey, None] = {}
+    visited: dict[ObjectKey, None] = {}
     stack = sorted(graph.nodes, key=lambda key: key in ends)[::-1]
     while stack:
-        if (key := stack.pop()) not in found:
-            found[key] = None
+        if (key := stack.pop()) not in visited:
+            visited[key] = None
             stack += reversed(successors[key])
-    return list(found)
+    return list(visited)
 
 
 def _predecessors(key: ObjectKey, incoming: dict[ObjectKey, dict[GraphEdge, None]]) -> Iterator[ObjectKey]:
     """Yields the start of each edge that leads to this node, the nearest first."""
-    found, queue = {key}, deque([key])
+    visited, queue = {key}, deque([key])
     while queue:
         for edge in incoming[queue.popleft()]:
             yield edge.start
-            if edge.start not in found:
-                found.add(edge.start)
+            if edge.start not in visited:
+                visited.add(edge.start)
                 queue.append(edge.start)
 
 
@@ -124,8 +124,8 @@ def _format_mermaid(graph: ObjectGraph) -> Iterator[str]:
         yield f"  {ids[start]} {arrow} {ids[end]}"
     for name, fill in FILL_COLOURS.items():
         dashes = ",stroke-dasharray:4" if name in ("missing", "unread") else ""
-        strong = ",stroke:#b02a37" if name in ("failed", "missing") else ""
-        yield f"  classDef {name} fill:{fill},color:#000000{strong}{dashes}"
+        border = ",stroke:#b02a37" if name in ("failed", "missing") else ""
+        yield f"  classDef {name} fill:{fill},color:#000000{border}{dashes}"
     yield '  %%{init: {"flowchart": {"nodeSpacing": 12, "rankSpacing": 110, "padding": 6}}}%%'
 
 
@@ -136,10 +136,10 @@ def _format_dot(graph: ObjectGraph) -> Iterator[str]:
     yield '  node [shape=box, style=filled, fontname="sans-serif"];'
     for key, phase in graph.nodes.items():
         name = style_of(phase)
-        line = ', style="filled,dashed"' if name in ("missing", "unread") else ""
-        edge = ', color="#b02a37"' if name in ("failed", "missing") else ""
+        dashes = ', style="filled,dashed"' if name in ("missing", "unread") else ""
+        border = ', color="#b02a37"' if name in ("failed", "missing") else ""
         label = _format_label(key, phase, escape_dot, "\\n")
-        yield f'  {ids[key]} [label="{label}", class="{name}", fillcolor="{FILL_COLOURS[name]}"{line}{edge}];'
+        yield f'  {ids[key]} [label="{label}", class="{name}", fillcolor="{FILL_COLOURS[name]}"{dashes}{border}];'
     for start, end, label in graph.edges:
         attributes = f' [style=dashed, dir=none, color="#6c757d", tooltip="{escape_dot(label)}"]' if label else ""
         yield f"  {ids[start]} -> {ids[end]}{attributes};"

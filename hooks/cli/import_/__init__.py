@@ -98,10 +98,10 @@ async def _read_cloud_and_import(
 ) -> int:
     project = objects_by_resource(objects).get(("Project", (args.project or "").lower()))
     namespace = args.namespace or dig(project, "metadata", "namespace") or namespace
-    place = ImportTarget(namespace, args.tenant or dig(project, "spec", "tenant") or "", args.take_over)
+    target = ImportTarget(namespace, args.tenant or dig(project, "spec", "tenant") or "", args.take_over)
     async with (
         clients.outbound_client() as http,
-        RetryingCloud(settings, http, SystemClock(), place.tenant, _log) as cloud,
+        RetryingCloud(settings, http, SystemClock(), target.tenant, _log) as cloud,
     ):
         if args.list:
             return _print_projects(await cloud.list_resources(catalog["Project"].collection.path), objects)
@@ -109,7 +109,7 @@ async def _read_cloud_and_import(
             found = await _read_project(catalog, cloud, args.project, progress)
     if isinstance(found, str):
         return _fail(found)
-    return await _write_manifests(catalog, settings, found, objects, place, args)
+    return await _write_manifests(catalog, settings, found, objects, target, args)
 
 
 def _print_projects(projects: Listing | Failure, objects: list[Raw]) -> int:
@@ -129,28 +129,28 @@ def _print_projects(projects: Listing | Failure, objects: list[Raw]) -> int:
 async def _write_manifests(
     catalog: Catalog,
     settings: Settings,
-    inventory: ProjectContents,
+    contents: ProjectContents,
     objects: list[Raw],
-    place: ImportTarget,
+    target: ImportTarget,
     args: Namespace,
 ) -> int:
     selected = []
     for selector in args.resource:
-        matches = find_matching(inventory.found, selector)
+        matches = find_matching(contents.found, selector)
         if len(matches) != 1:
             described = list_first([str(resource) for resource in matches]) if matches else "nothing in this project"
             return _fail(f"--resource {selector} matches {described}: pass the ID of one resource")
         selected += matches
-    with ProgressLine(f"Resources to check: {len(selected or inventory.found):,}").display():
-        result = build_import(catalog, inventory.found, place, objects, selected)
-    _write_output(result, inventory, args)
-    if count := len(objects_by_resource(objects).keys() & {resource.key for resource in selected or inventory.found}):
+    with ProgressLine(f"Resources to check: {len(selected or contents.found):,}").display():
+        result = build_import(catalog, contents.found, target, objects, selected)
+    _write_output(result, contents, args)
+    if count := len(objects_by_resource(objects).keys() & {resource.key for resource in selected or contents.found}):
         _log(f"resources that have an object in the cluster already, and get no manifest: {count}")
     if args.output != STDOUT or not sys.stdout.isatty():  # otherwise the terminal shows them as comments
-        for line in [*inventory.warnings, *inventory.refused, *map(str, result.skipped)]:
+        for line in [*contents.warnings, *contents.refused, *map(str, result.skipped)]:
             print(line, file=sys.stderr)
-    await _print_steps(catalog, settings, result, place.namespace, args)
-    return 1 if result.skipped or inventory.warnings else 0
+    await _print_steps(catalog, settings, result, target.namespace, args)
+    return 1 if result.skipped or contents.warnings else 0
 
 
 async def _print_steps(
@@ -160,14 +160,14 @@ async def _print_steps(
     to_files = args.output != STDOUT
     if disabled := [group for group in GROUPS if group not in catalog.groups]:
         _log(f"resources of groups of kinds that are off in the cluster were not read: {', '.join(disabled)}")
-    if not result.adopted:
+    if not result.imported:
         _log("no resource gets a manifest, so there is nothing to apply")
         return
     grants, notes = needed_grants(result, args.project, settings), list(secret_notes(result))
     if not (to_files or grants or notes):
         return
     namespaces = await read_namespaces({namespace, *(grant.namespace for grant in grants)}, args)
-    count = len(result.adopted)
+    count = len(result.imported)
     intro = f"{count} manifests are in {args.output}" if to_files else f"Save the manifests as {SUGGESTED_FILE}"
     lines = format_commands(result, namespace, grants, namespaces, args.output if to_files else SUGGESTED_FILE)
     print(f"{intro}. To adopt the resources, run:", *(f"  {line}" for line in lines), *notes, sep="\n", file=sys.stderr)
@@ -178,15 +178,15 @@ def _fail(text: str) -> int:
     return 2
 
 
-def _write_output(result: ImportResult, inventory: ProjectContents, args: Namespace) -> None:
-    progress = ProgressLine(f"Manifests to write: {len(result.adopted):,}")
+def _write_output(result: ImportResult, contents: ProjectContents, args: Namespace) -> None:
+    progress = ProgressLine(f"Manifests to write: {len(result.imported):,}")
     if args.output == STDOUT:
         with progress.display():
-            text = format_stream(result, inventory, args.project)
+            text = format_stream(result, contents, args.project)
         _write_stdout(text)
         return
     with progress.display():
-        write_files(result, inventory, args.project, Path(args.output), force=args.force)
+        write_files(result, contents, args.project, Path(args.output), force=args.force)
 
 
 def _write_stdout(text: str) -> None:
@@ -213,13 +213,13 @@ async def _read_project(
             "--project is the ID and not the name: --list shows both"
         )
 
-    async def listing(path: str) -> Listing | Failure:
+    async def list_and_count(path: str) -> Listing | Failure:
         listed = await cloud.list_resources(path)
         progress.count("Resources read", 0 if isinstance(listed, Failure) else len(listed.rows))
         return listed
 
     root = FoundResource(kind, kind.collection.path, reading.live)
-    found = await read_project(catalog, root, listing, cloud.get_resource)
+    found = await read_project(catalog, root, list_and_count, cloud.get_resource)
     return found.text if isinstance(found, Failure) else found
 
 

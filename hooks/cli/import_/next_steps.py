@@ -29,21 +29,21 @@ class Grant(NamedTuple):
 def needed_grants(result: ImportResult, project: str, settings: Settings) -> list[Grant]:
     """Returns what the Namespaces must allow, so that the objects may adopt and may refer to existing objects."""
     grants = []
-    for adopted in result.adopted:
-        kind, namespace = adopted.found.kind, adopted.manifest["metadata"]["namespace"]
+    for resource in result.imported:
+        kind, namespace = resource.found.kind, resource.manifest["metadata"]["namespace"]
         if kind.privileged or settings.adoption_scope == "namespace":
             grants.append(Grant(namespace, ADOPTION_GRANTS, project.lower()))
         if kind.privileged or settings.reference_policy == "granted":
-            others = (ref.namespace for _, ref in named_references(kind, adopted.manifest["spec"], namespace))
-            grants += [Grant(other, REFERENCE_GRANTS, namespace) for other in others if other != namespace]
+            targets = (ref.namespace for _, ref in named_references(kind, resource.manifest["spec"], namespace))
+            grants += [Grant(other, REFERENCE_GRANTS, namespace) for other in targets if other != namespace]
     return list(dict.fromkeys(grants))
 
 
 def format_commands(
-    result: ImportResult, namespace: str, grants: list[Grant], namespaces: Namespaces, files: str
+    result: ImportResult, namespace: str, grants: list[Grant], namespaces: Namespaces, path: str
 ) -> Iterator[str]:
     """Yields the lines of a shell script that ends when the objects are Ready. Comments begin with `#`."""
-    groups = sorted({adopted.found.kind.group for adopted in result.adopted} - {""})
+    groups = sorted({resource.found.kind.group for resource in result.imported} - {""})
     if groups and namespace not in namespaces:
         switches = ",".join(f"enableGroups.{group}=true" for group in groups)
         yield f"# The operator needs groups of kinds. If they are off, upgrade its chart with --set {switches}"
@@ -53,31 +53,31 @@ def format_commands(
         yield f"kubectl create namespace {namespace}"
     for grant in grants:
         yield from _annotate_commands(grant, namespaces)
-    yield f"kubectl apply -f {shlex.quote(files)}"
-    yield f"kubectl wait --for=condition=Ready --timeout=5m -f {shlex.quote(files)}"
+    yield f"kubectl apply -f {shlex.quote(path)}"
+    yield f"kubectl wait --for=condition=Ready --timeout=5m -f {shlex.quote(path)}"
 
 
 def _annotate_commands(grant: Grant, namespaces: Namespaces) -> Iterator[str]:
     """Yields the commands that add a grant to the existing entries. kubectl refuses to replace unknown entries."""
-    present = str(dig(namespaces.get(grant.namespace), "metadata", "annotations", grant.annotation) or "")
-    entries = [entry for part in present.split(",") if (entry := part.strip())]
+    old_value = str(dig(namespaces.get(grant.namespace), "metadata", "annotations", grant.annotation) or "")
+    entries = [entry for part in old_value.split(",") if (entry := part.strip())]
     if "*" in entries or grant.entry in map(str.lower, entries):
         return
     if grant.namespace not in namespaces:
         yield f"# If the Namespace has this annotation already, add ,{grant.entry} to its value instead."
     value = shlex.quote(f"{grant.annotation}={','.join([*entries, grant.entry])}")
-    yield f"kubectl annotate namespace {grant.namespace} {value}{' --overwrite' if present else ''}"
+    yield f"kubectl annotate namespace {grant.namespace} {value}{' --overwrite' if old_value else ''}"
 
 
 def secret_notes(result: ImportResult) -> Iterator[str]:
     """Yields what the manifests lack because the cloud does not return it, and how to add it later."""
     names: dict[str, list[str]] = {}
     kinds: dict[str, Kind] = {}
-    for adopted in result.adopted:
-        kind = adopted.found.kind
+    for resource in result.imported:
+        kind = resource.found.kind
         if kind.rotation or kind.output:
             kinds[str(kind)] = kind
-            names.setdefault(str(kind), []).append(adopted.manifest["metadata"]["name"])
+            names.setdefault(str(kind), []).append(resource.manifest["metadata"]["name"])
     if kinds:
         yield "The manifests name no Secrets, so they need none to become Ready. To use Secrets later:"
     for name, kind in kinds.items():

@@ -16,19 +16,19 @@ class OutputError(Exception):
     """The directory is not writable, or holds files that would be overwritten."""
 
 
-def format_stream(result: ImportResult, found: ProjectContents, project: str) -> str:
+def format_stream(result: ImportResult, contents: ProjectContents, project: str) -> str:
     """Returns all manifests as one text that begins with the resources that are left out."""
-    head = "".join(f"# {line}\n" for line in (*_header_lines(result, project), *_left_out_lines(result, found)))
-    return head + "".join(f"---\n{_format_document(adopted)}" for adopted in result.adopted)
+    head = "".join(f"# {line}\n" for line in (*_header_lines(result, project), *_left_out_lines(result, contents)))
+    return head + "".join(f"---\n{_format_document(resource)}" for resource in result.imported)
 
 
-def write_files(result: ImportResult, found: ProjectContents, project: str, folder: Path, *, force: bool) -> None:
+def write_files(result: ImportResult, contents: ProjectContents, project: str, folder: Path, *, force: bool) -> None:
     """Writes a file for each object, and one that lists what is left out.
 
     Raises OutputError, before the first write if a file already exists.
     """
-    texts = {f"{_file_stem(adopted)}.yaml": _format_document(adopted) for adopted in result.adopted}
-    left_out = [*_left_out_lines(result, found)]
+    texts = {f"{_file_stem(resource)}.yaml": _format_document(resource) for resource in result.imported}
+    left_out = [*_left_out_lines(result, contents)]
     if left_out:
         texts[LEFT_OUT_FILE] = "".join(f"{line}\n" for line in [*_header_lines(result, project), *left_out])
     try:
@@ -45,24 +45,24 @@ def write_files(result: ImportResult, found: ProjectContents, project: str, fold
         raise OutputError(f"--output {folder}: {error.strerror or error}") from error
 
 
-def _file_stem(adopted: ImportedResource) -> str:
-    return f"{adopted.found.kind.names.singular}-{adopted.manifest['metadata']['name']}"
+def _file_stem(resource: ImportedResource) -> str:
+    return f"{resource.found.kind.names.singular}-{resource.manifest['metadata']['name']}"
 
 
-def _format_document(adopted: ImportedResource) -> str:
-    kind = adopted.found.kind
-    grant = f"its Namespace needs the ID of the project in the annotation {ADOPTION_GRANTS}"
+def _format_document(resource: ImportedResource) -> str:
+    kind = resource.found.kind
+    grant_hint = f"its Namespace needs the ID of the project in the annotation {ADOPTION_GRANTS}"
     group_hints = [missing_group_hint(kind.group)] if kind.group else []
-    remarks = (*(group_hints), *([grant] if kind.privileged else []), *adopted.remarks)
-    return "".join(f"# {adopted.found}: {remark}\n" for remark in remarks) + to_yaml(adopted.manifest)
+    remarks = (*(group_hints), *([grant_hint] if kind.privileged else []), *resource.remarks)
+    return "".join(f"# {resource.found}: {remark}\n" for remark in remarks) + to_yaml(resource.manifest)
 
 
 def _header_lines(result: ImportResult, project: str) -> Iterator[str]:
-    yield f"Aruba Cloud project {one_line(project, 100)}: {len(result.adopted)} objects adopt its resources unchanged."
+    yield f"Aruba Cloud project {one_line(project, 100)}: {len(result.imported)} objects adopt its resources unchanged."
     yield "Applying them changes nothing in the cloud, and neither does deleting them again."
 
 
-def _left_out_lines(result: ImportResult, found: ProjectContents) -> Iterator[str]:
-    yield from found.warnings
-    yield from found.refused
+def _left_out_lines(result: ImportResult, contents: ProjectContents) -> Iterator[str]:
+    yield from contents.warnings
+    yield from contents.refused
     yield from map(str, result.skipped)

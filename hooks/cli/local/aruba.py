@@ -43,12 +43,12 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
     available.
     """
     clock = SystemClock()
-    async with AsyncExitStack() as resources:
+    async with AsyncExitStack() as stack:
         simulator = Simulator(clock, seed=options.seed, timings=load_timings(options.timings))
-        simulator.world.kubeconfig = await kaas_kubeconfig(resources, options, clock)
-        cloud = await serve_app(resources, simulator.app)
+        simulator.world.kubeconfig = await kaas_kubeconfig(stack, options, clock)
+        cloud = await serve_app(stack, simulator.app)
         cluster = await open_cluster(
-            resources,
+            stack,
             options,
             clock,
             name="aruba-hooks-local",
@@ -64,14 +64,14 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
         operator = assemble(
             settings,
             kube=cluster.kube,
-            http=await resources.enter_async_context(clients.outbound_client()),
+            http=await stack.enter_async_context(clients.outbound_client()),
             clock=clock,
             chance=seeded_random(0),
             telemetry=assembly.start_telemetry(settings, clock, METRICS_PREFIX),
         )
-        others = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN_PATH}
+        urls = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN_PATH}
         yield await install_operator(
-            resources, cluster, operator, crds(catalog), partial(operator_names, catalog), options, **others
+            stack, cluster, operator, crds(catalog), partial(operator_names, catalog), options, **urls
         )
         await operator.limiter.drain(2.0)
 

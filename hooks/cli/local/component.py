@@ -22,19 +22,19 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
     cluster with other objects of the operator, and OSError if a directory or port is not available.
     """
     clock = SystemClock()
-    async with AsyncExitStack() as resources:
-        cluster = await open_cluster(resources, options, clock, name="component-hooks-local", group=GROUP)
+    async with AsyncExitStack() as stack:
+        cluster = await open_cluster(stack, options, clock, name="component-hooks-local", group=GROUP)
         settings = load_settings(Settings, environ, {})
         workers = worker_pool(settings)
-        resources.push_async_callback(workers.aclose)
+        stack.push_async_callback(workers.aclose)
         operator = assemble(
             settings,
             kube=cluster.kube,
-            http=await resources.enter_async_context(clients.outbound_client()),
+            http=await stack.enter_async_context(clients.outbound_client()),
             clock=clock,
             chance=seeded_random(0),
             telemetry=assembly.start_telemetry(settings, clock, METRICS),
             workers=workers,
         )
-        yield await install_operator(resources, cluster, operator, crds(), names, options)
+        yield await install_operator(stack, cluster, operator, crds(), names, options)
         await operator.limiter.drain(2.0)

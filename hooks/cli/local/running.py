@@ -49,14 +49,14 @@ def _import_local_mode(operator: str) -> ModuleType:
 
 
 async def _serve(operator: str, options: LocalOptions, live: bool, announce: Callable[[Variables], None]) -> int:
-    local = _run_both if operator == BOTH else _import_local_mode(operator).run_local
+    run_mode = _run_both if operator == BOTH else _import_local_mode(operator).run_local
     state = options.state_dir.absolute()
     is_default_dir = state == default_state_dir(os.environ)
     async with stop_signal() as stop, AsyncExitStack() as exit_stack:
         if live or is_default_dir:
             log = exit_stack.enter_context((state / "log").open("w", buffering=1, encoding="utf-8"))
             exit_stack.enter_context(redirect_stderr(log))
-        endpoints = await exit_stack.enter_async_context(local(replace(options, ready_file=None), os.environ))
+        endpoints = await exit_stack.enter_async_context(run_mode(replace(options, ready_file=None), os.environ))
         announce(_write_env(state / "env", endpoints))
         if live:
             endpoints["dashboard"] = await exit_stack.enter_async_context(_run_dashboard(endpoints))
@@ -105,14 +105,14 @@ def _write_env(file: Path, endpoints: Mapping[str, Any]) -> Variables:
 
 
 def _format_welcome(operator: str, endpoints: dict[str, Any], state: Path, is_default_dir: bool) -> str:
-    entry = BOTH_INFO if operator == BOTH else OPERATORS[operator]
+    info = BOTH_INFO if operator == BOTH else OPERATORS[operator]
     folder = quote(str(Path(__file__).parents[1]))
     page = f"Live page:        {endpoints['dashboard']}\n" if "dashboard" in endpoints else ""
     return WELCOME.format(
         env=quote(str(state / "env")),
         kubeconfig=quote(endpoints["kubeconfig"]),
-        first_steps="\n".join(f"  {command}" for command in entry.first_steps).format(folder=folder),
+        first_steps="\n".join(f"  {command}" for command in info.first_steps).format(folder=folder),
         live=page + f"Log:              {state / 'log'}\n" * bool(page or is_default_dir),
         hints=AUTO_DETECT_HINT * is_default_dir,
-        also_runs=entry.extra_banner.format(**endpoints),
+        also_runs=info.extra_banner.format(**endpoints),
     )

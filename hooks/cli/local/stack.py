@@ -98,11 +98,11 @@ async def install_operator(
     crds: list[dict[str, Any]],
     names: Callable[[str], OperatorNames],
     options: LocalOptions,
-    **others: str,
+    **extra_urls: str,
 ) -> dict[str, Any]:
     """Serves the operator and applies its manifests. Returns all endpoints by name, and writes them to files.
 
-    `names` returns the names of the operator for a base URL. `others` are further endpoints.
+    `names` returns the names of the operator for a base URL. `extra_urls` are further endpoints.
     """
     webhooks = await serve_app(stack, cluster.guard.wrap(operator.app))
     metrics = await serve_app(stack, build_metrics_app(operator.telemetry.metrics))
@@ -118,7 +118,7 @@ async def install_operator(
         "kubernetes": str(cluster.kube.base_url).rstrip("/"),
         "kubeconfig": str(cluster.kubeconfig),
         "pid": os.getpid(),
-        **others,
+        **extra_urls,
     }
     publish_endpoints(endpoints, options)
     return endpoints
@@ -136,8 +136,8 @@ def load_settings(kind: type[S], environ: Mapping[str, str], defaults: Mapping[s
 
     Raises ValueError if a setting is invalid.
     """
-    own = {name: value for name, value in environ.items() if name.startswith(kind.PREFIX) and value}
-    loaded = kind.load({}, {}, {**defaults, **own})
+    variables = {name: value for name, value in environ.items() if name.startswith(kind.PREFIX) and value}
+    loaded = kind.load({}, {}, {**defaults, **variables})
     if loaded.settings is None:
         raise ValueError("; ".join(loaded.faults))
     return loaded.settings
@@ -195,7 +195,7 @@ async def _apply_controllers(
         return
     log.warning("the CompositeControllers are applied when the CRDs of Metacontroller are installed")
 
-    async def once_served() -> None:
+    async def apply_later() -> None:
         while not await _is_served(cluster.kube, CONTROLLERS_PATH):
             await cluster.clock.sleep(CRD_INTERVAL)
         try:
@@ -205,7 +205,7 @@ async def _apply_controllers(
         else:
             log.info("the CompositeControllers are applied")
 
-    stack.push_async_callback(_cancel, asyncio.get_running_loop().create_task(once_served()))
+    stack.push_async_callback(_cancel, asyncio.get_running_loop().create_task(apply_later()))
 
 
 async def _is_served(kube: AsyncClient, path: str) -> bool:
@@ -221,11 +221,11 @@ async def _start_metacontroller(
     kube = await stack.enter_async_context(_metacontroller_client(cluster))
     webhooks = await stack.enter_async_context(LeanClient(timeout=None, trust_env=False))
     engine = Metacontroller(controllers, kube=kube, hooks=webhooks, clock=cluster.clock)
-    running = asyncio.get_running_loop().create_task(engine.run())
-    stack.push_async_callback(_cancel, running)
+    task = asyncio.get_running_loop().create_task(engine.run())
+    stack.push_async_callback(_cancel, task)
     await engine.started()
-    if running.done():
-        running.result()
+    if task.done():
+        task.result()
 
 
 def _metacontroller_client(cluster: LocalCluster) -> AsyncClient:

@@ -30,7 +30,7 @@ from hooks.cli.plan.aruba import build_report
 from hooks.cli.plan.manifests import CannotPlan, validate_manifests
 from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code, wrap_line
 from hooks.cli.plan.renames import warn_of_renames
-from hooks.cli.plan.secrets import is_password, load_secrets, secrets_in_manifests
+from hooks.cli.plan.secrets import is_password_secret, load_secrets, secrets_in_manifests
 from hooks.cli.shared.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, dig, open_client, path_name
@@ -121,7 +121,7 @@ def _build_reports(files: dict[str, Content], notes: list[str], args: Namespace)
     if has_components and (problem := check_installed("component")):
         raise CannotPlan(problem)
     reports = {}
-    if GROUP in dict(kinds) or (not has_components and any(is_password(item) for _, item in documents)):
+    if GROUP in dict(kinds) or (not has_components and any(is_password_secret(item) for _, item in documents)):
         reports["aruba"] = uvloop.run(_run_aruba(documents, notes, args))
     if has_components:
         reports["component"] = asyncio.run(components.plan_components(documents, [] if reports else notes, args))
@@ -166,21 +166,21 @@ async def plan_aruba(
     served = await cluster.served_kinds(all_kinds)
     unserved = sorted({item["kind"] for item in manifests if served.get(item["kind"]) is None})
     catalog = all_kinds.only({*served.groups, *(all_kinds[kind].group for kind in unserved)})
-    others = [item for _, item in documents if item.get("apiVersion") != API_VERSION]
-    namespaces = {str(dig(item, "metadata", "name")) for item in others if item.get("kind") == "Namespace"}
+    foreign = [item for _, item in documents if item.get("apiVersion") != API_VERSION]
+    namespaces = {str(dig(item, "metadata", "name")) for item in foreign if item.get("kind") == "Namespace"}
     objects = await copy_objects(catalog, cluster, manifests)
     admissible = [item for item in manifests if item["kind"] not in unserved]
     notes = [*earlier_notes, *await check_admission(cluster, objects, admissible, namespaces, delete=delete)]
     notes += [f"the cluster has no kind {kind}: {missing_group_hint(all_kinds[kind].group)}" for kind in unserved]
-    if lookalikes := [f"{obj.get('apiVersion')} {obj['kind']}" for obj in others if catalog.get(str(obj.get("kind")))]:
+    if lookalikes := [f"{obj.get('apiVersion')} {obj['kind']}" for obj in foreign if catalog.get(str(obj.get("kind")))]:
         notes.append(f"left out, because the apiVersion is not {API_VERSION}: {list_first(lookalikes)}")
     clock, absent = ShadowClock(cluster.now()), [] if delete else objects.prune_candidates(manifests, prune or "")
     if delete:
         keys = objects.delete_all(manifests, namespaces)
     else:
         applied = [objects.apply(item, format_time(clock.now())) for item in manifests]
-        secrets, followed = secrets_in_manifests(others, cluster.namespace), objects.followed_secrets()
-        keys = objects.with_referrers([*applied, *(key for name in secrets for key in followed.get(name, ()))])
+        secrets, watched = secrets_in_manifests(foreign, cluster.namespace), objects.followed_secrets()
+        keys = objects.with_referrers([*applied, *(key for name in secrets for key in watched.get(name, ()))])
         notes += await load_secrets(cluster, objects, keys, secrets)
     if prune is not None:
         notes += await check_admission(cluster, objects, absent, namespaces, delete=True)

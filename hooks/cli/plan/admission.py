@@ -85,10 +85,10 @@ async def _dry_run(cluster: ApiClient, plural: str, obj: Raw, live: Raw | None, 
     return response
 
 
-def _with_removals(new: Raw, before: Raw) -> Raw:
+def _with_removals(new: Raw, last: Raw) -> Raw:
     """Returns a merge patch that also removes what only the last applied manifest had, as `kubectl apply` does."""
     patch = dict(new)
-    for name, old in before.items():
+    for name, old in last.items():
         if isinstance(old, dict) and isinstance(new.get(name), dict):
             patch[name] = _with_removals(new[name], old)
         elif old is not None:

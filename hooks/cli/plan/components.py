@@ -24,7 +24,7 @@ from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
 from hooks.component.engine.report.diff import diff_lines
 from hooks.component.model.kinds import DATA_KINDS
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.offline import read_manifests
@@ -42,15 +42,15 @@ _DIFF_INDENT = " " * 8
 async def plan_components(documents: Sequence[tuple[str, Raw]], warnings: Sequence[str], args: Namespace) -> PlanReport:
     """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`."""
     clock, files = SystemClock(), SourceFolder(args.files) if args.files else None
-    kube, namespace = open_client(args, NAME, lean=True)
+    kube, namespace = open_client(args, SAP_OPERATOR_NAME, lean=True)
     async with kube, clients.outbound_client() as http, aclosing(WorkerPool([WorkerProcess()])) as workers:
-        installed, notes = await read_installed_settings(ApiClient(kube, clock))
-        settings = SettingsWatcher(Settings, args.config_dir, args.secret_dir, {**installed, **os.environ})
+        variables, notes = await read_installed_settings(ApiClient(kube, clock))
+        settings = SettingsWatcher(Settings, args.config_dir, args.secret_dir, {**variables, **os.environ})
         if settings.current is None:
             raise CannotPlan(*settings.faults)
         if files is not None and files.skipped:
             notes.append(f"a source has only plain files, so these are left out: {list_first(files.skipped)}")
-        connect = partial(untrusted_client, user_agent=NAME)
+        connect = partial(untrusted_client, user_agent=SAP_OPERATOR_NAME)
         planner = ComponentPlanner(settings.current, kube, http, connect, workers, clock)
         async with aclosing(planner):
             try:
@@ -62,10 +62,10 @@ async def plan_components(documents: Sequence[tuple[str, Raw]], warnings: Sequen
     return build_report(plans, [*warnings, *notes, *planner.notes], planner.redactor)
 
 
-def _warn_of_renames(planned: ComponentPlan) -> Iterator[str]:
+def _warn_of_renames(plan: ComponentPlan) -> Iterator[str]:
     """Warns if a Component deletes a cloud object with data, and creates one of that kind that does not take over."""
     for kind in sorted(kind for group, kind in DATA_KINDS if group == GROUP):
-        changes = [change for change in planned.changes if change.key[:2] == (GROUP, kind)]
+        changes = [change for change in plan.changes if change.key[:2] == (GROUP, kind)]
         created = [change for change in changes if change.verb is ChangeVerb.CREATE]
         new = [change for change in created if MOVED_FROM not in (dig(change.after, "metadata", "annotations") or {})]
         old = [change for change in changes if change.verb is ChangeVerb.DELETE]
@@ -74,21 +74,21 @@ def _warn_of_renames(planned: ComponentPlan) -> Iterator[str]:
             yield rename_warning(kind, next(names), next(names), "this plan deletes")
 
 
-def build_report(plans: Sequence[ComponentPlan], notes: Sequence[str], hider: Redactor) -> PlanReport:
+def build_report(plans: Sequence[ComponentPlan], notes: Sequence[str], redactor: Redactor) -> PlanReport:
     """Describes each Component, then the notes and the totals."""
-    notes = [*notes, *(warning for planned in plans for warning in _warn_of_renames(planned))]
+    notes = [*notes, *(warning for plan in plans for warning in _warn_of_renames(plan))]
     counts = Counter(change.verb for plan in plans for change in plan.changes)
     totals = ", ".join(f"{verb}: {counts[verb]}" for verb in ChangeVerb if counts[verb]) or "no changes"
-    lines = [line for plan in plans for line in _format_component(plan, hider)]
+    lines = [line for plan in plans for line in _format_component(plan, redactor)]
     lines += [f"Note: {note}" for note in notes]
     ready = sum(not plan.obstacles for plan in plans)
     by_verb = {verb: counts[verb] for verb in ChangeVerb}
-    data = {"components": [_to_json(plan, hider) for plan in plans], "notes": list(notes), "summary": by_verb}
+    data = {"components": [_to_json(plan, redactor) for plan in plans], "notes": list(notes), "summary": by_verb}
     summary = f"{totals}; {ready} of {len(plans)} Components would be Ready"
     return PlanReport(lines, summary, data, bool(counts), ready == len(plans))
 
 
-def _to_json(planned: ComponentPlan, hider: Redactor) -> Raw:
+def _to_json(plan: ComponentPlan, redactor: Redactor) -> Raw:
     changes = [
         {
             "action": change.verb,
@@ -97,35 +97,35 @@ def _to_json(planned: ComponentPlan, hider: Redactor) -> Raw:
             "name": change.key.name,
             "wave": change.wave.order,
             "remarks": change.remarks,
-            "diff": list(diff_lines(change.before, change.after, hider)) if change.before and change.after else [],
+            "diff": list(diff_lines(change.before, change.after, redactor)) if change.before and change.after else [],
         }
-        for change in planned.changes
+        for change in plan.changes
     ]
     return {
-        "name": str(planned.name),
-        "planned": planned.possible,
+        "name": str(plan.name),
+        "planned": plan.possible,
         "changes": changes,
-        "problems": [hider.redact_message(text) for text in planned.obstacles],
-        "notes": planned.notes,
+        "problems": [redactor.redact_message(text) for text in plan.obstacles],
+        "notes": plan.notes,
     }
 
 
-def _format_component(planned: ComponentPlan, hider: Redactor) -> Iterator[str]:
-    yield f"Component {planned.name}{planned.acting_as and ', '}{planned.acting_as}"
-    ordered = sorted(planned.changes, key=lambda item: (item.wave, item.key.namespace, item.key.kind, item.key.name))
+def _format_component(plan: ComponentPlan, redactor: Redactor) -> Iterator[str]:
+    yield f"Component {plan.name}{plan.acting_as and ', '}{plan.acting_as}"
+    ordered = sorted(plan.changes, key=lambda item: (item.wave, item.key.namespace, item.key.kind, item.key.name))
     for wave, changes in groupby(ordered, key=lambda item: item.wave):
         yield f"  {'Delete wave' if wave.deletes else 'Wave'} {wave.order}"
         for change in changes:
-            yield from _format_change(change, hider)
-    if not ordered and not planned.obstacles:
+            yield from _format_change(change, redactor)
+    if not ordered and not plan.obstacles:
         yield "  No changes"
-    yield from (f"  Note: {note}" for note in planned.notes)
-    yield from (f"  {hider.redact_message(text)}" for text in planned.obstacles)
+    yield from (f"  Note: {note}" for note in plan.notes)
+    yield from (f"  {redactor.redact_message(text)}" for text in plan.obstacles)
     yield ""
 
 
-def _format_change(change: ObjectChange, hider: Redactor) -> Iterator[str]:
+def _format_change(change: ObjectChange, redactor: Redactor) -> Iterator[str]:
     remarks = f"  ({'; '.join(change.remarks)})" if change.remarks else ""
     yield f"    {change.verb:<9}  {change.key}{remarks}"
     if change.before and change.after:
-        yield from (_DIFF_INDENT + line for line in diff_lines(change.before, change.after, hider))
+        yield from (_DIFF_INDENT + line for line in diff_lines(change.before, change.after, redactor))

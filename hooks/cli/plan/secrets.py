@@ -13,12 +13,12 @@ from hooks.common.text import list_first
 from hooks.kube.transport import path_of
 
 
-def is_password(item: Raw) -> bool:
+def is_password_secret(item: Raw) -> bool:
     return _is_secret(item) and item.get("type") == PASSWORD
 
 
 def secrets_in_manifests(items: Iterable[Raw], namespace: str) -> dict[SecretName, Raw]:
-    """Returns the Secrets among the manifests."""
+    """Returns the Secrets among the manifests. `namespace` is the default for those without one."""
     return {
         (str(dig(item, "metadata", "namespace") or namespace), str(dig(item, "metadata", "name"))): item
         for item in items
@@ -31,14 +31,14 @@ async def load_secrets(
 ) -> list[str]:
     """Adds the Secrets that the objects in `keys` watch to `objects`. Returns notes on those with unknown values."""
     unknown: dict[str, list[str]] = {}
-    for name, followers in objects.followed_secrets(keys).items():
+    for name, watchers in objects.followed_secrets(keys).items():
         live = await cluster.get(path_of("/api/v1", "secrets", *name))
         if isinstance(live, KubeFailure) and not live.permanent:
             raise CannotPlan(f"cannot read the Secret {'/'.join(name)}: {live.text}")
         manifest = _merge_string_data(name, from_files[name]) if name in from_files else None
         if isinstance(live, KubeFailure):  # the digest in the status is enough to compare a value from the files
-            complete = manifest and is_password(manifest) and objects.can_compare(followers, manifest)
-            secret = applied_secret(None, manifest) if manifest and complete else None
+            comparable = manifest and is_password_secret(manifest) and objects.can_compare(watchers, manifest)
+            secret = applied_secret(None, manifest) if manifest and comparable else None
             reason = "cannot tell whether a new password or key would be sent, because you may not read"
         else:
             secret = applied_secret(live, manifest) if manifest else live
@@ -46,7 +46,7 @@ async def load_secrets(
         if secret is None:
             unknown.setdefault(reason, []).append(f"Secret {'/'.join(name)}")
         else:
-            objects.add_secret(name, secret, followers)
+            objects.add_secret(name, secret, watchers)
     return [f"the plan {reason} {list_first(names)}" for reason, names in unknown.items()]
 
 

@@ -71,9 +71,9 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Returns 0; 1 if an assumption is contradicted; 2 if the probe could not finish, or has left something."""
-    watched = SettingsWatcher(Settings, args.config_dir, args.secret_dir, os.environ)
-    if watched.current is None or watched.faults:
-        print(*watched.faults, sep="\n", file=sys.stderr)
+    watcher = SettingsWatcher(Settings, args.config_dir, args.secret_dir, os.environ)
+    if watcher.current is None or watcher.faults:
+        print(*watcher.faults, sep="\n", file=sys.stderr)
         return 2
     if _creates_resources(args) and not _ask_for_confirmation(args):
         return 2
@@ -83,7 +83,7 @@ def run(args: Namespace) -> int:
             return await run_probe(args, settings, http, SystemClock())
 
     try:
-        return uvloop.run(connect_and_probe(watched.current))
+        return uvloop.run(connect_and_probe(watcher.current))
     except KeyboardInterrupt:
         return 2
 
@@ -165,16 +165,16 @@ async def _run_trials(
     try:
         async with asyncio.timeout(_time_limit(args).total_seconds()):
             network = await trials.probe_network(session)
-            machine = await trials.probe_server(session, network) if args.billable else None
+            server = await trials.probe_server(session, network) if args.billable else None
             await probe_project(account, network.project.found, findings)
-            if machine is not None:
-                await trials.probe_deletion(session, machine)
+            if server is not None:
+                await trials.probe_deletion(session, server)
             if args.managed:
-                service = await databases.probe_dbaas(session, network)
+                dbaas = await databases.probe_dbaas(session, network)
                 await probe_project(account, network.project.found, findings)
-                await databases.probe_deletion(session, service)
+                await databases.probe_deletion(session, dbaas)
                 versions = args.kubernetes_version, args.upgrade_version
-                await clusters.probe_cluster(session, network, service, versions, connect)
+                await clusters.probe_cluster(session, network, dbaas, versions, connect)
             for trial in _selected_trials(args):
                 await trial.run(session, network)
             finished = True

@@ -45,11 +45,13 @@ async def probe_cluster(
     spec = {"kubernetesVersion": version, "nodeCIDR": NODE_CIDR, "nodePools": pools}
     kaas = await session.create("KaaS", "probe-kaas", spec, *net)
     await probe_project(session.account, net.project.found, session.findings)
-    access, used = _probe_login(session, await _download_kubeconfig(session, kaas)), False
+    access, provisioned = _probe_login(session, await _download_kubeconfig(session, kaas)), False
     if access is not None:
         try:
             async with connect(access) as kube:
-                used = await _probe_from_inside(session, kube, str(dbaas.found.live.get("privateIpAddress") or ""))
+                provisioned = await _probe_from_inside(
+                    session, kube, str(dbaas.found.live.get("privateIpAddress") or "")
+                )
         except (HTTPError, KubeconfigError, ValueError) as error:
             session.log(f"nothing more is tried inside the cluster: {str(error) or type(error).__name__}")
     await _probe_pools(session, kaas)
@@ -58,7 +60,7 @@ async def probe_cluster(
     deadline = session.account.clock.monotonic() + DELETION_TIMEOUT
     while (leftovers := await _list_resources(session, net) - before) and session.account.clock.monotonic() < deadline:
         await session.account.clock.sleep(10 * POLL_INTERVAL)
-    if leftovers or used:
+    if leftovers or provisioned:
         session.findings.record("cluster-leftovers", ", ".join(sorted({kind for kind, _ in leftovers})))
 
 
@@ -88,8 +90,8 @@ async def _probe_scheduled_upgrade(session: ProbeSession, kaas: CreatedResource,
         session.log(f"the cloud refuses an upgrade to {version}: --upgrade-version names another version")
     elif not await _is_scheduled(session, kaas):
         session.findings.record("upgrade-date", "not scheduled")
-    elif refused := rejection_of(await session.send_put(kaas, await session.build_put(kaas, {}, "tags"), {})):
-        session.findings.record("upgrade-date", f"{refused} for the next PUT")
+    elif refusal := rejection_of(await session.send_put(kaas, await session.build_put(kaas, {}, "tags"), {})):
+        session.findings.record("upgrade-date", f"{refusal} for the next PUT")
     else:
         session.findings.record("upgrade-date", "" if await _is_scheduled(session, kaas) else "not kept")
 
@@ -149,7 +151,7 @@ def login_expiry(access: RestConfig) -> datetime | None:
 
 async def _probe_from_inside(session: ProbeSession, kube: AsyncClient, address: str) -> bool:
     """Lets a Pod call the DBaaS. Returns whether the cluster has made both a volume and a load balancer."""
-    clock, objects = session.account.clock, _test_objects(address)
+    clock, objects = session.account.clock, _build_test_objects(address)
     for path, (kind, spec) in objects.items():
         collection, _, name = path.partition("/")
         body = {"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
@@ -162,16 +164,16 @@ async def _probe_from_inside(session: ProbeSession, kube: AsyncClient, address: 
         pod, _, pvc, balancer = statuses
         containers = pod.get("containerStatuses", ())
         exit_codes = [item.get("state", {}).get("terminated", {}).get("exitCode") for item in containers]
-        used = pvc.get("phase") == "Bound" and bool(balancer.get("loadBalancer", {}).get("ingress"))
-        if (used and pod.get("phase") in ("Succeeded", "Failed")) or clock.monotonic() > deadline:
+        provisioned = pvc.get("phase") == "Bound" and bool(balancer.get("loadBalancer", {}).get("ingress"))
+        if (provisioned and pod.get("phase") in ("Succeeded", "Failed")) or clock.monotonic() > deadline:
             break
         await clock.sleep(5 * POLL_INTERVAL)
     if address and exit_codes in ([0], [EXIT_UNREACHABLE]):
         session.findings.record("pods-reach", "no connection" if exit_codes[0] else "")
-    return used
+    return provisioned
 
 
-def _test_objects(address: str) -> dict[str, tuple[str, Raw]]:
+def _build_test_objects(address: str) -> dict[str, tuple[str, Raw]]:
     """Returns the test objects. A second Pod has the volume, so that the first Pod also runs without it."""
     cmd = f'for try in 1 2 3 4 5 6; do nc -z -w 10 "$0" {DATABASE_PORT} && exit; sleep 5; done; exit {EXIT_UNREACHABLE}'
     container = {"name": "probe", "image": "busybox:1.37", "command": ["sh", "-c", cmd, address]}

@@ -72,11 +72,11 @@ async def _create_user(session: ProbeSession, dbaas: CreatedResource, project: C
     while True:
         waited = clock.monotonic() - start
         # This comes first: if the DBaaS gets ready between the two, the form that the operator uses must win.
-        plain = await session.send(Call("POST", path, {"username": "plain", "password": _new_password()}))
+        plain_user = await session.send(Call("POST", path, {"username": "plain", "password": _new_password()}))
         secret = {"password": _new_password().encode()}
         spec = {"username": PROBE_NAME}
         user = await session.try_create("DBaaSUser", PROBE_NAME, spec, dbaas, project, secret=secret)
-        if not rejection_of(user) or not rejection_of(plain):
+        if not rejection_of(user) or not rejection_of(plain_user):
             break
         if waited > USER_TIMEOUT and isinstance(user, Failure):
             session.findings.record("users-lag", "no user was accepted")
@@ -108,7 +108,7 @@ async def _probe_passwords(session: ProbeSession, login: DatabaseLogin) -> None:
 
 
 async def _probe_password_rules(session: ProbeSession, login: DatabaseLogin) -> None:
-    """Finds the longest of some lengths that the cloud accepts, and whether a password needs a sign."""
+    """Finds the longest of some lengths that the cloud accepts, and whether a password needs a symbol."""
 
     async def is_accepted(username: str, password: str) -> bool:
         body = {"username": username, **login.body(password)}
@@ -134,12 +134,12 @@ def _record_time_zone(session: ProbeSession, live: Live, start: datetime) -> Non
 
 async def _probe_names(session: ProbeSession, database: CreatedResource) -> None:
     path, record = database.found.path, session.findings.record
-    again = rejection_of(await session.send(Call("POST", path, {"name": PROBE_NAME})))
-    record("second-create", "" if again == "HTTP 400" else again or "accepted")
+    same_name = rejection_of(await session.send(Call("POST", path, {"name": PROBE_NAME})))
+    record("second-create", "" if same_name == "HTTP 400" else same_name or "accepted")
     record("hyphens", "" if rejection_of(await session.send(Call("POST", path, {"name": "pro-be"}))) else "accepted")
-    other = rejection_of(await session.send(Call("POST", path, {"name": PROBE_NAME.upper()})))
-    if other or again:  # a cloud that accepts every second create says nothing with this one
-        record("name-case", other)
+    upper_case = rejection_of(await session.send(Call("POST", path, {"name": PROBE_NAME.upper()})))
+    if upper_case or same_name:  # a cloud that accepts every second create says nothing with this one
+        record("name-case", upper_case)
 
 
 async def _probe_updates(session: ProbeSession, dbaas: CreatedResource) -> CreatedResource:
@@ -152,7 +152,7 @@ async def _probe_updates(session: ProbeSession, dbaas: CreatedResource) -> Creat
     if not rejection_of(await session.send_put(dbaas, body, {"autoscaling": None})):
         live = dbaas.found.kind.translated((await session.wait_ready(dbaas.found)).live)
         record("put-omits", "" if live.get("autoscaling.enabled") else "autoscaling is off")
-    refused = rejection_of(await session.send_put(dbaas, body, {"flavor": {"name": LARGER_FLAVOR}}))
+    refusal = rejection_of(await session.send_put(dbaas, body, {"flavor": {"name": LARGER_FLAVOR}}))
     found = await session.wait_ready(dbaas.found)
-    record("flavor-fixed", "" if refused else "works" if found.live.get("flavor.name") == LARGER_FLAVOR else "ignored")
+    record("flavor-fixed", "" if refusal else "works" if found.live.get("flavor.name") == LARGER_FLAVOR else "ignored")
     return dbaas._replace(found=found)

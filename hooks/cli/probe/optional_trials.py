@@ -51,7 +51,7 @@ async def _probe_peering(session: ProbeSession, net: TrialNetwork) -> None:
     await session.delete(route)
     await session.delete(peering)
     for mirror in mirrors:
-        await _record_deletion(session, "mirror-goes", mirror)
+        await _check_disappears(session, "mirror-goes", mirror)
 
 
 async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
@@ -75,7 +75,7 @@ async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
     await session.delete(route)
     await session.delete(tunnel)
     for row in own_subnets:
-        await _record_deletion(session, "tunnel-subnet", net.subnet.found._replace(live=row))
+        await _check_disappears(session, "tunnel-subnet", net.subnet.found._replace(live=row))
 
 
 async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
@@ -97,7 +97,7 @@ async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
     found = await session.wait_ready(server.found, lambda live: live.state != "Active", polls)
     record("job-runs", "the server did not stop" if found.live.state == "Active" else "")
     or_raise(await session.send(delete_request(daily.found.kind, daily.found.item_path)))
-    await _record_deletion(session, "job-goes", daily.found, states=())
+    await _check_disappears(session, "job-goes", daily.found, states=())
 
 
 async def _probe_restore(session: ProbeSession, net: TrialNetwork) -> None:
@@ -115,20 +115,20 @@ async def _probe_keys(session: ProbeSession, net: TrialNetwork) -> None:
     record = session.findings.record
     kms = await session.create("KMS", "probe-kms", {}, net.project)
     key = await session.create("KMSKey", "probe-key", {"algorithm": "Aes"}, kms, net.project)
-    access = await session.create("KMIP", "probe-kmip", {}, kms, net.project)
-    record("key-name", "" if key.found.owner_tags and access.found.owner_tags else "another name")
-    await _compare_with_spec(session, net, kms, key, access)
+    kmip = await session.create("KMIP", "probe-kmip", {}, kms, net.project)
+    record("key-name", "" if key.found.owner_tags and kmip.found.owner_tags else "another name")
+    await _compare_with_spec(session, net, kms, key, kmip)
     await retag(session, kms)
-    result = await session.account.cloud.download(f"{access.found.item_path}/download")
+    result = await session.account.cloud.download(f"{kmip.found.item_path}/download")
     if isinstance(result, Failure):
         record("kmip-form", _error_status(result))
     else:
         record("kmip-form", next((f"no PEM in {name}" for name in ("cert", "key") if not read_pem(name, result)), ""))
-    record("kmip-delete", _error_status(await session.send(delete_request(access.found.kind, access.found.item_path))))
-    while not await session.is_gone(access.found):  # otherwise it could be the reason for the refusal
+    record("kmip-delete", _error_status(await session.send(delete_request(kmip.found.kind, kmip.found.item_path))))
+    while not await session.is_gone(kmip.found):  # otherwise it could be the reason for the refusal
         await session.account.clock.sleep(POLL_INTERVAL)
-    refused = rejection_of(await session.account.cloud.write(delete_request(kms.found.kind, kms.found.item_path)))
-    record("keys-hold", "" if refused else "accepted")
+    refusal = rejection_of(await session.account.cloud.write(delete_request(kms.found.kind, kms.found.item_path)))
+    record("keys-hold", "" if refusal else "accepted")
 
 
 async def _probe_registry(session: ProbeSession, net: TrialNetwork) -> None:
@@ -172,10 +172,10 @@ async def _probe_monthly_kms(session: ProbeSession, net: TrialNetwork) -> None:
 
 
 async def _probe_database_backup(session: ProbeSession, net: TrialNetwork) -> None:
-    service = await session.create("DBaaS", "probe-dbaas", DBAAS_SPEC, *net)
-    database = await session.create("DBaaSDatabase", PROBE_NAME, {"name": PROBE_NAME}, service, net.project)
+    dbaas = await session.create("DBaaS", "probe-dbaas", DBAAS_SPEC, *net)
+    database = await session.create("DBaaSDatabase", PROBE_NAME, {"name": PROBE_NAME}, dbaas, net.project)
     clock, (too_early,) = session.account.clock, session.account.catalog["DBaaSBackup"].refusals
-    start, parents = clock.now(), (database, service, net.project)
+    start, parents = clock.now(), (database, dbaas, net.project)
     while True:
         waited = clock.now() - start
         backup = await session.try_create("DBaaSBackup", "probe-dump", {"zone": "ITBG-1"}, *parents)
@@ -198,9 +198,10 @@ async def _compare_with_spec(session: ProbeSession, net: TrialNetwork, *resource
         session.findings.record("as-sent", next((f"another {name} in a {kind}" for name in drifted), ""))
 
 
-async def _record_deletion(
+async def _check_disappears(
     session: ProbeSession, key: str, found: FoundResource, states: tuple[str, ...] = DELETION_STATES
 ) -> None:
+    """Waits until the resource is gone, and records a contradiction if it stays. Deletes nothing."""
     for _ in range(5 * MAX_ATTEMPTS):
         if await session.is_gone(found, states):
             return session.findings.record(key)

@@ -84,7 +84,7 @@ class ProbeSession:
         meta = ObjectMeta(name=name, uid=str(UUID(secrets.token_hex(16))))
         subject = PutSubject(kind, meta, references, created_by_us=True)
         path = kind.collection.at({key: value for item in parents for key, value in item.found.ids.items()})
-        before = {row.id for row in or_raise(await self.account.cloud.list_resources(path)).rows}
+        old_ids = {row.id for row in or_raise(await self.account.cloud.list_resources(path)).rows}
         self.log(f"creating {kind} {name}")
         user_data = {"userData": spec["userData"].encode()} if "userData" in spec else {}
         call = create_request(kind, subject.meta, references, path, secret or user_data)
@@ -92,12 +92,12 @@ class ProbeSession:
         if isinstance(result, Failure):
             return result
         if kind.collection.by_name:  # its ID follows from a date, in which the response and the list may differ
-            found = await self._wait_until_visible(FoundResource(kind, path, Live({})), name, before)
+            found = await self._wait_until_visible(FoundResource(kind, path, Live({})), name, old_ids)
             if result.id:
                 self.findings.record("date-stable", "" if result.id == found.live.id else f"another one for a {kind}")
             return CreatedResource(found, subject)
         self.findings.record("create-response", "" if result.id else "no ID")
-        found = await self._wait_until_visible(FoundResource(kind, path, result), name, before)
+        found = await self._wait_until_visible(FoundResource(kind, path, result), name, old_ids)
         return CreatedResource(await self.wait_ready(found), subject)
 
     async def _post(self, call: Call) -> Live | Failure:
@@ -113,15 +113,15 @@ class ProbeSession:
             self.findings.record("create-tags")
         return result
 
-    async def _wait_until_visible(self, found: FoundResource, name: str, before: set[str]) -> FoundResource:
+    async def _wait_until_visible(self, found: FoundResource, name: str, old_ids: set[str]) -> FoundResource:
         """Waits until the list has the resource and a GET finds it, and notes whether that took time."""
         clock, start = self.account.clock, self.account.clock.monotonic()
         waited = dict.fromkeys(("read-lag", "list-lag"), 0.0)
-        states, renamed = [], found.kind.collection.cloud_names or found.kind.collection.tag_in_name
+        states, any_name = [], found.kind.collection.cloud_names or found.kind.collection.tag_in_name
         while True:
             live = await self.account.read(found) if found.live.id else None
             rows = or_raise(await self.account.cloud.list_resources(found.path)).rows
-            row = next((item for item in rows if (renamed or item.name == name) and item.id not in before), None)
+            row = next((item for item in rows if (any_name or item.name == name) and item.id not in old_ids), None)
             states += [item.state for item in (live, row) if item is not None]
             if live is not None and row is not None:
                 break
@@ -129,8 +129,8 @@ class ProbeSession:
                 found = found._replace(live=row)
                 continue
             await clock.sleep(POLL_INTERVAL)
-            late = ["list-lag"] * (row is None) + ["read-lag"] * (live is None and bool(found.live.id))
-            waited |= dict.fromkeys(late, clock.monotonic() - start)
+            lagging = ["list-lag"] * (row is None) + ["read-lag"] * (live is None and bool(found.live.id))
+            waited |= dict.fromkeys(lagging, clock.monotonic() - start)
         for key, seconds in waited.items():
             self.findings.record(key, f"after {seconds:.0f} s" if seconds else "")
         if str(found.kind) == "CloudServer":

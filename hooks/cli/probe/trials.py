@@ -50,8 +50,8 @@ async def probe_network(session: ProbeSession) -> TrialNetwork:
     await session.create("SecurityRule", "probe-icmp", {"protocol": "ICMP", **EGRESS}, group, vpc, project)
     rule = await session.create("SecurityRule", "probe-any", {"protocol": "ALL", **EGRESS}, group, vpc, project)
     key = await session.create("KeyPair", "probe-key", {"value": PUBLIC_KEY}, project)
-    twin = await session.try_create("KeyPair", "probe-key", {"value": PUBLIC_KEY}, project)
-    record("same-name", "" if rejection_of(twin) else "accepted")
+    duplicate = await session.try_create("KeyPair", "probe-key", {"value": PUBLIC_KEY}, project)
+    record("same-name", "" if rejection_of(duplicate) else "accepted")
     await _probe_same_port(session, group, vpc, project)
     await retag(session, project, vpc, subnet, group, rule)
     for enabled in (False, True):  # a server needs it again
@@ -110,10 +110,10 @@ async def probe_deletion(session: ProbeSession, created: TrialServer) -> None:
     record = session.findings.record
     await session.delete(created.snapshot)
     await session.delete(created.server)
-    boot = await session.is_gone(created.boot.found, DELETION_STATES)
-    data = await session.is_gone(created.data.found, DELETION_STATES)
-    record("volumes-stay", "all" if data else "boot" if boot else "")
-    if not data:
+    boot_gone = await session.is_gone(created.boot.found, DELETION_STATES)
+    data_gone = await session.is_gone(created.data.found, DELETION_STATES)
+    record("volumes-stay", "all" if data_gone else "boot" if boot_gone else "")
+    if not data_gone:
         await session.delete(created.data)
     record("backup-stays", "deleted" if await session.is_gone(created.backup.found, DELETION_STATES) else "")
 

@@ -120,17 +120,17 @@ async def _release_and_print(
     cluster: ApiClient, kind: Kind, namespaced_name: tuple[str, str], operators: list[ActiveOperator], args: Namespace
 ) -> bool:
     path = path_of(ARUBA_API, kind.names.plural, *namespaced_name)
-    release = ReleaseTarget(kind, path, () if args.force else tuple(operators))
-    report = await release_object(cluster, release, apply=args.yes)
+    target = ReleaseTarget(kind, path, () if args.force else tuple(operators))
+    report = await release_object(cluster, target, apply=args.yes)
     print(f"{kind} {'/'.join(namespaced_name)}: {report.text}")
     for line in report.lines:
         print(f"  {line}")
     return report.succeeded
 
 
-def _format_summary(count: int, refused: list[str], acted: bool) -> str:
+def _format_summary(count: int, refused: list[str], applied: bool) -> str:
     if refused:
         return f"\nNot released: {', '.join(refused)}"
     if not count:
         return "\nNo objects found."
-    return "\nDone." if acted else "\nNothing was changed. Run the command again with --yes to make these changes."
+    return "\nDone." if applied else "\nNothing was changed. Run the command again with --yes to make these changes."

@@ -55,15 +55,15 @@ class ReleaseResult(NamedTuple):
 def read_metadata(kind: Kind, item: Raw) -> OperatorMetadata:
     """Reads the metadata of an object."""
     data = meta(item)
-    own = {finalizer_name(kind.names.plural, GROUP), go_finalizer(kind.names.singular)}
+    ours = {finalizer_name(kind.names.plural, GROUP), go_finalizer(kind.names.singular)}
     finalizers = [str(name) for name in data.get("finalizers") or ()]
     return OperatorMetadata(
-        finalizers=tuple(name for name in finalizers if name in own),
+        finalizers=tuple(name for name in finalizers if name in ours),
         annotations=tuple(name for name in OPERATOR_ANNOTATIONS if name in (data.get("annotations") or {})),
         labels=tuple(
             sorted(name for name in data.get("labels") or {} if name.startswith((OWNER_LABEL, USER_LABEL, MOVE_LABEL)))
         ),
-        foreign_finalizers=tuple(name for name in finalizers if name not in own),
+        foreign_finalizers=tuple(name for name in finalizers if name not in ours),
         deleting=bool(data.get("deletionTimestamp")),
     )
 
@@ -92,17 +92,19 @@ async def release_object(cluster: ApiClient, target: ReleaseTarget, apply: bool)
 
 async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, apply: bool) -> ReleaseResult | None:
     """Returns None if the object has changed since it was read."""
-    added = read_metadata(target.kind, item)
-    lines = tuple(added.format_lines())
+    metadata = read_metadata(target.kind, item)
+    lines = tuple(metadata.format_lines())
     if not lines:
-        return ReleaseResult(True, f"nothing to remove; {_describe_effect(added)}")
-    if target.operators and not added.completes_deletion:
+        return ReleaseResult(True, f"nothing to remove; {_describe_effect(metadata)}")
+    if target.operators and not metadata.completes_deletion:
         return ReleaseResult(False, _refusal_message(target.operators[0]), lines)
     if not apply:
-        return ReleaseResult(True, f"would be released; {_describe_effect(added)}{_in_flight_warning(target)}", lines)
-    response = await cluster.patch(target.path, _build_patch(item, added), FIELD_MANAGER)
+        return ReleaseResult(
+            True, f"would be released; {_describe_effect(metadata)}{_in_flight_warning(target)}", lines
+        )
+    response = await cluster.patch(target.path, _build_patch(item, metadata), FIELD_MANAGER)
     if isinstance(response, Patched):
-        return ReleaseResult(True, f"released; {_describe_effect(added)}{_in_flight_warning(target)}", lines)
+        return ReleaseResult(True, f"released; {_describe_effect(metadata)}{_in_flight_warning(target)}", lines)
     return None if isinstance(response, Stale) else ReleaseResult(False, response.text)
 
 
@@ -115,21 +117,21 @@ def _in_flight_warning(target: ReleaseTarget) -> str:
     return "; a call that the operator has already started may still reach the cloud" if target.operators else ""
 
 
-def _describe_effect(added: OperatorMetadata) -> str:
-    if added.completes_deletion:
+def _describe_effect(metadata: OperatorMetadata) -> str:
+    if metadata.completes_deletion:
         return "this completes its deletion"
-    if added.deleting:
-        return f"it is being deleted and waits for other finalizers: {', '.join(added.foreign_finalizers)}"
+    if metadata.deleting:
+        return f"it is being deleted and waits for other finalizers: {', '.join(metadata.foreign_finalizers)}"
     return "the object stays, and no operator manages it"
 
 
-def _build_patch(item: Raw, added: OperatorMetadata) -> dict[str, Any]:
+def _build_patch(item: Raw, metadata: OperatorMetadata) -> dict[str, Any]:
     """Builds the patch. It applies only to the version that was read, because it replaces the list of finalizers."""
     data = meta(item)
     change: dict[str, Any] = {"uid": data.get("uid"), "resourceVersion": data.get("resourceVersion")}
-    if added.finalizers:
-        change["finalizers"] = list(added.foreign_finalizers)
-    for field, names in (("annotations", added.annotations), ("labels", added.labels)):
+    if metadata.finalizers:
+        change["finalizers"] = list(metadata.foreign_finalizers)
+    for field, names in (("annotations", metadata.annotations), ("labels", metadata.labels)):
         if names:
             change[field] = dict.fromkeys(names)
     return {"metadata": change}

@@ -74,12 +74,12 @@ class CachedReader:
         found = (item for items in listed.values() if isinstance(items, dict) for item in items.items())
         views = {key: parse_object(self.objects.catalog, key, raw) for key, raw in found}
         failures = {kind: items for kind, items in listed.items() if isinstance(items, KubeFailure)}
-        used = [kinds for kinds in operators if any(isinstance(items, dict) for items in kinds.values())]
+        readable = [kinds for kinds in operators if any(isinstance(items, dict) for items in kinds.values())]
         incomplete = any(
-            not (used and failure.permanent) or any(kind in kinds for kinds in used)
+            not (readable and failure.permanent) or any(kind in kinds for kinds in readable)
             for kind, failure in failures.items()
         )
-        return ObjectListing(views, failures, bool(used or failures), incomplete)
+        return ObjectListing(views, failures, bool(readable or failures), incomplete)
 
     async def _list_operator(self, collections: list[ObjectKey], version: str) -> dict[str, ListResult]:
         """Lists the kinds of one operator. Checks a 403 against discovery, because it can mean that no CRD exists."""
@@ -144,8 +144,8 @@ class CachedReader:
         if isinstance(resources, KubeFailure):
             return resources
         if (resource := resources.find(key.group, key.kind)) is None:
-            unknown = KubeFailure(f"the API server cannot say now what {key.group} serves")
-            return unknown if key.group in resources.unavailable else None
+            failure = KubeFailure(f"the API server cannot say now what {key.group} serves")
+            return failure if key.group in resources.unavailable else None
         root = f"/apis/{resource.api_version}" if key.group else "/api/v1"
         try:
             return path_of(root, resource.plural, key.namespace if resource.namespaced else "", key.name or None)

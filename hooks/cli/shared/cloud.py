@@ -38,9 +38,9 @@ class RetryingCloud:
     ) -> None:
         limits = ClientLimits(rate=settings.rate_limit / settings.replicas)
         credentials = credential_source(lambda: settings, clock)
-        shapes = BodyParser(kind.collection for kind in discover())
+        parser = BodyParser(kind.collection for kind in discover())
         rng = system_random()
-        self._cloud = CloudClient(lambda: cloud_urls(settings), credentials, http, clock, rng, limits, shapes=shapes)
+        self._cloud = CloudClient(lambda: cloud_urls(settings), credentials, http, clock, rng, limits, shapes=parser)
         self._clock = clock
         self._tenant = tenant
         self._log = log

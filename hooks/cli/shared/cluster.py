@@ -47,22 +47,22 @@ class ApiClient:
     def __init__(self, client: AsyncClient, clock: Clock, namespace: str = "default") -> None:
         self.progress = ProgressLine()
         self.namespace = namespace
-        self._wire = KubeTransport(client, clock, None)
+        self._transport = KubeTransport(client, clock, None)
         self.clock = clock
         self.server = str(client.base_url).rstrip("/")
 
     def now(self) -> datetime:
         """Returns the API server's time."""
-        return self._wire.time.now()
+        return self._transport.time.now()
 
     async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
         """Sends a request and returns the response with any status."""
         deadline = Deadline(self.clock.monotonic() + REQUEST_TIMEOUT)
-        return await self._wire.request(method, path, deadline, resource="", **options)
+        return await self._transport.request(method, path, deadline, resource="", **options)
 
     async def discover_resources(self) -> ApiResources | KubeFailure:
         """Returns the kinds that the API server serves."""
-        return await Discovery().resources(self._wire, Deadline(self.clock.monotonic() + REQUEST_TIMEOUT))
+        return await Discovery().resources(self._transport, Deadline(self.clock.monotonic() + REQUEST_TIMEOUT))
 
     async def get(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | KubeFailure | None:
         """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""
@@ -130,10 +130,10 @@ class ApiClient:
         self, kinds: Iterable[Kind], namespace: str = "", *, slim: bool = False
     ) -> dict[str, list[Raw] | KubeFailure | None]:
         """Lists the objects of each kind in one namespace or in all. The keys are the names of the kinds."""
-        listed = list(kinds)
-        paths = [path_of(ARUBA_API, kind.names.plural, namespace) for kind in listed]
+        kind_list = list(kinds)
+        paths = [path_of(ARUBA_API, kind.names.plural, namespace) for kind in kind_list]
         found = await asyncio.gather(*(self.list_items(path, slim=slim) for path in paths))
-        return {kind.names.kind: items for kind, items in zip(listed, found, strict=True)}
+        return {kind.names.kind: items for kind, items in zip(kind_list, found, strict=True)}
 
 
 def _strip_managed_fields(item: Raw) -> Raw:

@@ -52,9 +52,9 @@ class ClusterGuard:
         """Raises `ForeignClusterError` if the cluster contains foreign objects, and names the first of them."""
         found = await self._foreign_crds() + await self._foreign_objects()
         if found:
-            named = ", ".join(found[:MAX_LISTED]) + (" and more" if len(found) > MAX_LISTED else "")
+            names = ", ".join(found[:MAX_LISTED]) + (" and more" if len(found) > MAX_LISTED else "")
             raise ForeignClusterError(
-                f"this cluster contains {named}, not created by this local session; use an empty cluster"
+                f"this cluster contains {names}, not created by this local session; use an empty cluster"
             )
 
     async def _foreign_crds(self) -> list[str]:

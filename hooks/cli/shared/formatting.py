@@ -21,9 +21,9 @@ def terminal_width() -> int:
 
 def shorten_message(message: str, max_width: int) -> str:
     """Fits a message into one cell. A message that is too long loses its preamble first, to keep field and cause."""
-    text, before = one_line(message, 4096), ""
-    while len(text) > max_width and text != before:
-        text, before = _PREAMBLE.sub("", text), text
+    text, previous = one_line(message, 4096), ""
+    while len(text) > max_width and text != previous:
+        text, previous = _PREAMBLE.sub("", text), text
     return one_line(text, max_width)
 
 
@@ -35,7 +35,7 @@ def format_state(obj: ObjectView) -> str:
 
 def wrap_message(text: str, indent: str = "  ") -> list[str]:
     """Breaks a message into lines. A command at its end is kept on one line, so that it can be copied."""
-    prose, found, command = one_line(text, 4096).partition(": kubectl ")
+    prose, marker, command = one_line(text, 4096).partition(": kubectl ")
     max_width = max(40, terminal_width() - len(indent))
-    lines = textwrap.wrap(prose + found[:1], max_width, break_long_words=False, break_on_hyphens=False)
-    return [indent + line for line in (*lines, *([f"  kubectl {command}"] if found else []))]
+    lines = textwrap.wrap(prose + marker[:1], max_width, break_long_words=False, break_on_hyphens=False)
+    return [indent + line for line in (*lines, *([f"  kubectl {command}"] if marker else []))]

@@ -17,18 +17,18 @@ KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 NoteCallback = Callable[[str], None]
 
 
-def read_named_files(names: Iterable[str], note: NoteCallback, *, recursive: bool = False) -> dict[str, Content]:
+def read_named_files(names: Iterable[str], on_note: NoteCallback, *, recursive: bool = False) -> dict[str, Content]:
     """Returns the content of each file by its name."""
     found: dict[str, Content] = {}
     for name in names:
         try:
             is_folder = name != STDIN and Path(name).is_dir()
-            files = list(_list_files(Path(name), note, recursive)) if is_folder else [name]
+            files = list(_list_files(Path(name), on_note, recursive)) if is_folder else [name]
         except OSError as error:
             found[name] = InvalidFileError(f"cannot read {error.filename}: {error.strerror}")
             continue
         for path in (Path(file) for file in files if Path(file).name in KUSTOMIZATIONS):
-            note(f"{path} is left out, because -f builds no kustomization: use -k {path.parent}")
+            on_note(f"{path} is left out, because -f builds no kustomization: use -k {path.parent}")
         found |= read_files(file for file in files if Path(file).name not in KUSTOMIZATIONS and file not in found)
     return found
 
@@ -46,20 +46,20 @@ def run_kustomize(folder: str) -> dict[str, Content]:
     return {name: InvalidFileError(f"-k {folder}: {one_line(' '.join(lines)).removeprefix('error: ')}")}
 
 
-def _list_files(folder: Path, note: NoteCallback, recursive: bool) -> Iterator[str]:
-    skipped, misspelt = [], []
+def _list_files(folder: Path, on_note: NoteCallback, recursive: bool) -> Iterator[str]:
+    skipped, wrong_case = [], []
     for path in sorted(folder.iterdir()):
         if not path.is_dir():
             if path.suffix in SUFFIXES or path.name in KUSTOMIZATIONS:
                 yield str(path)
             elif path.suffix.lower() in SUFFIXES:
-                misspelt.append(str(path))
+                wrong_case.append(str(path))
         elif recursive and not path.is_symlink():
-            yield from _list_files(path, note, recursive)
+            yield from _list_files(path, on_note, recursive)
         elif any(child.suffix.lower() in SUFFIXES or child.name in KUSTOMIZATIONS for child in path.rglob("*")):
             skipped.append(str(path))
     if skipped:
         hint = "" if recursive else ", or add -R"
-        note(f"these folders are left out: {list_first(skipped)}. Name them with -f{hint}")
-    if misspelt:
-        note(f"kubectl needs an ending in lower case, so these files are left out: {list_first(misspelt)}")
+        on_note(f"these folders are left out: {list_first(skipped)}. Name them with -f{hint}")
+    if wrong_case:
+        on_note(f"kubectl needs an ending in lower case, so these files are left out: {list_first(wrong_case)}")

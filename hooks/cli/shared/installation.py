@@ -28,20 +28,20 @@ def install_command(extra: str, package: Path = PACKAGE, prefix: Path = Path(sys
     python = sys.executable if prefix == Path(sys.prefix) else str(prefix / "bin" / "python")
     pip = ["uv", "pip", "install", "--python", python] if by_uv else [python, "-m", "pip", "install"]
     by_pipx, uv_tool = (prefix / "pipx_metadata.json").exists(), (prefix / "uv-receipt.toml").exists()
-    installed = next(iter(distributions(name=DISTRIBUTION, path=[str(package.parent)])), None)
-    origin = _install_source(installed, extra) if installed else None
+    dist = next(iter(distributions(name=DISTRIBUTION, path=[str(package.parent)])), None)
+    origin = _install_source(dist, extra) if dist else None
     if origin is None:
-        pinned = str(package.parent / "requirements" / f"{extra}.txt")
-        needs = _extra_requirements(installed, extra) if installed else ["--requirement", pinned]
+        lock_file = str(package.parent / "requirements" / f"{extra}.txt")
+        needs = _extra_requirements(dist, extra) if dist else ["--requirement", lock_file]
         return join(["pipx", "runpip", prefix.name, "install", *needs] if by_pipx else [*pip, *needs])
     if by_pipx or uv_tool:
         return join([*(["pipx"] if by_pipx else ["uv", "tool"]), "install", "--force", origin])
     return join([*pip, origin])
 
 
-def _install_source(installed: Distribution, extra: str) -> str | None:
+def _install_source(dist: Distribution, extra: str) -> str | None:
     """Returns the folder, wheel or URL that the installer has recorded, unless it is gone."""
-    record = json.loads(installed.read_text("direct_url.json") or "{}")
+    record = json.loads(dist.read_text("direct_url.json") or "{}")
     url, git = record.get("url", ""), record.get("vcs_info")
     path = Path(unquote(urlsplit(url).path), record.get("subdirectory", "")) if url.startswith("file:") else None
     if not url or (path and not git and not path.exists()):
@@ -55,9 +55,9 @@ def _install_source(installed: Distribution, extra: str) -> str | None:
     return f"{DISTRIBUTION}[{extra}] @ {url}{folder}"
 
 
-def _extra_requirements(installed: Distribution, extra: str) -> list[str]:
-    lines = (line.partition(";") for line in installed.requires or ())
-    return [needed.strip() for needed, _, marker in lines if re.search(rf"extra == ['\"]{extra}['\"]", marker)]
+def _extra_requirements(dist: Distribution, extra: str) -> list[str]:
+    lines = (line.partition(";") for line in dist.requires or ())
+    return [spec.strip() for spec, _, marker in lines if re.search(rf"extra == ['\"]{extra}['\"]", marker)]
 
 
 def _read_text(file: Path) -> str:

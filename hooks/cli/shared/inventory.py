@@ -34,7 +34,7 @@ class InventoryEntry(NamedTuple):
 
 
 def inventory_of(component: ObjectView) -> list[InventoryEntry]:
-    """Returns the objects and the hooks. In the keys of those in another cluster, `cluster` is set."""
+    """Returns the objects and Helm hooks. In the keys of those in another cluster, `cluster` is set."""
     cluster = dig(component.raw, "status", "cluster") or ("unknown" if dig(component.raw, "spec", "kubeConfig") else "")
     messages = dict(_NOT_READY.findall(component.message.partition(_PAST_FAILURE)[0]))
     items = dig(component.raw, "status", "inventory") or ()

@@ -87,9 +87,9 @@ def _is_configured(args: Namespace, environ: Mapping[str, str]) -> bool:
     return bool(cloud or find_kubeconfigs(None, environ) or environ.get("KUBERNETES_SERVICE_HOST"))
 
 
-def _try_lock(file: IO[str], kind: int = LOCK_EX) -> bool:
+def _try_lock(file: IO[str], mode: int = LOCK_EX) -> bool:
     try:
-        flock(file, kind | LOCK_NB)
+        flock(file, mode | LOCK_NB)
     except BlockingIOError:
         return False
     return True

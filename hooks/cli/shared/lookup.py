@@ -16,27 +16,29 @@ async def find_named_objects(
 ) -> list[ObjectView]:
     """Returns the objects of `args.names`. `unique`: refuses a name that may mean several objects."""
     selected: list[ObjectView] = []
-    default = COMPONENT.kind if is_component_plugin(args) else ""
-    for kind, name in parse_object_names(reader.objects.catalog, args.names, default):
+    default_kind = COMPONENT.kind if is_component_plugin(args) else ""
+    for kind, name in parse_object_names(reader.objects.catalog, args.names, default_kind):
         if kind == COMPONENT.kind and namespace:
             selected.append(parse_component(await find_component(reader.objects.cluster, [name], namespace)))
             continue
-        found = await list_installed(reader, namespace)
-        matches = [obj for obj in found.by_key.values() if obj.key.name == name and kind in ("", obj.key.kind)]
-        unsure = kind in found.failures if kind else found.failures and (not matches or (unique and found.incomplete))
+        listing = await list_installed(reader, namespace)
+        matches = [obj for obj in listing.by_key.values() if obj.key.name == name and kind in ("", obj.key.kind)]
+        unsure = (
+            kind in listing.failures if kind else listing.failures and (not matches or (unique and listing.incomplete))
+        )
         if unsure:
-            problem = f"{kind}: {found.failures[kind].text}" if kind else found.problems[0]
+            problem = f"{kind}: {listing.failures[kind].text}" if kind else listing.problems[0]
             raise CommandError(f"cannot look for {name!r}, because it cannot list {problem}")
         if unique:  # a Component with the name of a cloud object must not change what a script does
             matches = sort_owners_first(obj for obj in matches if not obj.key.is_component) or matches
-        selected += find_by_name(matches or found.by_key.values(), kind, name, namespace, unique=unique)
+        selected += find_by_name(matches or listing.by_key.values(), kind, name, namespace, unique=unique)
     return list({obj.key: obj for obj in selected}.values())
 
 
 async def list_installed(reader: CachedReader, namespace: str) -> ObjectListing:
     """Lists the objects of both operators. Raises `CommandError` if neither is installed."""
-    survey = await reader.list_all(namespace)
-    if not survey.installed:
+    listing = await reader.list_all(namespace)
+    if not listing.installed:
         server = reader.objects.cluster.server
         raise CommandError(f"{server} has the CRDs of neither operator: install one, or pass --context")
-    return survey
+    return listing

@@ -32,18 +32,18 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 async def select_objects(objects: ObjectClient, namespace: str, args: Namespace) -> list[ObjectView]:
     """Returns the objects that the arguments name."""
-    reader, components = CachedReader(objects), is_component_plugin(args)
+    reader, for_components = CachedReader(objects), is_component_plugin(args)
     if not args.all:
         return await find_named_objects(reader, namespace, args, unique=True)
-    survey = await list_installed(reader, namespace)
-    for kind, failure in survey.failures.items():
-        if (kind == COMPONENT.kind) == components:
+    listing = await list_installed(reader, namespace)
+    for kind, failure in listing.failures.items():
+        if (kind == COMPONENT.kind) == for_components:
             raise CommandError(f"cannot list the kind {kind}: {failure.text}")
-    selected = [obj for obj in survey.by_key.values() if obj.key.is_component == components]
-    if not components and len(selected) < len(survey.by_key):
+    selected = [obj for obj in listing.by_key.values() if obj.key.is_component == for_components]
+    if not for_components and len(selected) < len(listing.by_key):
         print("--all leaves out the Components. For those, use: kubectl component", file=sys.stderr)
     if not selected:
-        noun = "Components" if components else "cloud objects"
+        noun = "Components" if for_components else "cloud objects"
         raise CommandError(f"there are no {noun} {describe_scope(namespace)}")
     return sort_owners_first(selected)
 

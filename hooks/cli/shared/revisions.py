@@ -17,7 +17,7 @@ def require_history(raw: Raw) -> Component:
     return component
 
 
-def kept_revisions(component: Component) -> list[Revision]:
+def list_revisions(component: Component) -> list[Revision]:
     """Returns the latest entry of each revision, the oldest revision first."""
     return sorted({item.revision: item for item in component.status.history}.values(), key=lambda item: item.revision)
 

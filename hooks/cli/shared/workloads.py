@@ -8,7 +8,7 @@ from hooks.common.kube_types.results import KubeFailure
 
 GO_LABEL, GO_IMAGE = ("control-plane", "controller-manager"), "arubacloud-resource-operator"
 """Pod label and image of the Go operator's Deployment."""
-GO_CHART = "<its chart> --version <as installed> --reuse-values --set controller.replicas=0"
+GO_HELM_STOP_ARGS = "<its chart> --version <as installed> --reuse-values --set controller.replicas=0"
 
 
 class Workload(NamedTuple):
@@ -18,7 +18,7 @@ class Workload(NamedTuple):
     raw: Raw
 
     @property
-    def path(self) -> str:
+    def namespaced_name(self) -> str:
         return path_name(self.raw)
 
     @property
@@ -71,11 +71,11 @@ class Workload(NamedTuple):
         release = dig(self.raw, "metadata", "annotations", "meta.helm.sh/release-name")
         if not isinstance(release, str):
             return f"{self.scale_command}0"
-        command = f"helm -n {self.namespace} upgrade {release} {GO_CHART}"
+        command = f"helm -n {self.namespace} upgrade {release} {GO_HELM_STOP_ARGS}"
         return f"{command} (anything else lasts only until the next upgrade of this release)"
 
     def __str__(self) -> str:
-        return f"{self.kind} {self.path}"
+        return f"{self.kind} {self.namespaced_name}"
 
 
 async def list_workloads(cluster: ApiClient) -> list[Workload] | KubeFailure | None:

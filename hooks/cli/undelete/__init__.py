@@ -18,7 +18,7 @@ from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.cli.undelete.pause_deletion import (
     annotations_before_hold,
-    check_possible,
+    check_can_undelete,
     hold_deletions,
     list_visible_objects,
     too_late_message,
@@ -46,7 +46,7 @@ def run(args: Namespace) -> int:
 
 async def undelete_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     journal = UndeleteJournal(objects.cluster.server, os.environ)
-    saved = {obj.key: obj for held in journal.load_unfinished(objects.catalog).values() for obj in held}
+    saved = {obj.key: obj for on_hold in journal.load_unfinished(objects.catalog).values() for obj in on_hold}
     candidates = saved | (await objects.list_cloud_objects(namespace)).by_key
     selected = select_cloud_objects(objects.catalog, candidates.values(), args.names, namespace, unique=True)
     results = [await _undelete(objects, journal, obj.key) for obj in selected]
@@ -55,9 +55,9 @@ async def undelete_objects(objects: ObjectClient, namespace: str, args: Namespac
 
 async def _undelete(objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey) -> bool:
     """Finishes an interrupted run, and takes back a deletion that is left."""
-    earlier = journal.load_unfinished(objects.catalog).items()
-    interrupted = [(file, held) for file, held in earlier if key in (obj.key for obj in held)]
-    results = [await _resume_interrupted(objects, journal, file, held) for file, held in interrupted]
+    unfinished = journal.load_unfinished(objects.catalog).items()
+    interrupted = [(file, on_hold) for file, on_hold in unfinished if key in (obj.key for obj in on_hold)]
+    results = [await _resume_interrupted(objects, journal, file, on_hold) for file, on_hold in interrupted]
     target = await objects.get(key)
     if target is None:
         raise CommandError(too_late_message(key))
@@ -65,28 +65,28 @@ async def _undelete(objects: ObjectClient, journal: UndeleteJournal, key: Object
         if not results:
             print(f"{key} is not being deleted.")
         return all(results)
-    await check_possible(objects, target)
+    await check_can_undelete(objects, target)
     try:
-        held, lost = await hold_deletions(objects, target)
-        for obj in held:
+        on_hold, too_late = await hold_deletions(objects, target)
+        for obj in on_hold:
             await check_replaceable(objects, obj)
-        file = journal.save(held)
+        file = journal.save(on_hold)
     except CommandError as error:
         advice = f"Objects with {MODE}: observe stay on hold. Run the command again, or remove that to delete them"
         raise CommandError(f"{error}. {advice}") from None
-    for lost_key in lost:
-        print(*wrap_message(capitalize(too_late_message(lost_key)), ""), sep="\n")
+    for late_key in too_late:
+        print(*wrap_message(capitalize(too_late_message(late_key)), ""), sep="\n")
     if target.reason == "ChildrenExist":
         print("The deletion of its dependents had begun. Apply your manifests again to create those that are gone.")
-    return await _replace_held(objects, file, held) and not lost
+    return await _replace_held(objects, file, on_hold) and not too_late
 
 
 async def _resume_interrupted(
-    objects: ObjectClient, journal: UndeleteJournal, file: Path, held: list[ObjectView]
+    objects: ObjectClient, journal: UndeleteJournal, file: Path, on_hold: list[ObjectView]
 ) -> bool:
     """Confirms the holds again, because anything may have happened since the interruption."""
     remaining: list[ObjectView] = []
-    for old in held:
+    for old in on_hold:
         live = await objects.get(old.key)
         if live is None or live.uid != old.uid:
             remaining.append(old)
@@ -94,19 +94,19 @@ async def _resume_interrupted(
             remaining.append(live)  # with the edits since then
         else:
             print(*wrap_message(capitalize(too_late_message(old.key)), ""), sep="\n")
-    return await _replace_held(objects, journal.save(remaining, file), remaining) and len(remaining) == len(held)
+    return await _replace_held(objects, journal.save(remaining, file), remaining) and len(remaining) == len(on_hold)
 
 
-async def _replace_held(objects: ObjectClient, file: Path, held: list[ObjectView]) -> bool:
+async def _replace_held(objects: ObjectClient, file: Path, on_hold: list[ObjectView]) -> bool:
     try:
-        for old in held:
+        for old in on_hold:
             await recreate_object(objects, old)
-        for old in held:
+        for old in on_hold:
             await _relabel_users(objects, old)
     except CommandError as error:
         raise CommandError(f"{error}. Run the command again to finish; the objects are saved in {file}") from None
     UndeleteJournal.remove(file)
-    results = [await _wait_and_report(objects, old) for old in held]
+    results = [await _wait_and_report(objects, old) for old in on_hold]
     return all(results)
 
 
@@ -123,8 +123,8 @@ async def _wait_and_report(objects: ObjectClient, old: ObjectView) -> bool:
     suspended = annotations_before_hold(old).get(SUSPEND) not in (None, "false")
 
     def is_settled(new: ObjectView) -> bool:
-        found = bool(new.resource_id) or not old.resource_id or new.phase == Phase.FAILED
-        return new.suspended if suspended else is_reconciled(new) and found
+        has_result = bool(new.resource_id) or not old.resource_id or new.phase == Phase.FAILED
+        return new.suspended if suspended else is_reconciled(new) and has_result
 
     if not suspended and (live := await objects.get(old.key)):
         await objects.annotate(live, objects.reconcile_annotation(live.key))

@@ -34,20 +34,20 @@ class UndeleteJournal:
             except (LookupError, TypeError, ValueError, AttributeError):
                 problems.append(f"{file} is no list of this operator's objects")
         if problems:
-            listed = "; ".join(problems)
-            raise CommandError(f"{listed}. It may have the only copy of an object: repair it, or move it away")
+            text = "; ".join(problems)
+            raise CommandError(f"{text}. It may have the only copy of an object: repair it, or move it away")
         return found
 
     @staticmethod
     def remove(file: Path) -> None:
         file.unlink(missing_ok=True)
 
-    def save(self, held: list[ObjectView], replacing: Path | None = None) -> Path:
+    def save(self, on_hold: list[ObjectView], replacing: Path | None = None) -> Path:
         """Writes the objects atomically, to a file that only the user can read, and returns its path."""
         try:
             self._folder.mkdir(parents=True, exist_ok=True)
             with NamedTemporaryFile("w", dir=self._folder, delete=False) as file:
-                json.dump([obj.raw for obj in held], file)
+                json.dump([obj.raw for obj in on_hold], file)
                 file.flush()
                 os.fsync(file.fileno())
             return Path(file.name).replace(replacing or f"{file.name}.json")

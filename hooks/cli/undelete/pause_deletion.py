@@ -26,7 +26,7 @@ async def list_visible_objects(objects: ObjectClient, namespace: str) -> OwnerIn
     return await objects.list_cloud_objects(namespace if forbidden else "")
 
 
-async def check_possible(objects: ObjectClient, target: ObjectView) -> None:
+async def check_can_undelete(objects: ObjectClient, target: ObjectView) -> None:
     """Refuses what is certain to fail, before anything is changed."""
     if target.deletion_sent and UNDELETE not in target.annotations:
         raise CommandError(too_late_message(target.key))
@@ -50,30 +50,30 @@ def too_late_message(key: ObjectKey) -> str:
 
 async def hold_deletions(objects: ObjectClient, target: ObjectView) -> tuple[list[ObjectView], list[ObjectKey]]:
     """Returns the objects on hold, owners first, and those whose deletion continues because it was too late."""
-    held: dict[ObjectKey, ObjectView] = {}
-    lost: list[ObjectKey] = []
+    on_hold: dict[ObjectKey, ObjectView] = {}
+    too_late: list[ObjectKey] = []
     while True:  # an owner deletes more children until it has seen its hold
         index = await list_visible_objects(objects, target.key.namespace)
         affected = {target.key: target} | {obj.key: obj for obj in _find_terminating(index, target.key, set())}
-        new = [obj for key, obj in affected.items() if key not in held and key not in lost]
+        new = [obj for key, obj in affected.items() if key not in on_hold and key not in too_late]
         if not new:
-            return sorted(held.values(), key=lambda obj: len(list(index.owners(obj.key)))), lost
-        held |= await try_hold(objects, new)
-        lost += [obj.key for obj in new if obj.key not in held]
+            return sorted(on_hold.values(), key=lambda obj: len(list(index.owners(obj.key)))), too_late
+        on_hold |= await try_hold(objects, new)
+        too_late += [obj.key for obj in new if obj.key not in on_hold]
 
 
 async def try_hold(objects: ObjectClient, deleting: list[ObjectView]) -> dict[ObjectKey, ObjectView]:
     """Puts deletions on hold, and returns the objects for which no DELETE was sent. The other deletions continue."""
     for obj in deleting:
         await objects.patch_metadata(obj, lambda live: _hold_metadata(live, objects.reconcile_annotation(live.key)))
-    held: dict[ObjectKey, ObjectView] = {}
+    on_hold: dict[ObjectKey, ObjectView] = {}
     for obj in deleting:
         live = await objects.wait_until(obj.key, is_reconciled)
         if live is not None and live.uid == obj.uid and not live.deletion_sent:
-            held[obj.key] = live
+            on_hold[obj.key] = live
         else:
             await objects.patch_metadata(obj, lambda live: {"annotations": annotations_before_hold(live)})
-    return held
+    return on_hold
 
 
 def _find_terminating(index: OwnerIndex, key: ObjectKey, visited: set[ObjectKey]) -> Iterator[ObjectView]:
@@ -87,20 +87,22 @@ def _find_terminating(index: OwnerIndex, key: ObjectKey, visited: set[ObjectKey]
     obj = index.by_key[key]
     if obj.deleting:
         yield obj
-    needed = [ref for _, ref in obj.references if ref in index.by_key and index.by_key[ref].deleting]
-    for other in (*(child.key for child in index.children(key)), *needed):
+    targets = [ref for _, ref in obj.references if ref in index.by_key and index.by_key[ref].deleting]
+    for other in (*(child.key for child in index.children(key)), *targets):
         yield from _find_terminating(index, other, visited)
 
 
 def _hold_metadata(obj: ObjectView, request: dict[str, str]) -> Raw:
-    before = obj.annotations.get(UNDELETE) or json.dumps({name: obj.annotations.get(name) for name in HOLD_ANNOTATIONS})
-    return {"annotations": {**HOLD_ANNOTATIONS, **request, UNDELETE: before}}
+    originals = obj.annotations.get(UNDELETE) or json.dumps(
+        {name: obj.annotations.get(name) for name in HOLD_ANNOTATIONS}
+    )
+    return {"annotations": {**HOLD_ANNOTATIONS, **request, UNDELETE: originals}}
 
 
 def annotations_before_hold(obj: ObjectView) -> dict[str, str | None]:
     """Returns the annotations that restore the policies from before the hold."""
     try:
-        before = dict(json.loads(obj.annotations.get(UNDELETE, "")))
+        originals = dict(json.loads(obj.annotations.get(UNDELETE, "")))
     except (ValueError, TypeError):  # edited by hand: the hold is kept, which is the safe choice
         return {UNDELETE: None}
-    return {UNDELETE: None, **{name: before.get(name) for name in HOLD_ANNOTATIONS}}
+    return {UNDELETE: None, **{name: originals.get(name) for name in HOLD_ANNOTATIONS}}

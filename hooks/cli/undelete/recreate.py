@@ -24,8 +24,8 @@ COPIED_STATUS_SUFFIXES = ("ID", "IDs", "Reference")
 
 async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
     """Checks that the old object can be removed, and that RBAC, schema and admission allow the new one."""
-    if others := read_metadata(objects.catalog[old.key.kind], old.raw).foreign_finalizers:
-        raise CommandError(f"{old.key} has finalizers of other programs: remove {', '.join(others)} first")
+    if finalizers := read_metadata(objects.catalog[old.key.kind], old.raw).foreign_finalizers:
+        raise CommandError(f"{old.key} has finalizers of other programs: remove {', '.join(finalizers)} first")
     await _create(objects, old, dryRun="All")
 
 
@@ -89,16 +89,16 @@ async def _create(objects: ObjectClient, old: ObjectView, **query: str) -> Objec
 
 def _inherited_metadata(old: ObjectView, new: ObjectView) -> Raw:
     """Returns the metadata that makes the new object the owner of the resource; nothing if it has another one."""
-    before, after = (ObjectMeta.model_validate(obj.raw["metadata"]) for obj in (old, new))
-    if names.create_attempt(after).at or names.created_id(after) or new.resource_id not in ("", old.resource_id):
+    old_meta, new_meta = (ObjectMeta.model_validate(obj.raw["metadata"]) for obj in (old, new))
+    if names.create_attempt(new_meta).at or names.created_id(new_meta) or new.resource_id not in ("", old.resource_id):
         return {}
     values = {
-        key: value for key in names.OPERATOR_ANNOTATIONS if (value := names.recorded_value(before, key)) is not None
+        key: value for key in names.OPERATOR_ANNOTATIONS if (value := names.recorded_value(old_meta, key)) is not None
     }
     if old.resource_id and dig(old.raw, "status", "origin") == CREATED:
         values.setdefault(names.CREATED_ID, old.resource_id)
-    if names.CREATED_ID in values or names.create_attempt(before).at:
-        values[names.OWNER_TAG] = names.tag_of(before)
+    if names.CREATED_ID in values or names.create_attempt(old_meta).at:
+        values[names.OWNER_TAG] = names.tag_of(old_meta)
     records = {name: f"{value} {new.uid}" for name, value in values.items()}
     if old.resource_id and names.CREATED_ID not in values:
         records[names.RESOURCE_ID] = old.resource_id
@@ -111,10 +111,10 @@ def _inherited_metadata(old: ObjectView, new: ObjectView) -> Raw:
 
 async def relabel_user(objects: ObjectClient, user: ObjectView, old: ObjectView, new: ObjectView) -> None:
     """Points the labels of a dependent to the new object, whose next deletion finds it only by them."""
-    owner, uses = f"{names.OWNER_LABEL}{old.key.kind.lower()}", names.user_label(old.uid)
+    owner_key, user_key = f"{names.OWNER_LABEL}{old.key.kind.lower()}", names.user_label(old.uid)
     current = user.raw["metadata"].get("labels") or {}
-    labels: Raw = {owner: new.uid} if current.get(owner) == old.uid else {}
-    if uses in current:
-        labels |= {uses: None, names.user_label(new.uid): current[uses]}
+    labels: Raw = {owner_key: new.uid} if current.get(owner_key) == old.uid else {}
+    if user_key in current:
+        labels |= {user_key: None, names.user_label(new.uid): current[user_key]}
     if labels:
         await objects.patch_metadata(user, lambda _: {"labels": labels})

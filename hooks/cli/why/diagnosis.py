@@ -63,6 +63,6 @@ class SearchContext:
         listing = await self.reader.list_collection(key._replace(namespace="", name=""))
         if isinstance(listing, KubeFailure):  # few people may list all namespaces
             listing = await self.reader.list_collection(key._replace(name=""))
-        others = sorted(listing if isinstance(listing, dict) else (), key=lambda item: item.namespace == key.namespace)
-        names = {other.name: other for other in others}
+        keys = sorted(listing if isinstance(listing, dict) else (), key=lambda item: item.namespace == key.namespace)
+        names = {other.name: other for other in keys}
         return "".join(f" Did you mean {names[name]}?" for name in get_close_matches(key.name, names, 1))

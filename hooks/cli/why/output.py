@@ -58,9 +58,11 @@ def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -
         if nothing_new:
             yield f"{indent}  because of {one_line(str(causes[0]))}: see above"
         # A Component can have thousands of objects that wait for the same thing. One line sums them up.
-        others: list[str] = []
-        stack.append((others, depth + 1, None))
-        stack += ((cause, depth + 1, others if key.is_component and causes[1:] else None) for cause in reversed(causes))
+        siblings: list[str] = []
+        stack.append((siblings, depth + 1, None))
+        stack += (
+            (cause, depth + 1, siblings if key.is_component and causes[1:] else None) for cause in reversed(causes)
+        )
 
 
 def _format_headline(item: Diagnosis) -> str:

@@ -26,8 +26,8 @@ _DENIED = re.compile(r"\b40[13]\b|authoriz|denied", re.IGNORECASE)
 def readiness_of(context: SearchContext, obj: Candidate) -> ReadinessResult:
     """Returns the readiness as the operator computes it. The items of a list may lack their kind."""
     typed = {"apiVersion": f"{obj.key.group}/v1", "kind": obj.key.kind, **obj.raw}
-    found = assess_readiness(typed, context.reader.objects.cluster.now())
-    return found if isinstance(found, ReadinessResult) else in_progress(found.text)
+    result = assess_readiness(typed, context.reader.objects.cluster.now())
+    return result if isinstance(result, ReadinessResult) else in_progress(result.text)
 
 
 async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
@@ -35,9 +35,9 @@ async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
     kind = (key.group, key.kind)
     if kind == POD:
         return await _diagnose_pod(context, obj, [])
-    found = readiness_of(context, obj)
-    phase = "Failed" if found.readiness is Readiness.FAILED else NOT_READY
-    diagnosis = Diagnosis(key, phase, _true_condition(raw, "Failed").get("reason", ""), capitalize(found.text))
+    result = readiness_of(context, obj)
+    phase = "Failed" if result.readiness is Readiness.FAILED else NOT_READY
+    diagnosis = Diagnosis(key, phase, _true_condition(raw, "Failed").get("reason", ""), capitalize(result.text))
     if meta(raw).get("deletionTimestamp"):
         finalizers = list_first(meta(raw).get("finalizers") or [])
         return Diagnosis(key, "Terminating", message=f"It waits for its finalizers {finalizers}" if finalizers else "")
@@ -126,13 +126,13 @@ async def _diagnose_pod(context: SearchContext, obj: Candidate, similar: list[Ca
 async def _reference_causes(context: SearchContext, obj: Candidate, reason: str, message: str) -> list[Cause]:
     """Returns the Pod's missing or unready references, as far as they can explain its state."""
     if reason in pod.PULL_ERRORS:
-        needed = pod.pull_secrets(obj.raw) if _DENIED.search(message) else []
+        refs = pod.pull_secrets(obj.raw) if _DENIED.search(message) else []
     elif reason == "Unschedulable":
-        needed = pod.pvcs(obj.raw) if "persistentvolumeclaim" in message.lower() else []
+        refs = pod.pvcs(obj.raw) if "persistentvolumeclaim" in message.lower() else []
     else:
-        needed = pod.required_config(obj.raw) if reason in pod.NOT_CREATED_REASONS else []
+        refs = pod.required_config(obj.raw) if reason in pod.NOT_CREATED_REASONS else []
     causes: list[Cause] = []
-    for kind, name in dict.fromkeys(needed):
+    for kind, name in dict.fromkeys(refs):
         key = ObjectKey(kind, obj.key.namespace, name, "")
         found = await context.reader.get(key)
         if found is None:

@@ -29,7 +29,7 @@ _USED_HEADERS = ("content-type", "date", "etag", "retry-after")
 class ApiServerClient(AsyncClient):
     """A client for one API server. It has no time limits: the caller cancels a request, which closes its connection.
 
-    `headers` returns those of every request. `largest` limits the bytes of a response.
+    `headers` returns those of every request. `max_bytes` limits the bytes of a response.
     """
 
     def __init__(
@@ -59,11 +59,11 @@ class _ClusterTransport(AsyncBaseTransport):
     ) -> Response:
         """Sends a request without the library."""
         limits = RequestLimits(max_bytes=self._max_bytes, allowance=allowance)
-        received = await self._pool.exchange(method, target, {**headers, **self._headers()}, content, limits)
-        if not received.complete:
+        response = await self._pool.exchange(method, target, {**headers, **self._headers()}, content, limits)
+        if not response.complete:
             raise ReadError(BROKEN_RESPONSE)
-        used = [(name, received.headers[name].encode("latin-1")) for name in _USED_HEADERS if name in received.headers]
-        return _DecodedResponse(received.status, used, received.body)
+        pairs = [(name, response.headers[name].encode("latin-1")) for name in _USED_HEADERS if name in response.headers]
+        return _DecodedResponse(response.status, pairs, response.body)
 
     async def handle_async_request(self, request: Request) -> Response:
         headers = {name: value for name, value in request.headers.items() if name not in _FRAMING_HEADERS}
@@ -91,7 +91,7 @@ class OutboundClient(AsyncClient):
 
     def __init__(self, transport: AsyncBaseTransport, timeout: float, direct: Callable[[URL], bool]) -> None:
         super().__init__(transport=transport, timeout=timeout, follow_redirects=False)
-        self._direct = direct
+        self._needs_no_proxy = direct
         self._pools: dict[str, ConnectionPool | None] = {}
         self._tls = cache(create_ssl_context)
 
@@ -100,7 +100,7 @@ class OutboundClient(AsyncClient):
         if origin not in self._pools:
             url = URL(origin)
             self._pools[origin] = None
-            if url.scheme in ("http", "https") and url.host and not url.userinfo and self._direct(url):
+            if url.scheme in ("http", "https") and url.host and not url.userinfo and self._needs_no_proxy(url):
                 # A write that meets a closing connection has an unknown result, and gateways close them early.
                 tls = self._tls() if url.scheme == "https" else None
                 self._pools[origin] = ConnectionPool(url, tls, idle=4.0, connections=100)
@@ -111,7 +111,7 @@ class OutboundClient(AsyncClient):
             pool.close()
         await super().aclose()
 
-    async def __aexit__(self, *_fault: object, **_named: object) -> None:
+    async def __aexit__(self, *_exc_info: object, **_kwargs: object) -> None:
         await self.aclose()
 
 

@@ -25,7 +25,7 @@ from hooks.common.http import URL, ConnectError, ConnectTimeout, PoolTimeout, Re
 
 MAX_HEADERS = 200
 """The most headers that are read of a response. Further ones are ignored."""
-COMPRESSED = ("gzip", "x-gzip", "deflate")
+COMPRESSIONS = ("gzip", "x-gzip", "deflate")
 BROKEN_RESPONSE = "the connection ended without a complete and valid response"
 _PLAIN_TARGET = re.compile(r"(?:/[\w~%-][\w.~%:-]*)+(?:\?[\w.~%=&+-]+)?", re.ASCII)
 
@@ -54,7 +54,7 @@ class MemoryAllowance:
         self._per_value = per_value
 
     def take(self, data: bytes) -> bool:
-        """Says whether these bytes still fit."""
+        """Subtracts the cost of these bytes, and returns whether they still fit."""
         self.remaining -= len(data) + (self._per_value and self._per_value * sum(map(data.count, b"{[,\n")))
         return self.remaining >= 0
 
@@ -107,10 +107,12 @@ class ConnectionPool:
             self._idle.append(connection)
         if self._closed:
             self.close()
-        if received.headers.get("content-encoding", "").lower() not in COMPRESSED or not received.body:
+        if received.headers.get("content-encoding", "").lower() not in COMPRESSIONS or not received.body:
             return received
-        requested = "gzip" in headers.get("accept-encoding", "")  # a hostile server could make us inflate for seconds
-        return _decompress(received, limits) if requested else received._replace(body=b"", complete=False)
+        asked_for_gzip = "gzip" in headers.get(
+            "accept-encoding", ""
+        )  # a hostile server could make us inflate for seconds
+        return _decompress(received, limits) if asked_for_gzip else received._replace(body=b"", complete=False)
 
     def close(self) -> None:
         self._closed = True
@@ -167,7 +169,7 @@ class _Connection(asyncio.Protocol):
     """One connection, with one request at a time. The parser calls the methods `on_…`."""
 
     def __init__(self) -> None:
-        self._idle_since = self._remaining = -inf
+        self._idle_since = self._bytes_left = -inf
         self._allowance: MemoryAllowance | None = None
         self._loop = asyncio.get_running_loop()
         self._parser = HttpResponseParser(self)
@@ -176,8 +178,8 @@ class _Connection(asyncio.Protocol):
         self._headers: dict[str, str] = {}
         self._body: list[bytes] = []
 
-    def is_usable(self, idle: float) -> bool:
-        return self._loop.time() - self._idle_since < idle and not self._socket.is_closing()
+    def is_usable(self, max_idle: float) -> bool:
+        return self._loop.time() - self._idle_since < max_idle and not self._socket.is_closing()
 
     def is_readable(self) -> bool:
         """Whether something has arrived that the event loop has not handled yet, such as the end of the connection."""
@@ -188,7 +190,7 @@ class _Connection(asyncio.Protocol):
     async def exchange(self, message: bytes, limits: RequestLimits) -> RawResponse:
         if self._socket.is_closing():
             raise ConnectError("the server closed the connection")
-        self._remaining, self._allowance = limits.max_bytes, limits.allowance
+        self._bytes_left, self._allowance = limits.max_bytes, limits.allowance
         response: asyncio.Future[RawResponse] = self._loop.create_future()
         self._response = response
         timer = None if limits.respond is None else self._loop.call_later(limits.respond, self.close, True)
@@ -203,7 +205,7 @@ class _Connection(asyncio.Protocol):
         """Ends the connection, and a running request with what it has got so far."""
         self._socket.abort()
         if self._status:
-            self._respond(complete=False)
+            self._finish_response(complete=False)
         elif self._response is not None and not self._response.done():
             self._response.set_exception(
                 ReadTimeout("no response in time") if timed_out else ReadError(BROKEN_RESPONSE)
@@ -215,12 +217,12 @@ class _Connection(asyncio.Protocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         if exc is None and self._headers.keys().isdisjoint(("content-length", "transfer-encoding")):
-            self._respond(complete=True)  # such a body ends with the connection
+            self._finish_response(complete=True)  # such a body ends with the connection
         self.close()
 
     def data_received(self, data: bytes) -> None:
-        self._remaining -= len(data)
-        if self._remaining < 0 or (self._allowance and not self._allowance.take(data)):
+        self._bytes_left -= len(data)
+        if self._bytes_left < 0 or (self._allowance and not self._allowance.take(data)):
             self.close()
             return
         try:
@@ -245,9 +247,9 @@ class _Connection(asyncio.Protocol):
 
     def on_message_complete(self) -> None:
         self._idle_since = self._loop.time() if self._response and self._parser.should_keep_alive() else -inf
-        self._respond(complete=True)
+        self._finish_response(complete=True)
 
-    def _respond(self, complete: bool) -> None:
+    def _finish_response(self, complete: bool) -> None:
         received = RawResponse(self._status, self._headers, b"".join(self._body) if complete else b"", complete)
         self._status, self._headers, self._body = 0, {}, []
         if received.status and self._response is not None and not self._response.done():

@@ -52,7 +52,7 @@ class ProxyTransport(AsyncBaseTransport):
         variable = proxy_variable(request.url, self._environ)
         if not variable:
             return await self._pools[""].handle_async_request(request)
-        proxy = self._address(variable)
+        proxy = self._proxy_url(variable)
         if variable not in self._pools:
             self._pools[variable] = AsyncHTTPTransport(limits=LIMITS, proxy=proxy)
         try:
@@ -63,7 +63,7 @@ class ProxyTransport(AsyncBaseTransport):
             reason = str(cause) or type(cause).__name__
             raise error(f"{reason} (through the proxy {proxy.netloc.decode()} of {variable})") from cause
 
-    def _address(self, variable: str) -> URL:
+    def _proxy_url(self, variable: str) -> URL:
         text = self._environ[variable]
         with suppress(InvalidURL, UnicodeError):
             proxy = URL(text if "://" in text else f"http://{text}")

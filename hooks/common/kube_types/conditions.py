@@ -21,8 +21,8 @@ class Condition(NamedTuple):
 
 def with_transition_time(condition: Condition, before: Mapping[str, Any] | None, now: str) -> dict[str, Any]:
     """Returns the condition for the status. `lastTransitionTime` changes only if the condition's status changes."""
-    same = before is not None and before.get("status") == condition.status and before.get("lastTransitionTime")
-    since = before["lastTransitionTime"] if same and before is not None else now
+    unchanged = before is not None and before.get("status") == condition.status and before.get("lastTransitionTime")
+    since = before["lastTransitionTime"] if unchanged and before is not None else now
     return {
         "type": str(condition.type),  # members of an enum take much longer to encode
         "status": condition.status,

@@ -35,21 +35,21 @@ def _parse(text: str) -> Raw | ParseFault:
 
 
 def read_objects(
-    files: Mapping[str, Content], note: Callable[[str], None] | None = None, parse: Parse = _parse
+    files: Mapping[str, Content], on_warning: Callable[[str], None] | None = None, parse: Parse = _parse
 ) -> list[tuple[str, Raw]]:
     """Returns the objects in their order, each with the name of its file. Raises the faults of all files at once."""
-    objects, faults = find_objects(files, note, parse)
+    objects, faults = find_objects(files, on_warning, parse)
     if faults:
         raise InvalidFileError(*faults)
     return objects
 
 
 def find_objects(
-    files: Mapping[str, Content], note: Callable[[str], None] | None = None, parse: Parse = _parse
+    files: Mapping[str, Content], on_warning: Callable[[str], None] | None = None, parse: Parse = _parse
 ) -> ParsedFiles:
     """Returns the objects in the files, with Lists flattened, and all faults.
 
-    With `note`, the files of other tools and objects without a separator are reported to it and accepted.
+    With `on_warning`, the files of other tools and objects without a separator are reported to it and accepted.
     """
     result = ParsedFiles([], [])
     for name, content in files.items():
@@ -60,11 +60,13 @@ def find_objects(
             continue
         for number, (line, document) in enumerate(documents, 1):
             where = f"{name}, document {number}"
-            if joined := find_missing_separator(NOT_UTF8.sub(_UNDECODABLE, document), parse):
-                (note or result.faults.append)(f"{where}{_line_suffix(joined, line)}: {joined.text}")
-            found = {} if joined and not note else _parse_document(document, parse)
-            if note and (reason := _non_object_reason(found)):
-                note(f"{where} is left out, because {reason}")
+            if separator_fault := find_missing_separator(NOT_UTF8.sub(_UNDECODABLE, document), parse):
+                (on_warning or result.faults.append)(
+                    f"{where}{_line_suffix(separator_fault, line)}: {separator_fault.text}"
+                )
+            found = {} if separator_fault and not on_warning else _parse_document(document, parse)
+            if on_warning and (reason := _non_object_reason(found)):
+                on_warning(f"{where} is left out, because {reason}")
             elif isinstance(found, ParseFault):
                 result.faults.append(f"{where}{_line_suffix(found, line)}: {found.text}")
             elif found:
@@ -78,9 +80,9 @@ def read_map(name: str, content: Content, parse: Parse = _parse) -> Raw:
     """Reads a file with one map. As in a kubeconfig or a Chart.yaml, further documents do not count."""
     text = _decode(name, content)
     line, document = documents[0] if len(documents := json_documents(text)) == 1 else (1, text)
-    if isinstance(found := _parse_document(document, parse), ParseFault):
-        raise InvalidFileError(f"{name}{_line_suffix(found, line)}: {found.text}")
-    return found
+    if isinstance(parsed := _parse_document(document, parse), ParseFault):
+        raise InvalidFileError(f"{name}{_line_suffix(parsed, line)}: {parsed.text}")
+    return parsed
 
 
 def read_json(name: str, content: Content) -> Any:
@@ -110,11 +112,11 @@ def read_values(files: Mapping[str, Content], parse: Parse = _parse, *, secret: 
 
 def merge_values(base: Raw, override: Raw) -> Raw:
     """Merges maps at all levels. Any other value in `override` replaces that in `base`, also a list."""
-    both = {key for key, value in override.items() if isinstance(value, dict) and isinstance(base.get(key), dict)}
-    return base | override | {key: merge_values(base[key], override[key]) for key in both}
+    map_keys = {key for key, value in override.items() if isinstance(value, dict) and isinstance(base.get(key), dict)}
+    return base | override | {key: merge_values(base[key], override[key]) for key in map_keys}
 
 
-def check_separated(name: str, content: bytes, parse: Parse = _parse) -> None:
+def check_separators(name: str, content: bytes, parse: Parse = _parse) -> None:
     """Raises `InvalidFileError` if two objects run together in a file that another program will read."""
     text = normalize_text(content)
     for line, document in () if find_nul(text) else split_documents(NOT_UTF8.sub(_UNDECODABLE, text)):
@@ -146,53 +148,53 @@ def _decode(name: str, content: Content) -> str:
 def _parse_document(document: str, parse: Parse, secret: bool = False) -> Raw | ParseFault:
     """Parses one document. Only comments may have another encoding: in a value, kubectl would silently damage it."""
     bad_encoding = find_bad_encoding(document)
-    found = parse(NOT_UTF8.sub(_UNDECODABLE, document) if bad_encoding else document)
-    if isinstance(found, ParseFault):
-        return explain_syntax_error(found, document) or (
-            found._replace(text="this is no valid YAML object") if secret else found
+    parsed = parse(NOT_UTF8.sub(_UNDECODABLE, document) if bad_encoding else document)
+    if isinstance(parsed, ParseFault):
+        return explain_syntax_error(parsed, document) or (
+            parsed._replace(text="this is no valid YAML object") if secret else parsed
         )
-    if bad_encoding and _UNDECODABLE in json.dumps(found, ensure_ascii=False):
+    if bad_encoding and _UNDECODABLE in json.dumps(parsed, ensure_ascii=False):
         return find_bad_encoding(re.sub(r"(?m)(^|[ \t])#.*", "", document)) or ParseFault(
             WRONG_ENCODING, bad_encoding.line
         )
-    return found
+    return parsed
 
 
-def _non_object_reason(found: Raw | ParseFault) -> str:
+def _non_object_reason(parsed: Raw | ParseFault) -> str:
     """Says why a document is not meant as an object. A Chart.yaml has an apiVersion, but one without a group."""
-    if isinstance(found, ParseFault):
-        return "it is no object" if found.text in (IS_LIST, IS_SCALAR) else ""
-    if not found or found.get("kind") == "List" or "/" in str(found.get("apiVersion")):
+    if isinstance(parsed, ParseFault):
+        return "it is no object" if parsed.text in (IS_LIST, IS_SCALAR) else ""
+    if not parsed or parsed.get("kind") == "List" or "/" in str(parsed.get("apiVersion")):
         return ""
-    return " and ".join(f"it has no {key}" for key in ("apiVersion", "kind") if key not in found)
+    return " and ".join(f"it has no {key}" for key in ("apiVersion", "kind") if key not in parsed)
 
 
 def _line_suffix(fault: ParseFault, first_line: int) -> str:
     return f", near line {first_line + fault.line - 1}" if fault.line else ""
 
 
-def _flatten_lists(found: Any, outer: Raw | None = None) -> Iterator[Raw | str]:
+def _flatten_lists(obj: Any, outer: Raw | None = None) -> Iterator[Raw | str]:
     """Yields the object, or those in it if it is a list, and a text for each that is no Kubernetes object."""
-    if not isinstance(found, dict):
+    if not isinstance(obj, dict):
         yield "an item of the list is no object"
         return
-    if found.get("kind") == "List":
-        found = {"apiVersion": "v1", **found}
+    if obj.get("kind") == "List":
+        obj = {"apiVersion": "v1", **obj}
     elif outer and outer["kind"] != "List":  # the items of a ConfigMapList need not say that they are ConfigMaps
-        found = {"apiVersion": outer["apiVersion"], "kind": outer["kind"].removesuffix("List"), **found}
-    if missing := [key for key in ("apiVersion", "kind") if not _is_name(found.get(key))]:
+        obj = {"apiVersion": outer["apiVersion"], "kind": outer["kind"].removesuffix("List"), **obj}
+    if missing := [key for key in ("apiVersion", "kind") if not _is_name(obj.get(key))]:
         yield f"{' and '.join(missing)} {REQUIRED}"
-    elif found["kind"] == "List" and "items" not in found:
+    elif obj["kind"] == "List" and "items" not in obj:
         yield "the List has no field items: restore the rest of the file"
-    elif found["kind"].endswith("List") and "items" in found:
-        items = found.get("items") or []
+    elif obj["kind"].endswith("List") and "items" in obj:
+        items = obj.get("items") or []
         if not isinstance(items, list):
-            yield f"items of the {found['kind']} must be a list"
+            yield f"items of the {obj['kind']} must be a list"
             return
         for item in items:
-            yield from _flatten_lists(item, found)
+            yield from _flatten_lists(item, obj)
     else:
-        yield found
+        yield obj
 
 
 def _is_name(value: Any) -> bool:

@@ -19,8 +19,8 @@ def find_missing_separator(document: str, parse: Parse) -> ParseFault | None:
     """
     if not _may_repeat_keys(document):
         return None
-    found = parse(_KEY.sub(lambda key: f"{key[0]}{_MARK}{key.start()}", document))
-    repeated = None if isinstance(found, ParseFault) else min(_repeated_keys(found), default=None)
+    parsed = parse(_KEY.sub(lambda key: f"{key[0]}{_MARK}{key.start()}", document))
+    repeated = None if isinstance(parsed, ParseFault) else min(_repeated_keys(parsed), default=None)
     if repeated is None:
         return None
     position, name, in_list = repeated
@@ -38,9 +38,9 @@ def _may_repeat_keys(document: str) -> bool:
     return "items" in names or len(set(names)) < len(names)
 
 
-def _repeated_keys(found: Any, in_list: bool = False) -> Iterator[tuple[int, str, bool]]:
+def _repeated_keys(parsed: Any, in_list: bool = False) -> Iterator[tuple[int, str, bool]]:
     keys: dict[str, list[tuple[int, Any]]] = {}
-    for key, value in found.items() if isinstance(found, dict) else ():
+    for key, value in parsed.items() if isinstance(parsed, dict) else ():
         name, _, position = key.partition(_MARK)
         if position.isdigit():
             keys.setdefault(name, []).append((int(position), value))

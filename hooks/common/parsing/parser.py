@@ -39,15 +39,15 @@ def parse(text: str) -> dict[str, Any] | ParseFault:
 
 def _error_mark(error: yaml.MarkedYAMLError) -> Any:
     """Returns where the error is. After a missing quote or colon, that is before the place at which parsing stops."""
-    early = "end of stream" in str(error.problem) or "expected ':'" in str(error.problem)
-    return (early and error.context_mark) or error.problem_mark
+    noticed_late = "end of stream" in str(error.problem) or "expected ':'" in str(error.problem)
+    return (noticed_late and error.context_mark) or error.problem_mark
 
 
 class _Builder:
     def __init__(self, events: Iterator[yaml.Event]) -> None:
         self._events = events
         self._anchors: dict[str, tuple[Any, int]] = {}
-        self._values = self._aliased = 0
+        self._value_count = self._aliased_count = 0
         self.line = 1
         self.trailing_error = ""
         """The cause of a fault after the end of the object."""
@@ -64,7 +64,7 @@ class _Builder:
         self.trailing_error = words.TEXT_FOLLOWS if getattr(first, "flow_style", False) else _OUTDENTED
         self._next()
         self._next()
-        if self._aliased and is_too_deep(found):
+        if self._aliased_count and is_too_deep(found):
             raise ValueError(words.TOO_DEEP)
         return found or {}
 
@@ -76,8 +76,8 @@ class _Builder:
     def _read_node(self, event: Any, depth: int) -> Any:
         if isinstance(event, yaml.AliasEvent):
             return self._resolve_alias(str(event.anchor))
-        before = self._values
-        self._values += 1
+        count_before = self._value_count
+        self._value_count += 1
         if isinstance(event, yaml.ScalarEvent):
             value = resolve_scalar(event.value, event.tag, quoted=bool(event.style))
         elif depth >= MAX_DEPTH:
@@ -87,16 +87,16 @@ class _Builder:
                 self._read_map(depth + 1) if isinstance(event, yaml.MappingStartEvent) else self._read_list(depth + 1)
             )
         if event.anchor:
-            self._anchors[event.anchor] = value, self._values - before
+            self._anchors[event.anchor] = value, self._value_count - count_before
         return value
 
     def _resolve_alias(self, name: str) -> Any:
         if name not in self._anchors:
             raise ValueError(words.NO_ANCHOR)
         value, size = self._anchors[name]
-        self._values += size
-        self._aliased += size
-        if self._aliased > MAX_ALIASED_VALUES:
+        self._value_count += size
+        self._aliased_count += size
+        if self._aliased_count > MAX_ALIASED_VALUES:
             raise ValueError("document contains excessive aliasing")
         return value
 

@@ -45,8 +45,8 @@ def _string_to_yaml(string: re.Match[str]) -> str:
     return _ESCAPE.sub(_escape_for_yaml, string[1]) + (f":{string[2]}" if string[2] else "")
 
 
-def _escape_for_yaml(found: re.Match[str]) -> str:
+def _escape_for_yaml(match: re.Match[str]) -> str:
     """Converts a character. YAML lacks escapes for slashes and surrogates, and needs some that JSON lacks."""
-    if len(found[0]) == 1:
-        return f"\\u{ord(found[0]):04x}"
-    return str(json.loads(f'"{found[0]}"')) if found[0] == "\\/" or len(found[0]) > 2 else found[0]
+    if len(match[0]) == 1:
+        return f"\\u{ord(match[0]):04x}"
+    return str(json.loads(f'"{match[0]}"')) if match[0] == "\\/" or len(match[0]) > 2 else match[0]

@@ -75,8 +75,8 @@ def find_nul(text: str) -> ParseFault | None:
 
 
 def find_bad_encoding(text: str) -> ParseFault | None:
-    found = None if text.isascii() else NOT_UTF8.search(text)
-    return ParseFault(WRONG_ENCODING, text.count("\n", 0, found.start()) + 1) if found else None
+    match = None if text.isascii() else NOT_UTF8.search(text)
+    return ParseFault(WRONG_ENCODING, text.count("\n", 0, match.start()) + 1) if match else None
 
 
 def _decode_wide(content: bytes) -> str | None:

@@ -54,7 +54,7 @@ async def patch_if_fresh(
     annotations: Mapping[str, str | None],
     labels: Mapping[str, str | None],
 ) -> Patched | Stale | KubeFailure | SchemaChanged:
-    """Does what `check_fresh` with `whole` and then `patch_metadata` do, usually with one request."""
+    """Combines `check_fresh` with `compare_content` and `patch_metadata`, usually in one request."""
     meta = {name: value or None for name, value in parent.metadata.model_dump(mode="json").items()}
     expected = {"metadata": meta, "spec": parent.spec, "status": parent.status}
     merged = {

@@ -43,7 +43,7 @@ class _LastReply(NamedTuple):
     replied: int
     version: str | None
     """The version that had the status already; None if the object got a new version."""
-    stored_by: float
+    store_deadline: float
 
 
 class ReplyCache:
@@ -67,7 +67,7 @@ class ReplyCache:
         received = _digest(parent.status)
         if received == last.replied:
             return CallFreshness.CURRENT if last.version in (None, meta.resourceVersion) else CallFreshness.UNKNOWN
-        if received != last.received or self._monotonic() > last.stored_by:
+        if received != last.received or self._monotonic() > last.store_deadline:
             return CallFreshness.UNKNOWN
         self._last[meta.uid] = last._replace(received=None)
         return CallFreshness.BEHIND
@@ -87,11 +87,11 @@ class ReplyCache:
     def record(self, parent: Parent, reply: SyncReply) -> None:
         """Remembers the reply to a call that showed the current status."""
         meta, received = parent.metadata, _digest(parent.status)
-        stored_by = self._monotonic() + min(max(MIN_LAG, reply.resyncAfterSeconds / 2), MAX_LAG)
+        deadline = self._monotonic() + min(max(MIN_LAG, reply.resyncAfterSeconds / 2), MAX_LAG)
         if reply.status == parent.status:
-            self._last[meta.uid] = _LastReply(None, received, meta.resourceVersion, stored_by)
+            self._last[meta.uid] = _LastReply(None, received, meta.resourceVersion, deadline)
         else:
-            self._last[meta.uid] = _LastReply(received, _digest(reply.status), None, stored_by)
+            self._last[meta.uid] = _LastReply(received, _digest(reply.status), None, deadline)
 
 
 def _digest(status: Raw | None) -> int:

@@ -40,13 +40,13 @@ def poll_times(
     `first`: leaves out the other lookups before this many seconds.
     """
     elapsed = (now - start).total_seconds()
-    early = (0.0,) * at_once + FIRST_POLLS[bisect_left(FIRST_POLLS, first) :]
-    index = bisect_right(early, elapsed)
-    if index < len(early):
-        last = None if index == 0 else start + timedelta(seconds=early[index - 1])
-        return last, start + timedelta(seconds=early[index])
-    beyond = int((elapsed - early[-1]) // POLL_INTERVAL)
-    last = start + timedelta(seconds=early[-1] + beyond * POLL_INTERVAL)
+    offsets = (0.0,) * at_once + FIRST_POLLS[bisect_left(FIRST_POLLS, first) :]
+    index = bisect_right(offsets, elapsed)
+    if index < len(offsets):
+        last = None if index == 0 else start + timedelta(seconds=offsets[index - 1])
+        return last, start + timedelta(seconds=offsets[index])
+    intervals = int((elapsed - offsets[-1]) // POLL_INTERVAL)
+    last = start + timedelta(seconds=offsets[-1] + intervals * POLL_INTERVAL)
     return last, last + timedelta(seconds=POLL_INTERVAL)
 
 

@@ -110,8 +110,8 @@ def _find_value(
 
 
 def _describe_invalid(spec: Field[Any], raw: str, source: str, error: ValueError) -> str:
-    shown = "(hidden)" if not spec.repr else repr(raw if len(raw) <= 80 else raw[:80] + "…")
-    return f"{_key(spec)}: {shown} ({source}): {error}"
+    value = "(hidden)" if not spec.repr else repr(raw if len(raw) <= 80 else raw[:80] + "…")
+    return f"{_key(spec)}: {value} ({source}): {error}"
 
 
 def _describe_missing(settings: CommonSettings, faults: list[str]) -> Iterator[str]:
@@ -138,5 +138,5 @@ def _describe_unknown(cls: type[CommonSettings], files: Mapping[str, str], envir
 
 
 def _suggest(name: str, names: set[str]) -> str:
-    close = difflib.get_close_matches(name, names, n=1)
-    return f"; did you mean {close[0]}?" if close else ""
+    matches = difflib.get_close_matches(name, names, n=1)
+    return f"; did you mean {matches[0]}?" if matches else ""

@@ -74,10 +74,10 @@ def duration(minimum: float) -> Parse:
 
 
 def rate(raw: str) -> float:
-    found = re.fullmatch(r"(\d+(?:\.\d+)?)(/s)?", raw)
-    if not found or not 0 < float(found[1]) <= 10_000:
+    match = re.fullmatch(r"(\d+(?:\.\d+)?)(/s)?", raw)
+    if not match or not 0 < float(match[1]) <= 10_000:
         raise ValueError("expected requests per second above 0, such as 50 or 50/s")
-    return float(found[1])
+    return float(match[1])
 
 
 def count(maximum: int) -> Parse:

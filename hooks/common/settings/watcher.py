@@ -31,10 +31,10 @@ class SettingsWatcher(Generic[S_co]):
         """With `monotonic`, a busy process checks the files only every `CHECK_INTERVAL` seconds."""
         self._monotonic = monotonic
         self._next_check = -math.inf
-        self._settings = settings
+        self._settings_class = settings
         self._dirs = {"--config-dir": config_dir, "--secret-dir": secret_dir}
         self._environ = dict(environ)
-        self._stamp: object = None
+        self._last_fingerprint: object = None
         self.current: S_co | None = None
         """The last valid settings; None if there were none yet."""
         self.faults: tuple[str, ...] = ()
@@ -48,13 +48,13 @@ class SettingsWatcher(Generic[S_co]):
             if now < self._next_check:
                 return False
             self._next_check = max(self._next_check, now - BURST * CHECK_INTERVAL) + CHECK_INTERVAL
-        stamp = tuple(_stamp(directory) for directory in self._dirs.values())
-        if stamp == self._stamp:
+        fingerprint = tuple(_fingerprint(directory) for directory in self._dirs.values())
+        if fingerprint == self._last_fingerprint:
             return False
-        self._stamp = stamp
+        self._last_fingerprint = fingerprint
         before = self.current
         config, secret = (_read_directory(flag, directory) for flag, directory in self._dirs.items())
-        loaded = self._settings.load(config.texts, secret.texts, self._environ)
+        loaded = self._settings_class.load(config.texts, secret.texts, self._environ)
         self.faults, self.warnings = config.faults + secret.faults + loaded.faults, loaded.warnings
         if not self.faults and loaded.settings is not None:
             self.current = loaded.settings
@@ -74,7 +74,7 @@ def _entries(directory: Path) -> list[os.DirEntry[str]]:
         )
 
 
-def _stamp(directory: Path | None) -> object:
+def _fingerprint(directory: Path | None) -> object:
     """Returns a value that changes with the files."""
     try:
         stats = [(entry.name, entry.stat()) for entry in _entries(directory)] if directory else []

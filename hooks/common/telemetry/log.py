@@ -106,7 +106,7 @@ def _sanitize(key: str, value: Any, depth: int) -> Any:
     return None if value is None else _sanitize(key, str(value), depth)
 
 
-class _Forward(logging.Handler):
+class _ForwardingHandler(logging.Handler):
     """Passes records of the standard library's loggers to ours."""
 
     def __init__(self, log: Log) -> None:
@@ -126,7 +126,7 @@ def redirect_loggers(log: Log, names: Iterable[str] = ("uvicorn", "asyncio")) ->
     """Redirects these loggers of the standard library to `log`, from level warning."""
     for name in names:
         library = logging.getLogger(name)
-        library.handlers = [_Forward(log)]
+        library.handlers = [_ForwardingHandler(log)]
         library.setLevel(logging.WARNING)
         library.propagate = False
 

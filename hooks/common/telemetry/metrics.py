@@ -25,7 +25,7 @@ class Metrics:
         self.before_scrape: list[Callable[[], Awaitable[None]]] = []
         """For collectors that must first read their figures from elsewhere."""
         self._prefix = prefix
-        self._seen: dict[str, set[str]] = {}
+        self._label_values: dict[str, set[str]] = {}
         self._series: dict[tuple[object, ...], Any] = {}
         ProcessCollector(registry=self.registry)
         pass_labels = ("resource_kind", "previous_phase", "previous_reason", "phase", "reason", "result")
@@ -79,7 +79,7 @@ class Metrics:
         return [value if self._admit_value(name, value) else "other" for name, value in labels.items()]
 
     def _admit_value(self, name: str, value: str) -> bool:
-        seen = self._seen.setdefault(name, set())
-        if value not in seen and len(seen) < MAX_LABEL_VALUES:
-            seen.add(value)
-        return value in seen
+        values = self._label_values.setdefault(name, set())
+        if value not in values and len(values) < MAX_LABEL_VALUES:
+            values.add(value)
+        return value in values

@@ -13,7 +13,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.http.pool import MemoryAllowance
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.resources import NAMESPACES
 from hooks.kube.dynamic import DynamicClient
 from hooks.kube.kubeconfig import RestConfig, parse_untrusted
@@ -52,20 +52,20 @@ def no_slot_failure(server: str) -> KubeFailure:
 class RemoteCluster:
     """The connections for one kubeconfig. `namespace` is the Namespace of the first Component that used them."""
 
-    def __init__(self, client: AsyncClient, clock: Clock, namespace: str, count: Callable[[str], None]) -> None:
-        self._count_request = count
+    def __init__(self, client: AsyncClient, clock: Clock, namespace: str, on_request: Callable[[str], None]) -> None:
+        self._on_request = on_request
         self.server = str(client.base_url.copy_with(userinfo=b"", query=None, fragment=None)).rstrip("/")
         self.namespace = namespace
         self.used_at = clock.monotonic()
         self._client = client
         self._clock = clock
         self._check_result: str | KubeFailure = ""
-        self._valid_until = self._awaited_until = -inf
-        self._check: asyncio.Task[None] | None = None
+        self._valid_until = self._wait_until = -inf
+        self._check_task: asyncio.Task[None] | None = None
 
-    def objects(self, memory: int = PASS_MEMORY) -> DynamicClient:
+    def new_client(self, memory: int = PASS_MEMORY) -> DynamicClient:
         """Returns a client for one pass. Even discovery is not cached longer, because the server chooses its size."""
-        return DynamicClient(self._client, self._clock, NAME, self._on_response, MemoryAllowance(memory))
+        return DynamicClient(self._client, self._clock, SAP_OPERATOR_NAME, self._on_response, MemoryAllowance(memory))
 
     async def cluster_id(self) -> str | KubeFailure:
         """Returns the cluster's ID (empty without permission to read it), or a failure if the cluster is unreachable.
@@ -75,23 +75,23 @@ class RemoteCluster:
         now, unreachable = self._clock.monotonic(), isinstance(self._check_result, KubeFailure)
         if now < self._valid_until:
             return self._check_result
-        if self._check is None or self._check.done():
-            self._check = asyncio.get_running_loop().create_task(self._read_id())
-            self._awaited_until = now + (CHECK_WAIT / 10 if unreachable else CHECK_WAIT)
-        done, _ = await asyncio.wait({self._check}, timeout=max(0.0, self._awaited_until - now))
+        if self._check_task is None or self._check_task.done():
+            self._check_task = asyncio.get_running_loop().create_task(self._read_id())
+            self._wait_until = now + (CHECK_WAIT / 10 if unreachable else CHECK_WAIT)
+        done, _ = await asyncio.wait({self._check_task}, timeout=max(0.0, self._wait_until - now))
         if not done and not unreachable:
             self._check_result = KubeFailure(f"the Kubernetes API did not answer within {CHECK_WAIT:.0f} s")
         return self._check_result
 
     async def aclose(self) -> None:
         self._check_result = KubeFailure("the operator has closed the connection")
-        if self._check is not None:
-            self._check.cancel()
+        if self._check_task is not None:
+            self._check_task.cancel()
         await self._client.aclose()
 
     async def _read_id(self) -> None:
         deadline = Deadline(self._clock.monotonic() + CHECK_TIMEOUT)
-        match await catch_malformed(self.objects(CHECK_MEMORY).get(NAMESPACES, "", "kube-system", deadline)):
+        match await catch_malformed(self.new_client(CHECK_MEMORY).get(NAMESPACES, "", "kube-system", deadline)):
             case {"metadata": {"uid": str(uid)}} if uid.isprintable():
                 self._check_result = uid[:64]
             case KubeFailure(permanent=False) as failure:
@@ -101,7 +101,7 @@ class RemoteCluster:
         self._valid_until = self._clock.monotonic() + (CHECK_TTL if isinstance(self._check_result, str) else CHECK_WAIT)
 
     def _on_response(self, verb: str, _resource: str, status: int, _seconds: float) -> None:
-        self._count_request(verb)
+        self._on_request(verb)
         if not status:
             self._valid_until = -inf
 
@@ -115,9 +115,9 @@ class _Slot(NamedTuple):
 class RemoteClusterCache:
     """Caches connections by the content of their kubeconfig. `created` counts all that were ever opened."""
 
-    def __init__(self, connect: Connect, clock: Clock, count: Callable[[str], None] = lambda _: None) -> None:
-        """`count` is called with the method of each request."""
-        self._count_request = count
+    def __init__(self, connect: Connect, clock: Clock, on_request: Callable[[str], None] = lambda _: None) -> None:
+        """`on_request` is called with the method of each request."""
+        self._on_request = on_request
         self.created = 0
         self._connect = connect
         self._clock = clock
@@ -134,7 +134,7 @@ class RemoteClusterCache:
         remote = self._remotes.pop(key, None)
         if remote is None:
             client = self._connect(parse_untrusted(kubeconfig))
-            remote = RemoteCluster(client, self._clock, namespace, self._count_request)
+            remote = RemoteCluster(client, self._clock, namespace, self._on_request)
             self.created += 1
         remote.used_at = self._clock.monotonic()
         self._remotes[key] = remote

@@ -25,9 +25,9 @@ T = TypeVar("T")
 
 
 class TargetCluster(NamedTuple):
-    objects: DynamicClient
+    client: DynamicClient
     """The client for the dependents and for `lookup`."""
-    local: DynamicClient
+    local_client: DynamicClient
     """The client for `localLookup`: it acts as the Component's ServiceAccount in the Component's own cluster."""
     location: ClusterLocation
     digests: dict[str, str]
@@ -52,7 +52,7 @@ class _ClusterFields(ApiModel):
 
 
 class ClusterResolver(NamedTuple):
-    own: DynamicClient
+    own_client: DynamicClient
     kube: KubeClient
     remotes: RemoteClusterCache
     options: Callable[[], Options]
@@ -71,14 +71,14 @@ class ClusterResolver(NamedTuple):
             quoted = format_value(account)
             return refused(f"spec.serviceAccountName is {quoted}: set it to the name of a ServiceAccount")
         user = f"system:serviceaccount:{component.namespace}:{account}"
-        local = self.own.impersonating(user) if account else self.own
+        local = self.own_client.impersonating(user) if account else self.own_client
         if spec.kubeConfig is None:
-            cluster = await self.kube.cluster_id(deadline)
-            if isinstance(cluster, KubeFailure):
-                return cluster
-            return TargetCluster(local, local, ClusterLocation(LOCAL, cluster), {})
+            cluster_id = await self.kube.cluster_id(deadline)
+            if isinstance(cluster_id, KubeFailure):
+                return cluster_id
+            return TargetCluster(local, local, ClusterLocation(LOCAL, cluster_id), {})
         ref = spec.kubeConfig.secretRef
-        found = await read_kubeconfig(component.namespace, ref, secrets or self.own, deadline)
+        found = await read_kubeconfig(component.namespace, ref, secrets or self.own_client, deadline)
         if isinstance(found, Fault | KubeFailure):
             return found
         text, uid = found
@@ -96,7 +96,7 @@ class ClusterResolver(NamedTuple):
             return False
         if not (config and config.clusterGoesWithSecret and is_cluster_secret(component, config.secretRef.name)):
             return False
-        return await self.own.get(SECRET, component.namespace, config.secretRef.name, deadline) is None
+        return await self.own_client.get(SECRET, component.namespace, config.secretRef.name, deadline) is None
 
     async def connect(self, kubeconfig: str, namespace: str) -> RemoteCluster:
         """Returns the connections for the kubeconfig of a user. Raises `KubeconfigError`."""
@@ -117,11 +117,11 @@ class ClusterResolver(NamedTuple):
             remote = await self.connect(kubeconfig, namespace)
         except KubeconfigError as fault:
             return refused(f"cannot use {secret} of spec.kubeConfig: {str(fault).removeprefix('kubeconfig: ')}")
-        cluster = await remote.cluster_id()
-        if isinstance(cluster, KubeFailure):
-            if cluster.throttled:
-                return cluster
-            text = f"cluster {remote.server} is not available: {cluster.text}. Check the cluster and {secret}"
+        cluster_id = await remote.cluster_id()
+        if isinstance(cluster_id, KubeFailure):
+            if cluster_id.throttled:
+                return cluster_id
+            text = f"cluster {remote.server} is not available: {cluster_id.text}. Check the cluster and {secret}"
             return Fault(FaultCause.CLUSTER_UNAVAILABLE, text)
         digests = {"spec.kubeConfig": checksum(kubeconfig.encode())}
-        return TargetCluster(remote.objects(), local, ClusterLocation(remote.server, cluster), digests)
+        return TargetCluster(remote.new_client(), local, ClusterLocation(remote.server, cluster_id), digests)

@@ -28,8 +28,8 @@ CACHE_SIZE = 10_000
 
 class _Backoff(NamedTuple):
     since: float
-    due: float
-    throttled_request: str | None
+    retry_at: float
+    request_digest: str | None
     """After a 429: the digest of what the user had asked for at that time."""
 
 
@@ -44,15 +44,15 @@ class BackoffTracker:
         Any watch event makes Metacontroller call again before the wait has ended.
         """
         backoff, now = self._backoffs.get(parent.metadata.uid), self._clock.monotonic()
-        if backoff and now < backoff.due and backoff.throttled_request == _request_digest(parent):
-            return RetryLater(ceil(backoff.due - now), "a server has asked to wait")
+        if backoff and now < backoff.retry_at and backoff.request_digest == _request_digest(parent):
+            return RetryLater(ceil(backoff.retry_at - now), "a server has asked to wait")
         return None
 
     def record_failure(self, parent: Parent, failure: KubeFailure) -> RetryLater:
         """Records a temporary failure, and returns a reply that leaves the status unchanged."""
         reply, now = retry_kubernetes(parent, failure, self._clock.now()), self._clock.monotonic()
         backoff = self._backoffs.get(parent.metadata.uid)
-        since = backoff.since if backoff and now < backoff.due + FORGET_AFTER else now
+        since = backoff.since if backoff and now < backoff.retry_at + FORGET_AFTER else now
         request = _request_digest(parent) if failure.throttled else None
         self._backoffs[parent.metadata.uid] = _Backoff(since, now + reply.retry_after, request)
         return reply
@@ -68,12 +68,12 @@ class BackoffTracker:
             message = self._with_next_attempt(result.message, wait) if wait > REPORT_AFTER else result.message
             return result._replace(message=message, requeue_after=wait)
         reply = self.record_failure(parent, result)
-        lasted = self._clock.monotonic() - self._backoffs[parent.metadata.uid].since
-        if lasted < REPORT_AFTER and reply.retry_after <= REPORT_AFTER:
+        failing_for = self._clock.monotonic() - self._backoffs[parent.metadata.uid].since
+        if failing_for < REPORT_AFTER and reply.retry_after <= REPORT_AFTER:
             return reply
-        pending = deletion_pending if parent.metadata.deleting else retrying
+        make_outcome = deletion_pending if parent.metadata.deleting else retrying
         wait = reply.retry_after if result.retry_after else RETRY_DELAY
-        return pending(self._with_next_attempt(result.text, wait), wait)
+        return make_outcome(self._with_next_attempt(result.text, wait), wait)
 
     def _with_next_attempt(self, text: str, wait: float) -> str:
         """Announces the retry. Only a long wait gets a time, because each new time costs a status write."""

@@ -34,7 +34,7 @@ BLOCKED_INTERVAL = 10.0
 
 @dataclass(frozen=True)
 class BlueprintController:
-    objects: DynamicClient
+    client: DynamicClient
     kube: KubeClient
     cross_namespace: Callable[[], bool] = lambda: True
     """Returns whether Components of other Namespaces may use a Blueprint. If not, they cannot block its deletion."""
@@ -62,20 +62,20 @@ class BlueprintController:
         if isinstance(versions, KubeFailure):
             return self._retry(call.parent, versions)
         current = BlueprintVersionId.of(meta.namespace or "", meta.name, BlueprintSpec.model_validate(call.parent.spec))
-        others = [version for version in versions if version["metadata"]["name"] != current.object_name]
+        superseded = [version for version in versions if version["metadata"]["name"] != current.object_name]
         edited = (call.parent.status or {}).get("observedGeneration") != meta.generation
-        new = [version for version in others if self._is_new(version)]
-        if len(new) < len(others):
-            components = await self.objects.list(COMPONENT, deadline)
+        recent = [version for version in superseded if self._is_recent(version)]
+        if len(recent) < len(superseded):
+            components = await self.client.list(COMPONENT, deadline)
             if isinstance(components, KubeFailure):
                 return self._retry(call.parent, components)
-            used = {item.object_name for item in _used_versions(components) if item.namespace == meta.namespace}
-            unused = [item for item in others if item not in new and item["metadata"]["name"] not in used]
+            used_names = {item.object_name for item in _used_versions(components) if item.namespace == meta.namespace}
+            unused = [item for item in superseded if item not in recent and item["metadata"]["name"] not in used_names]
             if failure := await self._delete_versions(unused, deadline):
                 return self._retry(call.parent, failure)
         return SyncReply(
             status={"observedGeneration": meta.generation},
-            resyncAfterSeconds=GRACE_PERIOD if edited or new else CLEANUP_INTERVAL,
+            resyncAfterSeconds=GRACE_PERIOD if edited or recent else CLEANUP_INTERVAL,
         )
 
     async def finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
@@ -83,7 +83,7 @@ class BlueprintController:
         parent = call.parent
         status: Raw = {"observedGeneration": parent.metadata.generation}
         namespace = "" if self.cross_namespace() else parent.metadata.namespace or ""
-        components = await self.objects.list(COMPONENT, deadline, namespace=namespace)
+        components = await self.client.list(COMPONENT, deadline, namespace=namespace)
         if isinstance(components, KubeFailure):
             return self._retry(parent, components)
         if users := sorted(_find_users(components, parent.metadata.namespace or "", parent.metadata.name)):
@@ -101,21 +101,21 @@ class BlueprintController:
     async def _list_versions(self, parent: Parent, deadline: Deadline) -> list[Raw] | KubeFailure:
         """Returns the metadata of the Blueprint's versions."""
         meta = parent.metadata
-        found = await self.objects.list(BLUEPRINT_VERSION, deadline, namespace=meta.namespace or "", metadata_only=True)
+        found = await self.client.list(BLUEPRINT_VERSION, deadline, namespace=meta.namespace or "", metadata_only=True)
         if isinstance(found, KubeFailure):
             return found
         return [version for version in found if is_version_of(version["metadata"]["name"], meta.name)]
 
     async def _delete_versions(self, versions: Iterable[Raw], deadline: Deadline) -> KubeFailure | None:
         for version in versions:
-            result = await self.objects.delete(BLUEPRINT_VERSION, version, deadline)
+            result = await self.client.delete(BLUEPRINT_VERSION, version, deadline)
             if isinstance(result, Stale):
                 return KubeFailure(f"BlueprintVersion {version['metadata']['name']} has changed: {result.text}")
             if isinstance(result, KubeFailure):
                 return result
         return None
 
-    def _is_new(self, version: Raw) -> bool:
+    def _is_recent(self, version: Raw) -> bool:
         created = parse_time(version["metadata"].get("creationTimestamp"))
         return created is not None and self.kube.now() < created + timedelta(seconds=GRACE_PERIOD)
 
@@ -124,9 +124,9 @@ class BlueprintController:
 
     def _warn(self, parent: Parent, reason: str, message: str) -> None:
         meta = parent.metadata
-        names = {"name": meta.name, "namespace": meta.namespace, "uid": meta.uid}
-        names["resourceVersion"] = meta.resourceVersion
-        involved = {"apiVersion": parent.apiVersion, "metadata": names}
+        identity = {"name": meta.name, "namespace": meta.namespace, "uid": meta.uid}
+        identity["resourceVersion"] = meta.resourceVersion
+        involved = {"apiVersion": parent.apiVersion, "metadata": identity}
         self.kube.record_event(involved, parent.kind, True, reason, message)
 
 

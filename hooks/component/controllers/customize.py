@@ -44,15 +44,15 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
 
 async def _rules_for_dependents(component: Component, ports: Ports, deadline: Deadline) -> list[RelatedRule]:
     """Selects dependents by the owner label, in served kinds only: a rule for any other would stop all passes."""
-    cluster, kinds = await ports.kube.cluster_id(deadline), list(WORKLOADS)
-    if isinstance(cluster, KubeFailure):
+    cluster_id, kinds = await ports.kube.cluster_id(deadline), list(WORKLOADS)
+    if isinstance(cluster_id, KubeFailure):
         return []
     if watched := ports.options().watched:
-        served = await ports.objects.resources(deadline)
+        served = await ports.client.resources(deadline)
         if not isinstance(served, KubeFailure):
             watchable = (kind for kind in served if "watch" in kind.verbs)
             kinds += [kind for kind in watchable if f"{kind.plural}.{kind.group}".rstrip(".") in watched]
-    selector = {"matchLabels": {OWNER_ID: owner_id(cluster, component.namespace, component.name).label}}
+    selector = {"matchLabels": {OWNER_ID: owner_id(cluster_id, component.namespace, component.name).label}}
     return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, labelSelector=selector) for kind in kinds]
 
 
@@ -76,14 +76,14 @@ def poll_delays(component: Component, outcome: Outcome, related: Related, now: d
     """
     if component.spec and not component.deleting and is_polled(component.spec.sourceRef, related):
         yield SOURCE_POLL
-    watched = related.get(f"{COMPONENT.kind}.{COMPONENT.api_version}", {})
-    if outcome.blockers and watched.keys().isdisjoint(outcome.blockers):
+    components = related.get(f"{COMPONENT.kind}.{COMPONENT.api_version}", {})
+    if outcome.blockers and components.keys().isdisjoint(outcome.blockers):
         yield max(0.5, poll_delay((now - (component.status.lastObservedAt or now)).total_seconds(), 0))
     for item in outcome.inventory or ():
-        if item.key not in outcome.drift_corrected:
+        if item.key not in outcome.corrects_drift:
             continue
-        in_call = related.get(f"{item.kind}.{item.api_version}", {})
+        watched_objects = related.get(f"{item.kind}.{item.api_version}", {})
         if item.lastAppliedAt and now < item.lastAppliedAt + 2 * drift.CORRECTION_INTERVAL:  # may be postponed
             yield drift.CORRECTION_INTERVAL.total_seconds()
-        elif f"{item.namespace}/{item.name}".lstrip("/") not in in_call:
+        elif f"{item.namespace}/{item.name}".lstrip("/") not in watched_objects:
             yield DRIFT_POLL

@@ -63,24 +63,24 @@ class DependencyChecker:
         generation = component.raw["metadata"].get("generation")
         if component.status.appliedGeneration == generation and all(map(is_ready, found.values())):
             return found
-        spec = component.uid, generation
-        if not found or (spec in self._acyclic and not any(map(has_failed, found.values()))):
+        spec_key = component.uid, generation
+        if not found or (spec_key in self._acyclic and not any(map(has_failed, found.values()))):
             return found
-        self._acyclic.pop(spec, None)
-        members = await self._find_cycle(component, found, deadline)
-        if isinstance(members, KubeFailure):
-            return members
-        if members:
-            return failed(f"{_describe_cycle(members)}: remove one of these from spec.dependencies")
-        self._acyclic[spec] = None
+        self._acyclic.pop(spec_key, None)
+        cycle = await self._find_cycle(component, found, deadline)
+        if isinstance(cycle, KubeFailure):
+            return cycle
+        if cycle:
+            return failed(f"{_describe_cycle(cycle)}: remove one of these from spec.dependencies")
+        self._acyclic[spec_key] = None
         return found
 
     async def check_deletion(self, component: Component, deadline: Deadline) -> Outcome | KubeFailure | None:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
         name = ComponentName.of(component.raw)
-        first = component.status.state not in (State.DELETING, State.DELETION_PENDING)
+        first_pass = component.status.state not in (State.DELETING, State.DELETION_PENDING)
         # A Component that added this dependency after the listing was never applied with it. It waits and says why.
-        if first and self._is_listed_as_deleting(component.raw) and not self._last_graph.blockers(name):
+        if first_pass and self._is_listed_as_deleting(component.raw) and not self._last_graph.blockers(name):
             return None
         graph = await self._read_graph(deadline)
         if isinstance(graph, KubeFailure):
@@ -90,22 +90,18 @@ class DependencyChecker:
             return None
         text = f"Deletion blocked by depending Components: {list_first(list(map(str, blockers)))}"
         text += ". Delete them, or remove this one from their spec.dependencies"
-        if members := find_cycle(name, graph.dependencies):
-            text += f". {_describe_cycle(members)}: its members go when all are deleted"
+        if cycle := find_cycle(name, graph.dependencies):
+            text += f". {_describe_cycle(cycle)}: its members go when all are deleted"
         return deletion_pending(text, component.retry_after)._replace(blockers=tuple(map(str, blockers)))
 
     async def list_dependers(self, component: Raw, deadline: Deadline) -> list[ComponentName]:
-        """Returns the Components that recently depended on this one. The result may be stale, so use it only for
-        watches.
-        """
+        """Returns the Components that depend on this one. The result may be stale, so use it only for watches."""
         if self._kube.monotonic() > self._listed_at + LISTING_TTL and not self._is_listed_as_deleting(component):
             await self._read_graph(deadline)
         return self._last_graph.dependers.get(ComponentName.of(component), [])[:MAX_DEPENDENCIES]
 
     def _is_listed_as_deleting(self, component: Raw) -> bool:
-        """Says whether a recent listing shows this Component as being deleted. A listing per deletion would be
-        quadratic.
-        """
+        """Says whether a recent listing shows this Component as being deleted. That saves a listing per deletion."""
         recent = self._kube.monotonic() < self._listed_at + DELETION_LISTING_TTL
         return recent and self._last_graph.deleting.get(ComponentName.of(component)) == component["metadata"]["uid"]
 
@@ -151,12 +147,12 @@ class DependencyChecker:
         return self._last_graph
 
 
-def check_dependencies(component: Component, found: LiveDependencies, artifact: Artifact | None) -> Outcome | None:
+def check_dependencies(component: Component, live: LiveDependencies, artifact: Artifact | None) -> Outcome | None:
     """Returns an outcome if a dependency is unmet. Without `artifact`, their source revisions are not compared."""
-    reasons = {name: unmet_reason(component.raw, raw, artifact) for name, raw in found.items()}
+    reasons = {name: unmet_reason(component.raw, raw, artifact) for name, raw in live.items()}
     texts = tuple(f"dependency {name} {reason}" for name, reason in reasons.items() if reason)
     return retrying(join_messages(texts), component.retry_after) if texts else None
 
 
-def _describe_cycle(members: list[ComponentName]) -> str:
-    return f"The dependencies form a cycle, {' -> '.join(map(str, members))}"
+def _describe_cycle(cycle: list[ComponentName]) -> str:
+    return f"The dependencies form a cycle, {' -> '.join(map(str, cycle))}"

@@ -37,7 +37,7 @@ class HealthChecker:
         self._pool = pool
         self._clock = clock
         self._results: LRUCache[str, ReadinessResult] = LRUCache(CACHE_SIZE)
-        self._valid: LRUCache[str, None] = LRUCache(CACHE_SIZE)
+        self._valid_rules: LRUCache[str, None] = LRUCache(CACHE_SIZE)
         self._faults: TTLCache[tuple[str, str], Fault] = TTLCache(CACHE_SIZE, FAILURE_TTL, clock.monotonic)
 
     async def build_check(
@@ -47,22 +47,24 @@ class HealthChecker:
         rules = component.spec.healthCheckExprs if component.spec else None
         if not rules:
             return assess_readiness
-        version = digest([rule.model_dump() for rule in rules])
-        if fault := self._faults.get((component.uid, version)):
+        rules_digest = digest([rule.model_dump() for rule in rules])
+        if fault := self._faults.get((component.uid, rules_digest)):
             return fault
-        kinds = {rule.group_kind: index for index, rule in enumerate(rules)}
-        texts = {key: _as_json(obj) for key, obj in live.items() if key[:2] in kinds}
-        cache_keys = {key: digest([version, text]) for key, text in texts.items()}
+        rule_index = {rule.group_kind: index for index, rule in enumerate(rules)}
+        texts = {key: _as_json(obj) for key, obj in live.items() if key[:2] in rule_index}
+        cache_keys = {key: digest([rules_digest, text]) for key, text in texts.items()}
         found = {key: self._results[name] for key, name in cache_keys.items() if name in self._results}
-        new = [key for key in texts if key not in found]
-        if new or version not in self._valid:
-            results = await self._evaluate(component, rules, [(kinds[key[:2]], texts[key]) for key in new], deadline)
+        uncached = [key for key in texts if key not in found]
+        if uncached or rules_digest not in self._valid_rules:
+            results = await self._evaluate(
+                component, rules, [(rule_index[key[:2]], texts[key]) for key in uncached], deadline
+            )
             if isinstance(results, Fault):
-                self._faults[component.uid, version] = results
+                self._faults[component.uid, rules_digest] = results
             if not isinstance(results, list):
                 return results
-            self._valid[version] = None
-            for key, result in zip(new, results, strict=True):
+            self._valid_rules[rules_digest] = None
+            for key, result in zip(uncached, results, strict=True):
                 found[key] = self._results[cache_keys[key]] = result
         return partial(_assess_cached, found)
 
@@ -90,6 +92,6 @@ def _assess_cached(results: Mapping[Key, ReadinessResult], live: Raw, now: datet
     if result is None:
         return assess_readiness(live, now)
     status = live.get("status")
-    # Argo Rollouts has a text.
+    # In Argo Rollouts, `observedGeneration` is a string.
     is_numeric = isinstance(status, dict) and isinstance(status.get("observedGeneration"), int)
     return check_generation(live if is_numeric else {"metadata": live["metadata"]}) or result

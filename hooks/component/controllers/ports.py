@@ -22,7 +22,7 @@ from hooks.kube.dynamic import DynamicClient
 
 
 class Ports(NamedTuple):
-    objects: DynamicClient
+    client: DynamicClient
     """The client with the operator's own permissions. `clusters` provides those for dependents and templates."""
     kube: KubeClient
     """Records the Events of Blueprints, and knows the ID of the cluster."""
@@ -38,11 +38,11 @@ class Ports(NamedTuple):
     hook_store: HookStore
     history: HistoryStore
     health: HealthChecker
-    absent: LRUCache[str, set[Key]]
+    absent_cache: LRUCache[str, set[Key]]
     """`Rollout.absent` of each Component, by its UID."""
     wrap_readiness: Callable[[ReadinessCheck], ReadinessCheck] = lambda assess: assess
     """Wraps each readiness check. The command `plan` uses it to treat all objects as ready."""
-    knows_key: Callable[[], bool] = lambda: True
+    has_random_key: Callable[[], bool] = lambda: True
     """False if the command `plan` uses a placeholder for the random key, because its user may not read the key."""
 
     @property

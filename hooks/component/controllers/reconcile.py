@@ -1,10 +1,10 @@
-"""Reconciles one Component. Metacontroller calls `reconcile` for both sync and finalize, and each call is one pass.
+"""Reconciles one Component. Sync and finalize both call `reconcile_component`, and each call is one pass.
 
 1. Read the live Component, unless a throttle still runs (`backoff`). If it is being deleted, `deletion` takes over.
 2. Read the Components that it depends on (`dependencies`), and connect to its target cluster.
 3. Fetch the source and the Secrets (`desired.inputs`).
 4. If a rollback is requested or in effect, apply the stored revision instead of steps 5 to 8 (`rollback`).
-5. If the inputs have changed, store a new revision and requeue. Otherwise, wait until the dependencies are ready.
+5. If the inputs have changed, raise `status.revision` and requeue. Otherwise, wait for the dependencies.
 6. Render and validate the manifests (`desired`). The first render also looks for a Helm release (`takeover`).
 7. Install or upgrade (`release`): run the pre hooks, apply the objects wave by wave, run the post hooks, and prune.
 8. Record a ready revision in the history. After a failed upgrade, retry it or start a rollback (`rollback`).
@@ -28,14 +28,14 @@ from hooks.component.controllers.customize import is_wait_watched, poll_delays
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.controllers.deletion.finalize import delete_component
 from hooks.component.controllers.dependencies import LiveDependencies, check_dependencies
-from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs, learn_secrets
+from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs, load_secrets
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.history import record_revision, trim_history
 from hooks.component.controllers.rollback.remediation import remediate
-from hooks.component.controllers.rollback.roll_back import FetchResult, roll_back, should_roll_back
+from hooks.component.controllers.rollback.roll_back import FetchResult, roll_back, wants_rollback
 from hooks.component.engine.decide.history import pending_rollback
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.digest import component_digest
@@ -66,7 +66,7 @@ async def reconcile_component(call: SyncCall, ports: Ports, backoff: BackoffTrac
         return component
     if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
-    if isinstance(component, Component) and (warning := await ports.cascade.ensure_markers(component, deadline)):
+    if isinstance(component, Component) and (warning := await ports.cascade.ensure_orphan_markers(component, deadline)):
         ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
     if isinstance(component, Component):
         ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
@@ -80,23 +80,23 @@ async def reconcile_component(call: SyncCall, ports: Ports, backoff: BackoffTrac
         return outcome
     reply = build_reply(component, outcome, ports.clock.now(), is_wait_watched(outcome, call.related))
     if isinstance(component, Component):
-        reply = _with_source_wait(reply, component, ports)
+        reply = _with_source_throttle(reply, component, ports)
     ports.recorder.components.record(component.raw, reply.status)
     polls = poll_delays(component, outcome, call.related, ports.clock.now()) if isinstance(component, Component) else ()
-    after = min([reply.resyncAfterSeconds, *polls])
+    delay = min([reply.resyncAfterSeconds, *polls])
     if call.finalizing:
-        return FinalizeReply(status=reply.status, resyncAfterSeconds=after, finalized=outcome is DELETED)
-    return SyncReply(status=reply.status, resyncAfterSeconds=after)
+        return FinalizeReply(status=reply.status, resyncAfterSeconds=delay, finalized=outcome is DELETED)
+    return SyncReply(status=reply.status, resyncAfterSeconds=delay)
 
 
-def _with_source_wait(reply: SyncReply, component: Component, ports: Ports) -> SyncReply:
+def _with_source_throttle(reply: SyncReply, component: Component, ports: Ports) -> SyncReply:
     """Adds the source's throttle to the status, and requeues no later than at the end of that throttle."""
     status = {name: value for name, value in reply.status.items() if name != "sourceWait"}
-    throttles, after = ports.sources.throttles, reply.resyncAfterSeconds
+    throttles, delay = ports.sources.throttles, reply.resyncAfterSeconds
     if component.spec and (wait := throttles.current(component.namespace, component.spec.sourceRef)):
         status["sourceWait"] = wait.model_dump()
-        after = min(after, throttles.remaining(wait) + REQUEUE_NOW)
-    return SyncReply(status=status, resyncAfterSeconds=after)
+        delay = min(delay, throttles.remaining(wait) + REQUEUE_NOW)
+    return SyncReply(status=status, resyncAfterSeconds=delay)
 
 
 async def _apply_or_delete(call: SyncCall, component: Component, ports: Ports, deadline: Deadline) -> Result:
@@ -105,7 +105,7 @@ async def _apply_or_delete(call: SyncCall, component: Component, ports: Ports, d
     async with ports.recorder.redactor.redact_exceptions(component):
         # An API error can quote a live object or a Helm hook.
         if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
-            await learn_secrets(component, ports, deadline)
+            await load_secrets(component, ports, deadline)
         result = await action(component, ports, deadline)
         if not call.finalizing:
             result = await trim_history(component, result, ports, deadline)
@@ -117,7 +117,7 @@ async def _read_live(
 ) -> Component | UnreadableComponent | RetryLater:
     """Reads the live Component. The call may show a stale copy, without the inventory that was stored last."""
     meta = parent.metadata
-    raw = await ports.objects.get(COMPONENT, meta.namespace or "", meta.name, deadline)
+    raw = await ports.client.get(COMPONENT, meta.namespace or "", meta.name, deadline)
     if isinstance(raw, KubeFailure):
         ports.recorder.counters.count_error(raw)
         return backoff.record_failure(parent, raw)
@@ -143,7 +143,7 @@ async def apply_component(component: Component, ports: Ports, deadline: Deadline
         return check_dependencies(component, dependencies, None) or fault_result(target)
 
     inputs = await fetch_inputs(component, target, ports, deadline)
-    result = await _roll_back(component, inputs, target, ports, deadline) if should_roll_back(component) else None
+    result = await _roll_back(component, inputs, target, ports, deadline) if wants_rollback(component) else None
     if not isinstance(inputs, Inputs):
         return result or fault_result(inputs)
 
@@ -186,14 +186,14 @@ async def _render_and_apply(
     if isinstance(result, KubeFailure):
         return result
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
-    result = result._replace(rollback_request=component.annotations.get(ROLLBACK, ""))
+    result = result._replace(handled_rollback=component.annotations.get(ROLLBACK, ""))
     return await remediate(component, result, ports, deadline)
 
 
 async def _roll_back(
     component: Component, inputs: FetchResult, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Result | None:
-    """Runs the rollback; returns None if it has ended. Each request gets a new revision, so that its Helm hooks run."""
+    """Runs the rollback. Returns None if a newer change supersedes it, so that the pass upgrades instead."""
     status = component.status
     if isinstance(inputs, Inputs):
         if inputs.digest != status.processingDigest:
@@ -207,7 +207,7 @@ async def _roll_back(
 def _check_preconditions(
     component: Component, inputs: Inputs, dependencies: LiveDependencies, ports: Ports
 ) -> Outcome | None:
-    """Returns an outcome if the pass must first record a new revision or wait for a dependency."""
+    """Returns an outcome if changed inputs must first be noted in the status, or a dependency is not ready."""
     if component.status.processingDigest not in (None, inputs.digest):
         return RESTARTING
     source = inputs.source.status

@@ -21,7 +21,14 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.helm_hooks import DELETE_EVENTS, HOOK_WAVE
 from hooks.component.engine.read.legacy_status import HOOKS_PENDING, convert_hook_records
-from hooks.component.engine.report.outcome import MUST_STORE, Outcome, Result, apply_outcome, fault_result, hook_outcome
+from hooks.component.engine.report.outcome import (
+    MUST_STORE,
+    Outcome,
+    Result,
+    fault_result,
+    hook_outcome,
+    rollout_outcome,
+)
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import APPLY_ORDER
 from hooks.component.model.status import HookResult, Key, Operation, OperationStage
@@ -38,10 +45,10 @@ async def roll_out(
 
     if isinstance(error := await evaluate_readiness({}), Fault | KubeFailure):  # before a hook runs
         return fault_result(error)
-    listener, version = ports.recorder.listener(component, target), desired.operation.version
+    listener, attempt_id = ports.recorder.listener(component, target), desired.operation.version
     readiness = ports.wrap_readiness(assess_readiness)
-    rollout = Rollout(target.objects, ports.kube, deadline, version, listener, readiness, evaluate_readiness)
-    rollout = rollout._replace(absent=ports.absent.setdefault(component.uid, set()))
+    rollout = Rollout(target.client, ports.kube, deadline, attempt_id, listener, readiness, evaluate_readiness)
+    rollout = rollout._replace(absent_cache=ports.absent_cache.setdefault(component.uid, set()))
     admitted = await _admit_new_objects(component, desired, rollout)
     if isinstance(admitted, Outcome | KubeFailure):
         return admitted
@@ -49,16 +56,20 @@ async def roll_out(
     outcome = await _run_operation(component, desired, rollout, ports)
     if isinstance(outcome, KubeFailure) or outcome.inventory is None:
         return outcome
-    corrected = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
-    return outcome._replace(location=target.location, drift_corrected=corrected, fingerprint=desired.fingerprint)
+    correcting_keys = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
+    return outcome._replace(
+        location=target.location, corrects_drift=correcting_keys, fingerprint=desired.seed_fingerprint
+    )
 
 
 async def _admit_new_objects(
     component: Component, desired: Desired, rollout: Rollout
 ) -> tuple[Component, Desired] | Result:
     """Checks the objects that are new to the inventory against those that exist, before anything is written."""
-    recorded = {item.key for item in component.status.inventory if item.since is None}
-    new = {key: dependent for key, dependent in desired.objects.items() if key not in recorded and not dependent.moved}
+    recorded = {item.key for item in component.status.inventory if item.is_needed}
+    new = {
+        key: dependent for key, dependent in desired.objects.items() if key not in recorded and not dependent.given_up
+    }
     if not new:
         return component, desired
     existing = await rollout.find_existing(component, new)
@@ -67,8 +78,8 @@ async def _admit_new_objects(
     if desired.operation.rollback:
         # Another Component has got these objects since that revision, and a stored revision cannot be edited.
         foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
-        moved = {key: new[key]._replace(moved=True) for key in foreign if not new[key].shared}
-        desired = desired._replace(objects=desired.objects | moved)
+        given_up = {key: new[key]._replace(given_up=True) for key in foreign if not new[key].is_chart_crd}
+        desired = desired._replace(objects=desired.objects | given_up)
     checked = await check_takeover(component, desired.operation, desired.rendered, existing, rollout)
     return (checked, desired) if isinstance(checked, Component) else checked
 
@@ -88,8 +99,8 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
     hooks = component.hooks
     if operation.stage is OperationStage.DONE:
         hooks = tuple(item for item in hooks if is_settled(item) and (item.kind, item.name) in desired.hook_names)
-        unneeded = operation.storedHooks and not operation.deleteHooksIn
-        if unneeded and await ports.hook_store.clear(component, rollout.deadline) is None:
+        can_clear = operation.storedHooks and not operation.deleteHooksIn
+        if can_clear and await ports.hook_store.clear(component, rollout.deadline) is None:
             operation = operation.model_copy(update={"storedHooks": None})
     return outcome._replace(inventory=component.status.inventory, hooks=hooks, operation=operation)
 
@@ -97,32 +108,32 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
 async def _store_hooks(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Operation | Result:
     """Stores the Helm hooks if there are delete hooks, or if a lookup could change them. Returns the operation."""
     operation = desired.operation
-    if desired.from_store:
+    if desired.hooks_from_store:
         return operation
     # In their final Namespace, which a later edit of the spec must not change.
     hooks = list({digest(hook.body): hook.body for group in desired.hooks.values() for hook in group}.values())
-    namespaces = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
-    looks_up = any(query[0] in ("object", "list") for query in desired.rendered.queries)
-    stored: str | Fault | KubeFailure | None = None
+    delete_namespaces = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
+    uses_lookup = any(query[0] in ("object", "list") for query in desired.rendered.queries)
+    stored_digest: str | Fault | KubeFailure | None = None
     last = component.status.operation
     has_secret = bool(last and last.storedHooks)
-    has_delete_hooks = namespaces or (last and last.deleteHooksIn)
+    has_delete_hooks = delete_namespaces or (last and last.deleteHooksIn)
     if has_delete_hooks and (conflict := await _check_conflicts(component, desired, rollout)):
         return conflict
     # Only the old operation says which old records have run, so they are stored together with the new one.
-    storing = MUST_STORE._replace(inventory=component.status.inventory, hooks=component.hooks)
-    if namespaces or (hooks and looks_up):
+    store_first = MUST_STORE._replace(inventory=component.status.inventory, hooks=component.hooks)
+    if delete_namespaces or (hooks and uses_lookup):
         if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
-            return storing._replace(operation=operation.model_copy(update={"storedHooks": HOOKS_PENDING}))
-        stored = await ports.hook_store.write(component, hooks, rollout.deadline)
+            return store_first._replace(operation=operation.model_copy(update={"storedHooks": HOOKS_PENDING}))
+        stored_digest = await ports.hook_store.write(component, hooks, rollout.deadline)
     elif has_secret:
-        stored = await ports.hook_store.clear(component, rollout.deadline)
-    if isinstance(stored, Fault | KubeFailure):
-        return fault_result(stored)
+        stored_digest = await ports.hook_store.clear(component, rollout.deadline)
+    if isinstance(stored_digest, Fault | KubeFailure):
+        return fault_result(stored_digest)
     # Until the status names the stored hooks, a pass after a crash would render them again and see this pass's writes.
-    not_in_status = stored and looks_up and operation.storedHooks in (None, HOOKS_PENDING)
-    operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(namespaces)})
-    return storing._replace(operation=operation) if not_in_status else operation
+    not_in_status = stored_digest and uses_lookup and operation.storedHooks in (None, HOOKS_PENDING)
+    operation = operation.model_copy(update={"storedHooks": stored_digest, "deleteHooksIn": tuple(delete_namespaces)})
+    return store_first._replace(operation=operation) if not_in_status else operation
 
 
 async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
@@ -130,13 +141,13 @@ async def _check_conflicts(component: Component, desired: Desired, rollout: Roll
 
     The check writes nothing, because a plan with new objects has no steps.
     """
-    recorded = {item.key for item in component.status.inventory if item.since is None}
-    if all(key in recorded or dependent.moved for key, dependent in desired.objects.items()):
+    recorded = {item.key for item in component.status.inventory if item.is_needed}
+    if all(key in recorded or dependent.given_up for key, dependent in desired.objects.items()):
         return None
     plan = await rollout.apply_waves(component, desired.objects)
     if isinstance(plan, KubeFailure):
         return plan
-    return apply_outcome(plan)._replace(inventory=None) if plan.faults else None
+    return rollout_outcome(plan)._replace(inventory=None) if plan.faults else None
 
 
 def migrate_hook_records(component: Component, desired: Desired) -> Component:
@@ -144,12 +155,12 @@ def migrate_hook_records(component: Component, desired: Desired) -> Component:
     last, inventory = component.status.operation, component.status.inventory
     if not (last and desired.hook_names):
         return component
-    found = convert_hook_records(inventory, desired.hook_names, desired.objects, last)
-    if not found:
+    converted = convert_hook_records(inventory, desired.hook_names, desired.objects, last)
+    if not converted:
         return component
-    hooks = {item.key: item for item in (*found, *component.hooks)}
-    others = tuple(item for item in inventory if item.key not in {hook.key for hook in found})
-    return component.with_inventory(others)._replace(hooks=tuple(hooks.values()))
+    hooks = {item.key: item for item in (*converted, *component.hooks)}
+    remaining = tuple(item for item in inventory if item.key not in {hook.key for hook in converted})
+    return component.with_inventory(remaining)._replace(hooks=tuple(hooks.values()))
 
 
 def pending_hooks(component: Component, desired: Desired) -> list[str]:
@@ -191,22 +202,22 @@ class _StageRunner:
         """Applies the early waves, then runs the pre hooks. So ownership conflicts are found before any hook runs."""
         if self._pre.hooks:
             plan = await self._apply_waves(-HOOK_WAVE - 1)
-            if isinstance(plan, KubeFailure) or not _is_applied(plan):
-                return plan if isinstance(plan, KubeFailure) else apply_outcome(plan)
+            if isinstance(plan, KubeFailure) or not _are_waves_ready(plan):
+                return plan if isinstance(plan, KubeFailure) else rollout_outcome(plan)
         return await self._run_hooks(self._pre)
 
     async def _apply_objects(self) -> Result | None:
         if not self._post.hooks:
             return await self._apply_rest_and_prune()
         plan = await self._apply_waves(HOOK_WAVE)
-        if isinstance(plan, KubeFailure) or _is_applied(plan):
+        if isinstance(plan, KubeFailure) or _are_waves_ready(plan):
             return plan if isinstance(plan, KubeFailure) else None
         hooks = list_first([str(hook.key) for hook in self._post.hooks])
         held_back = (
             f"Held back until all objects are ready, as {self._post.name} hooks: {hooks}. "
             f"If an object needs one of them, patch the annotation {APPLY_ORDER} of that hook to 0"
         )
-        return apply_outcome(plan._replace(held_back=". ".join(filter(None, (plan.held_back, held_back)))))
+        return rollout_outcome(plan._replace(held_back=". ".join(filter(None, (plan.held_back, held_back)))))
 
     async def _run_post_hooks(self) -> Result | None:
         unfinished = await self._run_hooks(self._post)
@@ -219,9 +230,9 @@ class _StageRunner:
         plan = await self._apply_waves(None)
         if isinstance(plan, KubeFailure):
             return plan
-        if _is_applied(plan):
+        if _are_waves_ready(plan):
             self.operation = self.operation.with_stage(OperationStage.DONE)
-        return apply_outcome(plan)
+        return rollout_outcome(plan)
 
     async def _apply_waves(self, until: int | None) -> Plan | KubeFailure:
         plan = await self._rollout.apply_waves(self.component, self._desired.objects, until)
@@ -242,5 +253,5 @@ class _StageRunner:
         return HookEvent(name, self.operation.revision, hooks, component.uid, component.timeout)
 
 
-def _is_applied(plan: Plan) -> bool:
-    return plan.applied and not plan.faults and not plan.throttled
+def _are_waves_ready(plan: Plan) -> bool:
+    return plan.waves_ready and not plan.faults and not plan.throttled

@@ -28,7 +28,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.faults import Fault
-from hooks.component.model.names import GROUP, NAME
+from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
 
@@ -47,7 +47,9 @@ class SapTakeover:
     def __init__(self, resource: ApiResource, ports: Ports) -> None:
         self._resource = resource
         self._ports = ports
-        self._reported: TTLCache[tuple[object, ...], None] = TTLCache(10_000, FORECAST_INTERVAL, ports.clock.monotonic)
+        self._forecasted: TTLCache[tuple[object, ...], None] = TTLCache(
+            10_000, FORECAST_INTERVAL, ports.clock.monotonic
+        )
 
     async def handle(self, webhook: Webhook, call: SyncCall, deadline: Deadline) -> Reply:
         if self._resource is COMPONENT:
@@ -56,9 +58,18 @@ class SapTakeover:
             return await self._observe(call, deadline)
         reply = await webhook(call, deadline)
         meta = call.parent.metadata
-        if isinstance(reply, FinalizeReply) and reply.finalized and meta.deleting and NAME in meta.finalizers:
+        if (
+            isinstance(reply, FinalizeReply)
+            and reply.finalized
+            and meta.deleting
+            and SAP_OPERATOR_NAME in meta.finalizers
+        ):
             live = await self._read_live(call, deadline)
-            return live if isinstance(live, RetryLater) else await self._remove_finalizer(NAME, live, deadline) or reply
+            return (
+                live
+                if isinstance(live, RetryLater)
+                else await self._remove_finalizer(SAP_OPERATOR_NAME, live, deadline) or reply
+            )
         return reply
 
     async def _observe(self, call: SyncCall, deadline: Deadline) -> RetryLater:
@@ -67,25 +78,25 @@ class SapTakeover:
             return live
         meta, status = live["metadata"], live.get("status") or {}
         # SAP's operator deletes nothing while there is another finalizer. Without its own, ours guards the objects.
-        if call.finalizing and (NAME in meta.get("finalizers", ()) or not status.get("inventory")):
+        if call.finalizing and (SAP_OPERATOR_NAME in meta.get("finalizers", ()) or not status.get("inventory")):
             own_finalizer = finalizer_name(self._resource.plural, GROUP)
             if failure := await self._remove_finalizer(own_finalizer, live, deadline):
                 return failure
-        version = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")
-        if self._resource is COMPONENT and version not in self._reported:
+        cache_key = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")
+        if self._resource is COMPONENT and cache_key not in self._forecasted:
             text = await _forecast_message(read_component(live), self._ports, deadline)
             if isinstance(text, KubeFailure) and text.throttled:
                 return self._retry(call, text, OBSERVING.retry_after)
             if isinstance(text, KubeFailure):
                 text = f"Cannot tell what would change: {text.text}"
             else:
-                self._reported[version] = None
+                self._forecasted[cache_key] = None
             self._ports.kube.record_event(live, COMPONENT.kind, text != NO_CHANGES, "Observing", text)
         return OBSERVING
 
     async def _read_live(self, call: SyncCall, deadline: Deadline) -> Raw | RetryLater:
         meta = call.parent.metadata
-        live = await self._ports.objects.get(self._resource, meta.namespace or "", meta.name, deadline)
+        live = await self._ports.client.get(self._resource, meta.namespace or "", meta.name, deadline)
         if isinstance(live, KubeFailure):
             return self._retry(call, live, 5)
         return live if live and live["metadata"]["uid"] == meta.uid else RetryLater(1, "the object is gone")
@@ -98,9 +109,9 @@ class SapTakeover:
         meta = live["metadata"]
         if finalizer not in meta.get("finalizers", ()):
             return None
-        others = [name for name in meta["finalizers"] if name != finalizer]
-        change = {"metadata": {"finalizers": others, "resourceVersion": meta["resourceVersion"]}}
-        result = await self._ports.objects.patch(self._resource, live, change, deadline)
+        remaining = [name for name in meta["finalizers"] if name != finalizer]
+        change = {"metadata": {"finalizers": remaining, "resourceVersion": meta["resourceVersion"]}}
+        result = await self._ports.client.patch(self._resource, live, change, deadline)
         return None if isinstance(result, dict) else RetryLater(2, f"cannot remove {finalizer}: {result.text}")
 
 
@@ -150,11 +161,11 @@ async def _describe_changes(
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
         if hooks := pending_hooks(component, desired):
             parts.append(f"run the hooks {list_first(hooks)}")
-    cluster = await ports.kube.cluster_id(deadline)
-    if isinstance(cluster, KubeFailure):
-        return cluster
-    owner = owner_id(cluster, component.namespace, component.name)
-    verbs = await forecast_writes(component, objects, owner, target.objects, deadline)
+    cluster_id = await ports.kube.cluster_id(deadline)
+    if isinstance(cluster_id, KubeFailure):
+        return cluster_id
+    owner = owner_id(cluster_id, component.namespace, component.name)
+    verbs = await forecast_writes(component, objects, owner, target.client, deadline)
     if isinstance(verbs, KubeFailure):
         return verbs
     for verb in sorted(set(verbs.values())):

@@ -1,7 +1,7 @@
 """Generates the parts of the Helm chart that are not written by hand."""
 
 from hooks.component.manifests.kinds import crds
-from hooks.component.manifests.rbac import narrow_rules, operator_rbac, watch_rbac
+from hooks.component.manifests.rbac import metacontroller_watch_rbac, narrow_rules, operator_rbac
 from hooks.component.manifests.values import VALUES
 from hooks.component.names import NAME, operator_names
 from hooks.manifests.chart_templates import SHARED_FOLDER, role_rules, shared_chart_files
@@ -37,7 +37,7 @@ _README_NOTES = """## Good to know
 def generate_files() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     names = operator_names()
-    rules = role_rules(names, operator_rbac(names), watch_rbac(names)) | {"narrow": narrow_rules(names)}
+    rules = role_rules(names, operator_rbac(names), metacontroller_watch_rbac(names)) | {"narrow": narrow_rules(names)}
     return {
         **shared_chart_files(_BANNER, CHART, "component", names, crds(), rules, VALUES),
         f"{CHART}/values.yaml": render_values(_BANNER, VALUES),

@@ -3,7 +3,7 @@
 from hooks.component.manifests import chart
 from hooks.component.manifests.kinds import served_kinds
 from hooks.component.manifests.pages import generate_pages
-from hooks.component.manifests.rbac import operator_rbac, watch_rbac
+from hooks.component.manifests.rbac import metacontroller_watch_rbac, operator_rbac
 from hooks.component.names import operator_names
 from hooks.manifests.files import OperatorManifests, OutputFolders, operator_files
 from hooks.manifests.yaml_writer import banner
@@ -22,6 +22,11 @@ def generate_files() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     names, kinds = operator_names(), served_kinds()
     operator = OperatorManifests(
-        names, kinds, operator_rbac(names), watch_rbac(names), generate_pages(BANNER, kinds), "Component operator"
+        names,
+        kinds,
+        operator_rbac(names),
+        metacontroller_watch_rbac(names),
+        generate_pages(BANNER, kinds),
+        "Component operator",
     )
     return operator_files(BANNER, _FOLDERS, operator) | chart.generate_files()

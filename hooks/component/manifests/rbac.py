@@ -56,5 +56,5 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
     }
 
 
-def watch_rbac(names: OperatorNames) -> list[Raw]:
+def metacontroller_watch_rbac(names: OperatorNames) -> list[Raw]:
     return metacontroller_rbac(names, (*_WATCHED, (flux.GROUP, [kind.plural for kind in flux.KINDS])))

@@ -8,12 +8,12 @@ GROUP = "core.cs.sap.com"
 VERSION = "v1alpha1"
 API_VERSION = f"{GROUP}/{VERSION}"
 
-NAME = "component-operator.cs.sap.com"
+SAP_OPERATOR_NAME = "component-operator.cs.sap.com"
 """Field manager, source of Events, and the finalizer on CRDs and APIServices that a Component manages."""
-PREFIX = f"{NAME}/"
+PREFIX = f"{SAP_OPERATOR_NAME}/"
 RESULT_FINALIZER = f"{PREFIX}result"
 """The finalizer on a Job or Pod until its result is stored. These kinds refuse a finalizer without a slash."""
-FINALIZERS = (NAME, RESULT_FINALIZER)
+FINALIZERS = (SAP_OPERATOR_NAME, RESULT_FINALIZER)
 
 OWNER_ID = f"{PREFIX}owner-id"
 """Label with the hashed ID of the owner, and annotation with the readable one."""

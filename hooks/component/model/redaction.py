@@ -57,8 +57,8 @@ class Redactor:
     def __init__(self) -> None:
         self._inputs: list[object] = []
         self._parsed_count = 0
-        self._public: set[str] = set()
-        self._learned: set[str] = set()
+        self._public_names: set[str] = set()
+        self._seen_texts: set[str] = set()
         self._values: set[str] = set()
         self._fragment_sources: set[str] = set()
         """The values whose parts are secret too, in lower case. The keys in a document are not."""
@@ -79,7 +79,7 @@ class Redactor:
 
     def allow(self, names: Iterable[str]) -> None:
         """Keeps these names in messages, because their readers see them anyway."""
-        self._public = self._public | set(names)
+        self._public_names = self._public_names | set(names)
 
     @property
     def size(self) -> int:
@@ -88,7 +88,7 @@ class Redactor:
 
     def cache_key(self, text: str) -> bytes:
         """Identifies what `redact_message` would return, at a fraction of its cost."""
-        return sha256(json.dumps([text, sorted(self._public), *_raw_texts(self._inputs)]).encode()).digest()
+        return sha256(json.dumps([text, sorted(self._public_names), *_raw_texts(self._inputs)]).encode()).digest()
 
     def secrets_in(self, objects: list[Raw]) -> list[str]:
         """Returns the secrets that these objects contain, for a later pass that cannot learn them any more."""
@@ -110,7 +110,7 @@ class Redactor:
         text = text if len(text) <= MAX_MESSAGE_LENGTH else f"{text[:MAX_MESSAGE_LENGTH]}…"
         with self._lock:
             self._parse_inputs()
-            folded, public = _fold_case(text), "\0".join(self._public)
+            folded, public = _fold_case(text), "\0".join(self._public_names)
             found = (value for value in self._values if len(value) <= len(text) and _fold_case(value) in folded)
             secret = (value for value in found if value.lower() not in COMMON_WORDS and value not in public)
             parts = self._find_fragments(folded, _fold_case(public))
@@ -127,12 +127,12 @@ class Redactor:
         }
         secret = {piece for piece in secret if piece not in public}
         yield from ((at, at + FRAGMENT_LENGTH) for at in range(len(text)) if text[at : at + FRAGMENT_LENGTH] in secret)
-        cuts = [found.span() for found in _ELLIPSIS.finditer(text)]
-        for size in range(2, FRAGMENT_LENGTH) if cuts else ():
+        ellipses = [found.span() for found in _ELLIPSIS.finditer(text)]
+        for size in range(2, FRAGMENT_LENGTH) if ellipses else ():
             heads = {value[:size] for value in self._fragment_sources}
             tails = {value[-size:] for value in self._fragment_sources}
-            yield from ((at - size, at) for at, _ in cuts if at >= size and text[at - size : at] in heads)
-            yield from ((at, at + size) for _, at in cuts if text[at : at + size] in tails)
+            yield from ((at - size, at) for at, _ in ellipses if at >= size and text[at - size : at] in heads)
+            yield from ((at, at + size) for _, at in ellipses if text[at : at + size] in tails)
 
     def _parse_inputs(self) -> None:
         while self._parsed_count < len(self._inputs):
@@ -145,9 +145,9 @@ class Redactor:
             self._parsed_count += 1
 
     def _add(self, text: str, levels: int) -> None:
-        if text in self._learned or not text.strip():
+        if text in self._seen_texts or not text.strip():
             return
-        self._learned.add(text)
+        self._seen_texts.add(text)
         scalars = _yaml_scalars(text) if levels and ":" in text else []
         lines = [
             line for line in text.splitlines() if len(line.strip()) >= MIN_SUBSTRING_LENGTH and not line.endswith(":")

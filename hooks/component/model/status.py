@@ -186,6 +186,10 @@ class Item(ApiModel):
     """Digest of the Component when this Job or hook failed. It runs again when that has changed."""
 
     @property
+    def is_needed(self) -> bool:
+        return self.since is None
+
+    @property
     def key(self) -> Key:
         return Key(self.group, self.kind, self.namespace, self.name)
 

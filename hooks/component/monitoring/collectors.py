@@ -78,18 +78,18 @@ def sandbox_warning(landlock: int) -> str | None:
 class StateCollector(Collector):
     """Lists the Components for a scrape, because a replica sees only some passes, and perhaps not the last one."""
 
-    def __init__(self, objects: DynamicClient) -> None:
-        self._objects = objects
+    def __init__(self, client: DynamicClient) -> None:
+        self._client = client
         self._summaries: list[Raw] | None = None
         self._valid_until = -inf
         self._lock = asyncio.Lock()
 
     async def refresh(self) -> None:
-        """Lists the Components again. After a failure there are no figures, because old ones could mislead."""
-        now = self._objects.transport.time.monotonic
+        """Lists the Components again. After a failure no metrics are reported, because old ones could mislead."""
+        now = self._client.transport.time.monotonic
         async with self._lock:
             if now() >= self._valid_until:
-                found = await self._objects.list(COMPONENT, Deadline(now() + TIMEOUT), summary=_summarize)
+                found = await self._client.list(COMPONENT, Deadline(now() + TIMEOUT), summary=_summarize)
                 self._summaries = found if isinstance(found, list) else None
                 self._valid_until = now() + LISTING_TTL
 

@@ -13,7 +13,7 @@ from hooks.common.reconcile.ports import PassClock
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.read.component import Component
-from hooks.component.model.names import DISABLE_EVENTS, NAME
+from hooks.component.model.names import DISABLE_EVENTS, SAP_OPERATOR_NAME
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.events import CACHE_SIZE, REPEAT_AFTER
 from hooks.component.monitoring.message_redactor import MessageRedactor
@@ -34,13 +34,13 @@ class _Period:
 
     names: set[str] = field(default_factory=set)
     counts: Counter[str] = field(default_factory=Counter)
-    refusing: set[str] = field(default_factory=set)
+    denied_namespaces: set[str] = field(default_factory=set)
     """The Namespaces that take no Events."""
 
 
 class _QueuedEvent(NamedTuple):
     event: Raw
-    wire: KubeTransport
+    transport: KubeTransport
     period: _Period
     unredacted: tuple[Component, str] | None
     """The full text of a Warning. It is redacted only when sent, because a pass can drop thousands of Events."""
@@ -59,21 +59,21 @@ class DependentEventRecorder:
         self._counters = counters
         self.outboxes: dict[str, SendQueue[_QueuedEvent]] = {}
 
-    def record(self, component: Component, target: TargetCluster, involved: Raw, notice: EventContent) -> None:
+    def record(self, component: Component, target: TargetCluster, involved: Raw, content: EventContent) -> None:
         """Queues an Event about a dependent of the Component."""
-        if not notice.warning and not self._all_events():
+        if not content.warning and not self._all_events():
             return
-        uid, unredacted = component.uid, (component, notice.message) if notice.warning else None
+        uid, unredacted = component.uid, (component, content.message) if content.warning else None
         period, now = self._periods.setdefault(uid, _Period()), self._clock.now()
         # Each write gets its own Event, but an error is the same in each attempt.
-        occasion = now.timestamp() // REPEAT_AFTER if notice.warning else involved["metadata"].get("resourceVersion")
-        event = build_event(involved, notice, NAME, now, occasion)
+        dedup_key = now.timestamp() // REPEAT_AFTER if content.warning else involved["metadata"].get("resourceVersion")
+        event = build_event(involved, content, SAP_OPERATOR_NAME, now, dedup_key)
         if event["metadata"]["name"] in period.names:
             return
         period.counts[event["type"]] += 1
         if period.counts[event["type"]] <= MAX_EVENTS[event["type"]]:
             period.names.add(event["metadata"]["name"])
-            queued = _QueuedEvent(event, target.objects.transport, period, unredacted)
+            queued = _QueuedEvent(event, target.client.transport, period, unredacted)
             if self._outbox(target.location.server).put(queued, uid):
                 return
         self._counters.count_event("dependent", "dropped")
@@ -85,18 +85,18 @@ class DependentEventRecorder:
         return self.outboxes[server]
 
     async def _send(self, queued: _QueuedEvent) -> None:
-        namespace, refusing = queued.event["metadata"]["namespace"], queued.period.refusing
-        if refusing & {namespace, ALL_NAMESPACES}:
+        namespace, denied = queued.event["metadata"]["namespace"], queued.period.denied_namespaces
+        if denied & {namespace, ALL_NAMESPACES}:
             self._counters.count_event("dependent", "dropped")
             return
         if queued.unredacted:
             queued.event["message"] = event_text(await self._redactor.redact(*queued.unredacted))
-        status = await create_event(queued.wire, queued.event)
+        status = await create_event(queued.transport, queued.event)
         self._counters.count_event("dependent", "sent" if status in (CREATED, EXISTS) else "failed")
         if status == FORBIDDEN:
-            refusing.add(namespace)
+            denied.add(namespace)
         elif status in (0, 401, 429) or status >= 500:
-            refusing.add(ALL_NAMESPACES)
+            denied.add(ALL_NAMESPACES)
 
 
 class PassListener(NamedTuple):
@@ -117,18 +117,18 @@ class PassListener(NamedTuple):
         self.counters.count_operation(verb)
         actor = f"Component {component.namespace}/{component.name}"
         if isinstance(result, KubeFailure):
-            notice = EventContent(True, f"{verb.title()}Error", f"{actor} cannot {verb} this object: {result.text}")
+            content = EventContent(True, f"{verb.title()}Error", f"{actor} cannot {verb} this object: {result.text}")
         else:
-            notice = EventContent(False, f"{verb.title()}d", f"{actor} {verb}d this object")
-        self._record(step, result if isinstance(result, dict) else step.live, notice)
+            content = EventContent(False, f"{verb.title()}d", f"{actor} {verb}d this object")
+        self._record(step, result if isinstance(result, dict) else step.live, content)
 
     def on_keep(self, step: Step, reason: str) -> None:
         message = f"Component {self.component.namespace}/{self.component.name}: {reason}"
         self._record(step, step.live, EventContent(True, "Kept", message))
 
-    def _record(self, step: Step, live: Raw | None, notice: EventContent) -> None:
+    def _record(self, step: Step, live: Raw | None, content: EventContent) -> None:
         component = self.component
         if live is None or component.annotations.get(DISABLE_EVENTS) == "true":
             return
         involved = {"apiVersion": step.item.api_version, "kind": step.item.kind, "metadata": live["metadata"]}
-        self.events.record(component, self.target, involved, notice)
+        self.events.record(component, self.target, involved, content)

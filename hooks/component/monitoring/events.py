@@ -10,7 +10,7 @@ from cachetools import TTLCache
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
-from hooks.component.model.names import GROUP, NAME
+from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.status import Reason, State
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.notifications import QUEUE_LENGTH, FluxNotifier
@@ -27,45 +27,47 @@ ROUTINE_REASONS = (Reason.RESTARTING, Reason.PROCESSING, Reason.DELETION_PROCESS
 
 class ComponentEventRecorder:
     def __init__(
-        self, wire: KubeTransport, notifications: FluxNotifier, counters: Counters, all_events: Callable[[], bool]
+        self, transport: KubeTransport, notifications: FluxNotifier, counters: Counters, all_events: Callable[[], bool]
     ) -> None:
         self._all_events = all_events
-        self._wire = wire
+        self._transport = transport
         self._counters = counters
-        self._last: TTLCache[str, str] = TTLCache(CACHE_SIZE, REPEAT_AFTER, wire.time.monotonic)
+        self._last_event: TTLCache[str, str] = TTLCache(CACHE_SIZE, REPEAT_AFTER, transport.time.monotonic)
         self.notifications = notifications
         self.outbox = SendQueue(self._send, QUEUE_LENGTH)
 
     def record(self, component: Raw, status: Raw) -> None:
         """Records an Event and sends a notification, if the new status differs from the stored one."""
-        uid, stored, now = component["metadata"]["uid"], component.get("status") or {}, self._wire.time.now()
-        notice, annotations = _event_content(uid, status)
+        uid, stored, now = component["metadata"]["uid"], component.get("status") or {}, self._transport.time.now()
+        content, annotations = _event_content(uid, status)
         since = parse_time(stored.get("lastObservedAt")) or now
         repeats = max(0, int((now - since).total_seconds() // REPEAT_AFTER))
-        is_new = (notice, annotations) != _event_content(uid, stored)
-        if not is_new and not (notice.warning and repeats and uid not in self._last):
+        is_new = (content, annotations) != _event_content(uid, stored)
+        if not is_new and not (content.warning and repeats and uid not in self._last_event):
             return
         # All replicas find the same name, also if the status could not be stored and the pass is repeated.
-        event = build_event(component, notice, NAME, now, annotations, stored.get("lastObservedAt"), repeats)
-        if self._last.get(uid) == event["metadata"]["name"]:
+        event = build_event(
+            component, content, SAP_OPERATOR_NAME, now, annotations, stored.get("lastObservedAt"), repeats
+        )
+        if self._last_event.get(uid) == event["metadata"]["name"]:
             return
-        self._last[uid] = event["metadata"]["name"]
+        self._last_event[uid] = event["metadata"]["name"]
         event["metadata"]["annotations"] = annotations
-        is_wanted = notice.warning or notice.reason not in ROUTINE_REASONS or self._all_events()
+        is_wanted = content.warning or content.reason not in ROUTINE_REASONS or self._all_events()
         if is_wanted and not self.outbox.put(event, uid):
             self._counters.count_event("component", "dropped")
-        self.notifications.record(component, event, notice.message)
+        self.notifications.record(component, event, content.message)
 
     async def _send(self, event: Raw) -> None:
-        status = await create_event(self._wire, event)
+        status = await create_event(self._transport, event)
         self._counters.count_event("component", "sent" if status in (CREATED, EXISTS) else "failed")
 
 
 def _event_content(uid: str, status: Raw) -> tuple[EventContent, dict[str, str]]:
     """Returns the Event for a status, and its annotations. By the token, Flux tells rollouts of a revision apart."""
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
-    notice = EventContent(status.get("state") == State.ERROR, ready.get("reason", ""), ready.get("message", ""))
-    return notice, {
+    content = EventContent(status.get("state") == State.ERROR, ready.get("reason", ""), ready.get("message", ""))
+    return content, {
         f"{GROUP}/revision": status.get("lastAttemptedRevision") or "",
         f"{GROUP}/token": f"{uid}:{status.get('processingDigest') or ''}",
     }

@@ -78,9 +78,9 @@ class FluxNotifier:
 
 
 def _flux_metadata(component: Raw) -> dict[str, str]:
-    found, room = {}, MAX_METADATA_LENGTH
+    found, remaining = {}, MAX_METADATA_LENGTH
     for name, value in (component["metadata"].get("annotations") or {}).items():
-        if name.startswith(FLUX_PREFIX) and len(name + value) <= room:
+        if name.startswith(FLUX_PREFIX) and len(name + value) <= remaining:
             found[name] = value
-            room -= len(name + value)
+            remaining -= len(name + value)
     return found

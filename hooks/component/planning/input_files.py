@@ -45,12 +45,15 @@ async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObje
         live = {}
         with suppress(NoPlanError):  # a user without permission to read a Secret can give it as a file
             live = await own.get(resource, key.namespace, key.name, deadline) or {}
-    new = {"uid": str(uuid5(NAMESPACE_URL, str(key))), "creationTimestamp": format_time(own.transport.time.now())}
-    meta = dict(live.get("metadata") or obj["metadata"] | new | {"resourceVersion": "planned"})
+    server_meta = {
+        "uid": str(uuid5(NAMESPACE_URL, str(key))),
+        "creationTimestamp": format_time(own.transport.time.now()),
+    }
+    meta = dict(live.get("metadata") or obj["metadata"] | server_meta | {"resourceVersion": "planned"})
     for part in ("labels", "annotations"):
         last_applied = _last_applied(live, part)
-        kept = {name: value for name, value in (meta.get(part) or {}).items() if name not in last_applied}
-        meta[part] = kept | obj["metadata"][part]
+        retained = {name: value for name, value in (meta.get(part) or {}).items() if name not in last_applied}
+        meta[part] = retained | obj["metadata"][part]
     if resource.group:
         meta["generation"] = meta.get("generation", 0) + (obj["spec"] != live.get("spec"))
     own.state.objects[key] = applied = {**obj, "metadata": meta, "status": live.get("status") or {}}

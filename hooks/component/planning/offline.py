@@ -13,7 +13,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
 from hooks.component.controllers.desired.rendering import build_job
 from hooks.component.engine.decide.operation import next_operation
-from hooks.component.engine.decide.order import is_due
+from hooks.component.engine.decide.order import is_within_waves
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.read.helm_hooks import DELETE_EVENTS, HOOK_WAVE, read_hooks, read_objects, split_hooks
@@ -109,10 +109,12 @@ class OfflineComponent(NamedTuple):
         hooks = read_hooks(parts, () if self.spec.skipHooks else (pre, post, *DELETE_EVENTS), defaults, resources)
         if isinstance(hooks, Fault):
             return hooks
-        objects = sorted((obj for obj in dependents if not (obj.shared and obj.moved)), key=lambda obj: obj.apply_order)
-        early = [obj for obj in objects if is_due(obj, -HOOK_WAVE - 1)] if pre in hooks else []
-        later = [hook for event in (post, *DELETE_EVENTS) for hook in hooks.get(event, ())]
-        ordered = {(obj.key, obj.digest): obj for obj in (*early, *hooks.get(pre, ()), *objects, *later)}
+        objects = sorted(
+            (obj for obj in dependents if not (obj.is_chart_crd and obj.given_up)), key=lambda obj: obj.apply_order
+        )
+        early = [obj for obj in objects if is_within_waves(obj, -HOOK_WAVE - 1)] if pre in hooks else []
+        post_hooks = [hook for event in (post, *DELETE_EVENTS) for hook in hooks.get(event, ())]
+        ordered = {(obj.key, obj.digest): obj for obj in (*early, *hooks.get(pre, ()), *objects, *post_hooks)}
         advice = "is not known, and is taken for a namespaced kind: add its CRD with -f"
         notes = [f"{obj.kind} in {obj.api_version} {advice}" for obj in assumed]
         if ("seed",) in result.queries:

@@ -54,10 +54,10 @@ class OfflineCluster:
     def __init__(self, manifests: Sequence[Manifest], api_versions: Sequence[str], default_namespace: str) -> None:
         self._versions = {name for name in api_versions if name.islower()}
         built_in = [_guess_resource(version, kind) for version, kinds in _BUILT_IN.items() for kind in kinds.split()]
-        named = [_guess_resource(*name.rsplit("/", 1)) for name in api_versions if name not in self._versions]
+        from_flags = [_guess_resource(*name.rsplit("/", 1)) for name in api_versions if name not in self._versions]
         self._kinds: dict[tuple[str, str], ApiResource] = {}
         used = (_guess_resource(obj.raw["apiVersion"], obj.kind) for obj in manifests)
-        for resource in (*built_in, *_defined_kinds(manifests), *named, *used):
+        for resource in (*built_in, *_defined_kinds(manifests), *from_flags, *used):
             self._kinds.setdefault((resource.api_version, resource.kind), resource)
         self._objects: dict[tuple[str, str, str, str], Raw] = {}
         for item in manifests:
@@ -84,14 +84,14 @@ class OfflineCluster:
         return self._objects.get((resource.group, resource.kind, namespace, name))
 
     def look_up(
-        self, subject: str, api_version: str, kind: str, namespace: str, selector: str
+        self, query_type: str, api_version: str, kind: str, namespace: str, selector: str
     ) -> Raw | list[Raw] | None:
         """Reads an `object` or a `list`. `selector` is the object's name, or the label selector of the list."""
         resource = self._kinds.get((api_version, kind))
         if resource is None:
             raise BadInput(f"the kind {kind} in {api_version} is not known: add --api-versions {api_version}/{kind}")
         namespace = namespace if resource.namespaced else ""
-        if subject == "object":
+        if query_type == "object":
             return self._objects.get((resource.group, kind, namespace, selector))
         keys = sorted(key for key in self._objects if key[:2] == (resource.group, kind) and namespace in ("", key[2]))
         candidates = (self._objects[key] for key in keys)

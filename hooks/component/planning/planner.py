@@ -27,7 +27,7 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.outcome import CLUSTER_CHANGED, REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
-from hooks.component.model.names import CONFIRM, NAME
+from hooks.component.model.names import CONFIRM, SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Item, Key, Reason, State
@@ -100,29 +100,33 @@ class ComponentPlanner:
         self.redactor = Redactor()
         self.notes = ["the setting mode is observe: this is the plan for manage"] if settings.mode == "observe" else []
         managing, kube = replace(settings, mode="manage"), dry_run_client(kube)
-        self._own = OperatorObjects(DynamicClient(kube, clock, NAME), self.redactor)
-        self._kube = PlannedKube(kube, clock, self._own)
+        self._client = OperatorObjects(DynamicClient(kube, clock, SAP_OPERATOR_NAME), self.redactor)
+        self._kube = PlannedKube(kube, clock, self._client)
         self._sources = PlannedSources(
-            self._own, http, clock, lambda: settings.cross_namespace_sources, http_sources=lambda: settings.http_sources
+            self._client,
+            http,
+            clock,
+            lambda: settings.cross_namespace_sources,
+            http_sources=lambda: settings.http_sources,
         )
         self._remotes = RemoteClusterCache(lambda access: dry_run_client(connect(access)), clock)
-        self._cluster = ""
+        self._cluster_id = ""
         self._ports = Ports(
-            objects=self._own,
+            client=self._client,
             kube=self._kube,
-            renderer=PlannedRenderer(workers, self._own),
+            renderer=PlannedRenderer(workers, self._client),
             sources=self._sources,
             namespace=settings.namespace,
-            clusters=PlannedClusters(self._own, self._kube, self._remotes, lambda: managing),
-            dependencies=PlannedDependencies(self._kube, lambda: managing, self._own.state),
+            clusters=PlannedClusters(self._client, self._kube, self._remotes, lambda: managing),
+            dependencies=PlannedDependencies(self._kube, lambda: managing, self._client.state),
             options=lambda: managing,
             recorder=NullRecorder(),
-            knows_key=lambda: not self._own.has_fake_key,
-            cascade=CascadeDetector(self._own),
-            hook_store=PlannedHookStore(self._own),
-            history=PlannedHistory(self._own.real),
+            has_random_key=lambda: not self._client.has_fake_key,
+            cascade=CascadeDetector(self._client),
+            hook_store=PlannedHookStore(self._client),
+            history=PlannedHistory(self._client.real),
             health=HealthChecker(workers, clock),
-            absent=LRUCache(1),
+            absent_cache=LRUCache(1),
         )
 
     async def aclose(self) -> None:
@@ -138,24 +142,24 @@ class ComponentPlanner:
     ) -> list[ComponentPlan]:
         """Plans the Components among the manifests, and the live ones that use the others. Raises `NoPlanError`."""
         # Without its UID, which is part of each owner label, all objects would seem to belong to somebody else.
-        system = await self._own.get(NAMESPACES, "", "kube-system", self._deadline())
-        self._cluster = system["metadata"]["uid"] if system else ""
+        system = await self._client.get(NAMESPACES, "", "kube-system", self._deadline())
+        self._cluster_id = system["metadata"]["uid"] if system else ""
         supported = [obj for obj in manifests if (obj.group, obj.kind) in input_files.SUPPORTED_KINDS]
         if ignored := [str(obj) for obj in manifests if (obj.group, obj.kind) not in input_files.SUPPORTED_KINDS]:
             self.notes.append(f"the plan does not consider {list_first(ignored)} from the files")
         objects = []
         for manifest in supported:
-            objects.append(await input_files.overlay_manifest(manifest, namespace, self._own, self._deadline()))
+            objects.append(await input_files.overlay_manifest(manifest, namespace, self._client, self._deadline()))
             progress("Manifests checked by the API server", 1, len(supported))
         components = [obj for obj in objects if obj["kind"] == COMPONENT.kind]
         if files is not None:
             if not components or any(qualified_source(obj) != qualified_source(components[0]) for obj in components):
                 raise NoPlanError("--files stands for one source: give Components in -f that have the same sourceRef")
             self._sources.files = files
-            synced = _AlwaysSyncedDependencies(self._kube, self._ports.options, self._own.state)
+            synced = _AlwaysSyncedDependencies(self._kube, self._ports.options, self._client.state)
             self._ports = self._ports._replace(dependencies=synced)
         elif len(components) < len(objects):
-            live = await self._own.list(COMPONENT, self._deadline())
+            live = await self._client.list(COMPONENT, self._deadline())
             if isinstance(live, KubeFailure):
                 self.notes.append(f"other Components may use the objects in the files too: {live.text}")
             else:
@@ -168,9 +172,9 @@ class ComponentPlanner:
         return plans
 
     async def _plan_component(self, raw: Raw) -> ComponentPlan:
-        self._own.observed = observed = PassObservations()
+        self._client.observed = observed = PassObservations()
         planned = ComponentPlan(ComponentName.of(raw))
-        earlier = {server: len(state.writes) for server, state in self._own.states.items()}
+        offsets = {server: len(state.writes) for server, state in self._client.states.items()}
         try:
             outcome, items = await self._run_passes(raw, planned)
         except NoPlanError as fault:
@@ -181,12 +185,12 @@ class ComponentPlanner:
         if observed.target is None:
             return planned
         state = observed.target.state
-        planned.changes += summarize_writes(state.writes[earlier.get(observed.server, 0) :], items, state.unchecked)
+        planned.changes += summarize_writes(state.writes[offsets.get(observed.server, 0) :], items, state.unchecked)
         if outcome.state is State.READY:
             recorded = {item.key for item in outcome.inventory or ()}
             dropped = [item for item in items.values() if item.key not in recorded]
             planned.changes += [change async for change in self._find_orphans(planned.name, dropped, observed.target)]
-        planned.notes += [outcome.unconfirmed] if outcome.unconfirmed else []
+        planned.notes += [outcome.consent_message] if outcome.consent_message else []
         changed = {change.key for change in planned.changes if change.verb is not ChangeVerb.ADOPT or change.differs}
         waits = (
             f"{key}, which does not change: {text}" for key, text in observed.unready.items() if key not in changed
@@ -200,7 +204,7 @@ class ComponentPlanner:
 
     async def _run_passes(self, raw: Raw, planned: ComponentPlan) -> tuple[Outcome, dict[Key, Item]]:
         """Returns the last outcome, and the last record of each object that the inventory ever had."""
-        ports = self._ports._replace(wrap_readiness=lambda check: partial(self._own.observed.assume_ready, check))
+        ports = self._ports._replace(wrap_readiness=lambda check: partial(self._client.observed.assume_ready, check))
         items: dict[Key, Item] = {}
         for _ in range(MAX_PASSES):
             component = read_component(raw)
@@ -216,13 +220,13 @@ class ComponentPlanner:
             reply = build_reply(component, outcome, self._kube.now())
             raw = raw | {"status": reply.status}
             if not planned.obstacles:  # those that depend on it must see that it waits
-                self._own.state.objects[Key.of(raw)] = raw
+                self._client.state.objects[Key.of(raw)] = raw
             if outcome.reason is Reason.RETRYING and dependency_names(raw) and not planned.obstacles:
                 planned.obstacles.append(f"Would not start yet: {outcome.message}")
                 ports = ports._replace(dependencies=_NoDependencies(self._kube, ports.options))
-            elif outcome.consent and outcome.consent not in confirmed_tokens(component):
+            elif outcome.takeover_token and outcome.takeover_token not in confirmed_tokens(component):
                 planned.obstacles.append(f"Would stop before the changes above: {outcome.message}")
-                raw = _with_consent(component, raw, outcome.consent)
+                raw = _with_consent(component, raw, outcome.takeover_token)
             elif outcome.requeue_at is not None:
                 self._kube.skipped += timedelta(seconds=reply.resyncAfterSeconds)
             elif reply.resyncAfterSeconds > REQUEUE_NOW:
@@ -245,7 +249,7 @@ class ComponentPlanner:
         for item in items:
             if item.since and not isinstance(served, KubeFailure) and (kind := served.find(item.group, item.kind)):
                 live = await target.get(kind, item.namespace, item.name, self._deadline())
-                if isinstance(live, dict) and not is_foreign(live, owner_id(self._cluster, *name)):
+                if isinstance(live, dict) and not is_foreign(live, owner_id(self._cluster_id, *name)):
                     yield _orphan_change(item)
 
     def _describe_identity(self, raw: Raw, server: str) -> str:
@@ -257,7 +261,7 @@ class ComponentPlanner:
     def _random_value_notes(self, raw: Raw, only_adopts: bool) -> Iterator[str]:
         if raw["metadata"]["resourceVersion"] == "planned" and not only_adopts:
             yield "the Component is new, so its generated passwords, keys and names will be others"
-        elif self._own.has_fake_key:
+        elif self._client.has_fake_key:
             secret = f"Secret {self._ports.namespace}/{KEY_SECRET}"
             yield f"you may not read {secret}: generated values seem to change, but may not"
 

@@ -25,7 +25,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model.faults import Fault, FaultCause
-from hooks.component.model.names import GROUP, NAME, VERSION
+from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.options import Options
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
@@ -109,7 +109,7 @@ class PlannedKube(KubeClient):
     """Shows dependencies as the plan has left them, and can skip time."""
 
     def __init__(self, client: AsyncClient, clock: Clock, own: OperatorObjects) -> None:
-        super().__init__(client, clock, GROUP, VERSION, NAME)
+        super().__init__(client, clock, GROUP, VERSION, SAP_OPERATOR_NAME)
         self.skipped = timedelta()
         self._own = own
 
@@ -129,15 +129,15 @@ class PlannedDependencies(DependencyChecker):
     def __init__(self, kube: KubeClient, options: Callable[[], Options], state: ShadowState) -> None:
         super().__init__(kube, options)
         self._writes = state.writes
-        self._considered = 0
-        self._listed: DependencyGraph | KubeFailure | None = None
+        self._seen_writes = 0
+        self._graph: DependencyGraph | KubeFailure | None = None
 
     async def _read_graph(self, deadline: Deadline) -> DependencyGraph | KubeFailure:
-        new, self._considered = self._writes[self._considered :], len(self._writes)
+        new, self._seen_writes = self._writes[self._seen_writes :], len(self._writes)
         wrote_component = any(write.key[:2] == (COMPONENT.group, COMPONENT.kind) for write in new)
-        if not isinstance(self._listed, DependencyGraph) or wrote_component:
-            self._listed = await super()._read_graph(deadline)
-        return self._listed
+        if not isinstance(self._graph, DependencyGraph) or wrote_component:
+            self._graph = await super()._read_graph(deadline)
+        return self._graph
 
 
 class PlannedHookStore(HookStore):
@@ -195,16 +195,16 @@ class PlannedClusters(ClusterResolver):
         raise NoPlanError(error)
 
     async def _with_shadows(self, target: TargetCluster, deadline: Deadline) -> TargetCluster:
-        own, server = self.own, target.location.server
+        own, server = self.own_client, target.location.server
         assert isinstance(own, OperatorObjects)
-        if own.observed.target is None and isinstance(refusal := await target.objects.version(deadline), KubeFailure):
+        if own.observed.target is None and isinstance(refusal := await target.client.version(deadline), KubeFailure):
             raise NoPlanError(f"cannot use the rights of the Component: {refusal.text}")
-        objects, local = (
+        shadow, local = (
             ShadowCluster(own.real if client is own else client, own.states[cluster], own.redactor)
-            for client, cluster in ((target.objects, server), (target.local, LOCAL))
+            for client, cluster in ((target.client, server), (target.local_client, LOCAL))
         )
-        own.observed.target, own.observed.server = objects, server
-        return target._replace(objects=objects, local=local)
+        own.observed.target, own.observed.server = shadow, server
+        return target._replace(client=shadow, local_client=local)
 
 
 class PlannedSources(SourceResolver):

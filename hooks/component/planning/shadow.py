@@ -133,8 +133,8 @@ class ShadowCluster(DynamicClient):
 
     async def try_create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         result = await self.real.try_create(resource, obj, deadline)
-        excused = isinstance(result, KubeFailure) and await self._explain_refusal(resource, result.text, deadline)
-        return obj if excused else result
+        explanation = isinstance(result, KubeFailure) and await self._explain_refusal(resource, result.text, deadline)
+        return obj if explanation else result
 
     async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         return await self._simulate_write(self.real.replace, resource, obj, deadline)
@@ -185,16 +185,16 @@ class ShadowCluster(DynamicClient):
         return found
 
     async def _simulate_write(self, send: Send, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
-        key, new = Key.of(obj), obj["metadata"].get("resourceVersion") == ABSENT_VERSION
+        key, is_create = Key.of(obj), obj["metadata"].get("resourceVersion") == ABSENT_VERSION
         stored = await self._get_real(resource, key, deadline)
-        if isinstance(stored, KubeFailure) and not new:
+        if isinstance(stored, KubeFailure) and not is_create:
             return stored
         stored = stored if isinstance(stored, dict) else None
         before, body = self.state.objects.get(key, stored), _with_metadata(obj, resourceVersion=None)
-        if new and before:
+        if is_create and before:
             return Stale(f"{key} exists")
         if stored is None:
-            result = await (send if new else self.real.create)(resource, body, deadline)
+            result = await (send if is_create else self.real.create)(resource, body, deadline)
         elif key in self.state.deleted:
             result = await self._create_again(resource, body, stored, deadline)
         else:
@@ -230,25 +230,23 @@ class ShadowCluster(DynamicClient):
         if not isinstance(result, Stale):
             return result
         name = obj["metadata"]["name"]
-        other = f"{name[:40].rstrip('.-')}-dry-run"
-        result = await self.real.create(resource, _with_metadata(obj, name=other), deadline)
+        temp_name = f"{name[:40].rstrip('.-')}-dry-run"
+        result = await self.real.create(resource, _with_metadata(obj, name=temp_name), deadline)
         if not isinstance(result, dict):
             self.state.unchecked[Key.of(obj)] = f"the old {resource.kind} still exists"
             return obj
-        text = json.dumps(result).replace(other, name)  # a Job has its name and UID in its selector and labels
+        text = json.dumps(result).replace(temp_name, name)  # a Job has its name and UID in its selector and labels
         return dict(json.loads(text.replace(result["metadata"]["uid"], stored["metadata"]["uid"])))
 
     async def _explain_refusal(self, resource: ApiResource, refusal: str, deadline: Deadline) -> str:
-        """Returns an explanation if the dry run was refused only because the API server has not seen the earlier
-        writes.
-        """
+        """Returns an explanation if the dry run was refused only because the earlier writes were dry runs too."""
         names = {found[1] or found[2] for found in _NOT_FOUND_ERROR.finditer(refusal)}
         for key, obj in self.state.objects.items():
             if obj and key.name in names and key.kind.lower().removeprefix("cluster") in refusal.lower():
                 return f"{key} does not exist yet"
         if any(phrase in refusal for phrase in HELD_BY_PREDECESSOR):
-            same = any(key.kind == resource.kind for key in self.state.deleted)
-            return f"the old {resource.kind} still exists" if same else ""
+            was_deleted = any(key.kind == resource.kind for key in self.state.deleted)
+            return f"the old {resource.kind} still exists" if was_deleted else ""
         if "answered 403" in refusal:
             return ""
         if await self._served_version(resource, deadline) != resource:

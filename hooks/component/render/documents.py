@@ -51,8 +51,8 @@ def read_values(files: Mapping[str, Content]) -> Raw:
 
 
 @_as_bad_input()
-def check_separated(name: str, content: bytes) -> None:
-    documents.check_separated(name, content, parse)
+def check_separators(name: str, content: bytes) -> None:
+    documents.check_separators(name, content, parse)
 
 
 def is_blank(template: str) -> bool:

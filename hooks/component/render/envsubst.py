@@ -79,18 +79,18 @@ class _Expander:
         return value
 
     def _read_expression(self) -> str:
-        length = self._skip("#")
+        wants_length = self._skip("#")
         name = self._expect(_NAME, "has no variable name")
         value = self._variables.get(name, "")
-        simple = length or self._is_at_end()
-        operator = "" if simple else self._expect(_OPERATOR, "has neither } nor a known operator after the name")
+        no_operator = wants_length or self._is_at_closing_brace()
+        operator = "" if no_operator else self._expect(_OPERATOR, "has neither } nor a known operator after the name")
         if self._flux and name not in self._variables and operator not in _DEFAULT_OPERATORS:
             raise UndefinedVariable(name)
-        if simple:
-            return str(len(value.encode() if self._flux else value)) if length else value
+        if no_operator:
+            return str(len(value.encode() if self._flux else value)) if wants_length else value
         if operator in _DEFAULT_OPERATORS:
             default = []
-            while not self._is_at_end():
+            while not self._is_at_closing_brace():
                 default.append(self._read_part(_WORD))
             return value or "".join(default)
         if operator == ":":
@@ -122,7 +122,7 @@ class _Expander:
         old = self._read_part(_SEARCHED, _ESCAPE)
         if not self._skip_all("/"):
             raise self._fault("has no / before the replacement")
-        new = None if self._is_at_end() else self._read_part(_REPLACEMENT, _ESCAPE)
+        new = None if self._is_at_closing_brace() else self._read_part(_REPLACEMENT, _ESCAPE)
         if operator in {"/", "//"}:
             return value.replace(old, new or "", 1 if operator == "/" else -1)
         if new is None:
@@ -131,7 +131,7 @@ class _Expander:
             return new + value.removeprefix(old) if value.startswith(old) else value
         return value.removesuffix(old) + new if value.endswith(old) else value
 
-    def _is_at_end(self) -> bool:
+    def _is_at_closing_brace(self) -> bool:
         return self._text.startswith("}", self._position)
 
     def _skip(self, word: str) -> bool:

@@ -31,8 +31,8 @@ def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets
 
     It adds the values that it has changed to `secrets`, because the redactor knows only the originals.
     """
-    chosen = {index: obj for index, obj in enumerate(objects) if variables and not has_opted_out(obj)}
-    if not chosen:
+    enabled = {index: obj for index, obj in enumerate(objects) if variables and not has_opted_out(obj)}
+    if not enabled:
         return objects
     if invalid := sorted(name for name in variables if not _VARIABLE_NAME.fullmatch(name)):
         raise BadInput(
@@ -41,10 +41,10 @@ def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets
         )
     values = {name: value.replace("\n", "") for name, value in variables.items()}
     secrets += [values[name] for name, value in variables.items() if "\n" in value.strip("\n")]
-    pending = {index: obj for index, obj in chosen.items() if "$" in json.dumps(obj)}
+    pending = {index: obj for index, obj in enabled.items() if "$" in json.dumps(obj)}
     for (index, obj), text in zip(pending.items(), as_yaml(list(pending.values())), strict=True):
-        chosen[index] = _substitute_object(obj, text, values)
-    return [_with_rounded_integers(chosen[index]) if index in chosen else obj for index, obj in enumerate(objects)]
+        enabled[index] = _substitute_object(obj, text, values)
+    return [_with_rounded_integers(enabled[index]) if index in enabled else obj for index, obj in enumerate(objects)]
 
 
 def _substitute_object(obj: Raw, text: str, values: Mapping[str, str]) -> Raw:

@@ -111,16 +111,16 @@ def _patch_in_batches(objects: list[dict[str, Any]], changes: dict[str, Any]) ->
     targeted = [patch for patch in changes.get("patches", ()) if "target" in patch]
     texts = (patch["patch"] for patch in changes.get("patches", ()) if "target" not in patch)
     # A patch without a target fails where its object is missing. Such patches come last, when no name has changed.
-    named = {_object_name(obj) for text in texts for obj in find_objects({"": text})[0]}
-    others = list(dict.fromkeys(name for obj in objects if (name := _object_name(obj)) not in named))
-    starts = range(0, len(others), BATCH_SIZE)
-    runs = [(set(others[at : at + BATCH_SIZE]), changes | {"patches": targeted}) for at in starts]
+    patch_names = {_object_name(obj) for text in texts for obj in find_objects({"": text})[0]}
+    other_names = list(dict.fromkeys(name for obj in objects if (name := _object_name(obj)) not in patch_names))
+    starts = range(0, len(other_names), BATCH_SIZE)
+    runs = [(set(other_names[at : at + BATCH_SIZE]), changes | {"patches": targeted}) for at in starts]
     if len(targeted) < len(changes.get("patches", ())):
-        runs.append((named, changes))
+        runs.append((patch_names, changes))
     order = {_identity(obj): number for number, obj in enumerate(objects)}
     result = []
-    for names, wanted in runs:
-        found = _patch_objects([obj for obj in objects if _object_name(obj) in names], wanted)
+    for names, run_changes in runs:
+        found = _patch_objects([obj for obj in objects if _object_name(obj) in names], run_changes)
         if any(_identity(obj) not in order or _object_name(obj) not in names for obj in found):
             return None
         result += found

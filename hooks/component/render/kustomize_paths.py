@@ -12,7 +12,7 @@ from itertools import count
 from typing import Any, NamedTuple
 
 from hooks.common.parsing.text import as_utf8, normalize_bytes
-from hooks.component.render.documents import check_separated, read_map, read_objects
+from hooks.component.render.documents import check_separators, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text, resolve_path
 
@@ -68,7 +68,7 @@ class FileCollector(NamedTuple):
             for field, entry in _field_entries(content, _BASE_FIELDS):
                 path = self._load_entry(file, field, entry)
                 if path in self.tree:
-                    check_separated(path, self.tree[path])
+                    check_separators(path, self.tree[path])
                     self.tree[path] = as_utf8(self.tree[path])
                 base = kustomization_in(self.tree, path)
                 if base and base not in files:

@@ -63,8 +63,8 @@ def may_be_manifest(path: str, text: str) -> bool:
     version, kind = fields.get("apiVersion", ""), fields.get("kind", "")
     if _OTHER_TOOLS.fullmatch(version) or (kind == "Dashboard" and not version):
         return False
-    typed = _API_VERSION.fullmatch(version) or _KIND.fullmatch(kind) or (version and kind)
-    return bool(typed) and (not complete or "metadata" in fields or "items" in fields)
+    has_type = _API_VERSION.fullmatch(version) or _KIND.fullmatch(kind) or (version and kind)
+    return bool(has_type) and (not complete or "metadata" in fields or "items" in fields)
 
 
 def is_hidden(path: str) -> bool:
@@ -92,8 +92,8 @@ def suggest_folder(files: Mapping[str, bytes], folder: str) -> str | None:
 def _suggest_file_name(paths: list[str], folder: str) -> str | None:
     for path in paths:
         if match := re.fullmatch(r"(chart|kustomization)\.ya?ml", path, re.IGNORECASE):
-            right = "Chart.yaml" if match[1].lower() == "chart" else KUSTOMIZATION_FILES[0]
-            return f"if {posixpath.join(folder, path)} describes the folder, call it {right}"
+            expected = "Chart.yaml" if match[1].lower() == "chart" else KUSTOMIZATION_FILES[0]
+            return f"if {posixpath.join(folder, path)} describes the folder, call it {expected}"
     return None
 
 

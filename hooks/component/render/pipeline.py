@@ -63,7 +63,7 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
         return dict(files) if job.keys is None else sops.decrypt(files, job.keys, context.secrets)
 
     def load(*query: str) -> dict[str, bytes]:
-        used.update(found := decrypt(context.ask(*query)))
+        used_files.update(found := decrypt(context.ask(*query)))
         return found
 
     plain = decrypt(dict(job.values_files))
@@ -71,18 +71,18 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
     job = job._replace(files=decrypt(job.files))
     is_chart = posixpath.join(job.folder, CHART_FILE) in job.files
     if is_chart:
-        used, context.values = chart_files(job), values_digest(values)
-        context.inputs = _inputs_digest(job, values, used)
-        objects = render_chart(_continue_operation(job, context.inputs), used, values, context, engine)
+        used_files, context.values = chart_files(job), values_digest(values)
+        context.inputs = _inputs_digest(job, values, used_files)
+        objects = render_chart(_continue_operation(job, context.inputs), used_files, values, context, engine)
     else:
         job = job._replace(files={path: content for path, content in job.files.items() if path not in plain})
         # Only the render shows which other folders are used, so the time of the last operation is tried first.
-        used, tried = dict(job.files), _continue_operation(job, None)
-        objects = _render_folder(tried, values, context, engine, load)
-        context.inputs = _inputs_digest(job, values, used)
-        final = _continue_operation(job, context.inputs)
-        if final.revised != tried.revised and any(map(_USES_TIME.search, used.values())):
-            objects = _render_folder(final, values, context, engine, load)
+        used_files, first_job = dict(job.files), _continue_operation(job, None)
+        objects = _render_folder(first_job, values, context, engine, load)
+        context.inputs = _inputs_digest(job, values, used_files)
+        final_job = _continue_operation(job, context.inputs)
+        if final_job.revised != first_job.revised and any(map(_USES_TIME.search, used_files.values())):
+            objects = _render_folder(final_job, values, context, engine, load)
     try:
         if job.flux_syntax:  # the build of a folder has applied the changes already
             changed = kustomize.apply_post_build(objects, job.changes, job.trace) if is_chart else objects

@@ -96,10 +96,10 @@ class WorkerPool:
         self, job: RenderJob, slot: Slot, answer_query: AnswerQuery | None, borrowed: bool
     ) -> RenderResult | None:
         """Runs the job on an idle worker. Returns None if the job is too slow for a borrowed worker."""
-        # A slow job ends its worker. Its Namespace leaves the running one to others.
+        # A slow job ends its worker, so a penalized Namespace prefers a worker that has not started.
         worker = max(reversed(self._idle), key=lambda idle: idle.running != (job.tenant in self._penalized))
         self._idle.remove(worker)
-        spare = asyncio.get_running_loop().create_task(self._keep_one_ready())
+        warm_up = asyncio.get_running_loop().create_task(self._keep_one_ready())
         assignment = _Assignment(worker, slot, answer_query)
         try:
             result = await self._exchange(assignment, job, BORROW_SECONDS if borrowed else self._seconds)
@@ -110,7 +110,7 @@ class WorkerPool:
             await worker.start()  # another Namespace may need it next
             return None
         finally:
-            spare.cancel()
+            warm_up.cancel()
             self._idle.append(worker)
 
     async def _keep_one_ready(self) -> None:
@@ -128,9 +128,9 @@ class WorkerPool:
             result := await assignment.worker.send(request, seconds + started + waited - clock()), WorkerQuery
         ):
             asked_at = clock()
-            allowed = min(max(ANSWER_WAIT, asked_at - started - waited), BORROW_SECONDS)
+            max_wait = min(max(ANSWER_WAIT, asked_at - started - waited), BORROW_SECONDS)
             try:
-                request = marshal.dumps(await self._await_answer(assignment, result.query, allowed - waited))
+                request = marshal.dumps(await self._await_answer(assignment, result.query, max_wait - waited))
             except BaseException:  # the next job would be taken for the answer
                 await assignment.worker.aclose()
                 raise

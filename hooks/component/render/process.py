@@ -201,9 +201,9 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             return WorkerQuery(tuple(map(str, question)))
         case {"questions": list(questions), "expires": expires}:
             queries = tuple(map(tuple, questions))
-            gaps = bool(message.get("blank")), tuple(message.get("unavailable", ()))
+            flags = bool(message.get("blank")), tuple(message.get("unavailable", ()))
             fault = message.get("fault", "")
-            result = RenderResult(message.get("objects", []), fault, queries, expires, len(reply), *gaps)
+            result = RenderResult(message.get("objects", []), fault, queries, expires, len(reply), *flags)
             crds = message.get("crds")
             return result._replace(
                 secrets=tuple(map(str, message.get("secrets", ()))),

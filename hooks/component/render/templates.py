@@ -67,24 +67,30 @@ class FolderRenderer(NamedTuple):
     ) -> dict[str, bytes]:
         """Returns the rendered files of a folder and of the kustomizations that it includes."""
         self.folders.append(folder)
-        own, where = files_below(files, folder), posixpath.join(folder, CONFIG_FILE)
-        config = _read_config(where, own.get(CONFIG_FILE, b""))
-        readable = dict(own)
+        own_files, config_path = files_below(files, folder), posixpath.join(folder, CONFIG_FILE)
+        config = _read_config(config_path, own_files.get(CONFIG_FILE, b""))
+        readable = dict(own_files)
         tree: dict[str, bytes] = {}
         for path in config.get("includedFiles", ()):
-            _, found = self._load_included(folder, path, f'{where}: "{path}" in includedFiles', ())
+            _, found = self._load_included(folder, path, f'{config_path}: "{path}" in includedFiles', ())
             readable |= {posixpath.relpath(f"/{name}", f"/{folder}"): content for name, content in found.items()}
         for path in config.get("includedKustomizations", ()):
-            inside = (*parents, folder)
-            other, found = self._load_included(folder, path, f'{where}: "{path}" in includedKustomizations', inside)
+            ancestors = (*parents, folder)
+            base, found = self._load_included(
+                folder, path, f'{config_path}: "{path}" in includedKustomizations', ancestors
+            )
             # Where one folder lies in the other, each file follows the settings of the inner one.
-            inner = [parent for parent in inside if is_inside(other, parent)]
+            inner = [parent for parent in ancestors if is_inside(base, parent)]
             found = {name: found[name] for name in found if not any(is_inside(parent, name) for parent in inner)}
-            if is_inside(folder, other):
-                own = {name: own[name] for name in own if not is_inside(other, posixpath.join(folder, name))}
-            tree |= with_kustomization(self.render(other, found, values, inside), other)
-        included = apply_ignore_file(own, IGNORE_FILE)
-        used = {name: own[name] for name in included if posixpath.basename(name) not in (CONFIG_FILE, IGNORE_FILE)}
+            if is_inside(folder, base):
+                own_files = {
+                    name: own_files[name] for name in own_files if not is_inside(base, posixpath.join(folder, name))
+                }
+            tree |= with_kustomization(self.render(base, found, values, ancestors), base)
+        included = apply_ignore_file(own_files, IGNORE_FILE)
+        used = {
+            name: own_files[name] for name in included if posixpath.basename(name) not in (CONFIG_FILE, IGNORE_FILE)
+        }
         rendered = self._render_files(folder, used, readable, config, merge_values(config.get("values", {}), values))
         return tree | {posixpath.join(folder, name): content for name, content in rendered.items()}
 
@@ -140,8 +146,8 @@ class FolderRenderer(NamedTuple):
         suffix = config.get("templateSuffix", "")
         left = config.get("leftTemplateDelimiter", DELIMITERS[0])
         names = [name for name in files if len(files[name]) <= MAX_TEMPLATE_BYTES or left.encode() in files[name]]
-        active = {number: name for number, name in enumerate(names) if left.encode() in files[name]}
-        if active:
+        templated = {number: name for number, name in enumerate(names) if left.encode() in files[name]}
+        if templated:
             right = config.get("rightTemplateDelimiter", DELIMITERS[1])
             dialect = Dialect(self.job, self.context, readable, (left, right))
             chart = {"Chart.yaml": "{apiVersion: v2, name: folder, version: 1.0.0}", "templates/_names": ""}
@@ -152,14 +158,14 @@ class FolderRenderer(NamedTuple):
                 path = posixpath.relpath(f"/{origins[partial]}", f"/{self.job.folder}")  # stays if the folder moves
                 chart[partial] = dialect.rewrite(path, as_text(files[name]), origins[partial])
                 chart["templates/_names"] += f'{{{{define {quoted}}}}}{{{{template "folder/{partial}" .}}}}{{{{end}}}}'
-                if number in active:
+                if number in templated:
                     chart[f"templates/{number}"] = f'{{{{template "folder/{partial}" .Values.AsMap}}}}'
             packed = {path: as_bytes(text) for path, text in chart.items()}
             texts = self.engine.render(packed, values, {}, dialect, origins.get)
-            for number, name in active.items():
+            for number, name in templated.items():
                 if _can_render_object(name.removesuffix(suffix), as_text(files[name]), left):
                     self.outputs[posixpath.join(folder, name.removesuffix(suffix))] = texts[f"templates/{number}"]
-            return {name: as_bytes(texts[f"templates/{number}"]) for number, name in active.items()}
+            return {name: as_bytes(texts[f"templates/{number}"]) for number, name in templated.items()}
         return {}
 
 
@@ -181,12 +187,12 @@ def _without_unrelated(files: Mapping[str, bytes], left: bytes) -> dict[str, byt
         helper = re.search(rb"%b-?\s*define\b" % re.escape(left), files[name])
         return left in files[name] and (bool(_DOCUMENTATION.search(name)) or (settings and not helper))
 
-    others = set(filter(is_unrelated, files))
+    unrelated = set(filter(is_unrelated, files))
     users = (
-        name for name in files if name not in others and (left in files[name] or name.endswith(KUSTOMIZATION_FILES))
+        name for name in files if name not in unrelated and (left in files[name] or name.endswith(KUSTOMIZATION_FILES))
     )
     mentions = b"\n".join(files[name] for name in users)
-    unused = {name for name in others if as_bytes(posixpath.basename(name)) not in mentions}
+    unused = {name for name in unrelated if as_bytes(posixpath.basename(name)) not in mentions}
     return {name: content for name, content in files.items() if name not in unused}
 
 

@@ -37,13 +37,13 @@ class BlueprintFiles(NamedTuple):
 
 
 async def read_current(
-    namespace: str, name: str, tenant: str, spec: ComponentSpec, objects: DynamicClient, deadline: Deadline, store: bool
+    namespace: str, name: str, tenant: str, spec: ComponentSpec, client: DynamicClient, deadline: Deadline, store: bool
 ) -> ResolveResult:
     """Returns the files that the Blueprint has now, for a Component in the Namespace `tenant`.
 
     With `store`, it makes sure that their version is stored.
     """
-    live = await objects.get(BLUEPRINT, namespace, name, deadline)
+    live = await client.get(BLUEPRINT, namespace, name, deadline)
     if isinstance(live, KubeFailure):
         return live
     if live is None:
@@ -51,7 +51,7 @@ async def read_current(
     if live["metadata"].get("deletionTimestamp"):
         return missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
     content = BlueprintSpec.model_validate(live.get("spec") or {})
-    files = await read_all_files(namespace, name, content, tenant, objects, deadline)
+    files = await read_all_files(namespace, name, content, tenant, client, deadline)
     if not isinstance(files, BlueprintFiles):
         return files
     version = BlueprintVersionId.of(namespace, name, content)
@@ -59,12 +59,12 @@ async def read_current(
     artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
     if unmet := check_pin(spec, artifact):
         return unmet
-    failure = await _store_version(version, revision, content, objects, deadline) if store else None
+    failure = await _store_version(version, revision, content, client, deadline) if store else None
     return failure or files.as_source(artifact)
 
 
 async def read_stored(
-    artifact: Artifact, tenant: str, objects: DynamicClient, deadline: Deadline
+    artifact: Artifact, tenant: str, client: DynamicClient, deadline: Deadline
 ) -> FetchedSource | KubeFailure | None:
     """Returns the files of a version that a Component's status names, also if the Blueprint has changed or is gone.
 
@@ -73,22 +73,22 @@ async def read_stored(
     version = BlueprintVersionId.parse(artifact.url)
     if version is None:
         return None
-    content = await _read_version(version, objects, deadline)
+    content = await _read_version(version, client, deadline)
     if not isinstance(content, BlueprintSpec):
         return content
-    files = await read_all_files(version.namespace, version.blueprint, content, tenant, objects, deadline)
+    files = await read_all_files(version.namespace, version.blueprint, content, tenant, client, deadline)
     if isinstance(files, BlueprintFiles):
         return files.as_source(artifact)
     return files if isinstance(files, KubeFailure) else None
 
 
 async def read_all_files(
-    namespace: str, name: str, content: BlueprintSpec, tenant: str, objects: ObjectGetter, deadline: Deadline
+    namespace: str, name: str, content: BlueprintSpec, tenant: str, client: ObjectGetter, deadline: Deadline
 ) -> BlueprintFiles | Fault | KubeFailure:
     """Returns all files of a Blueprint or none, because the objects of a missing file would be pruned."""
     encoded: dict[str, str] | Fault | KubeFailure = {}
     if digest := content.secretFilesDigest:
-        encoded = await read_secret_files(namespace, name, digest, tenant, objects, deadline)
+        encoded = await read_secret_files(namespace, name, digest, tenant, client, deadline)
     if not isinstance(encoded, dict):
         return encoded
     if digest:
@@ -101,10 +101,10 @@ async def read_all_files(
 
 
 async def _read_version(
-    version: BlueprintVersionId, objects: DynamicClient, deadline: Deadline
+    version: BlueprintVersionId, client: DynamicClient, deadline: Deadline
 ) -> BlueprintSpec | KubeFailure | None:
     """Returns the files of a BlueprintVersion; None if it does not exist, or if somebody changed it."""
-    found = await objects.get(BLUEPRINT_VERSION, version.namespace, version.object_name, deadline)
+    found = await client.get(BLUEPRINT_VERSION, version.namespace, version.object_name, deadline)
     if found is None or isinstance(found, KubeFailure):
         return found
     content = BlueprintSpec.model_validate(found.get("spec") or {})
@@ -113,10 +113,10 @@ async def _read_version(
 
 
 async def _store_version(
-    version: BlueprintVersionId, revision: str, content: BlueprintSpec, objects: DynamicClient, deadline: Deadline
+    version: BlueprintVersionId, revision: str, content: BlueprintSpec, client: DynamicClient, deadline: Deadline
 ) -> Fault | KubeFailure | None:
     """Makes sure that the BlueprintVersion exists. Two Components can do this at once: both apply the same content."""
-    existing = await _read_version(version, objects, deadline)
+    existing = await _read_version(version, client, deadline)
     if existing is not None:
         return existing if isinstance(existing, KubeFailure) else None
     spec = BlueprintVersionSpec(
@@ -130,7 +130,7 @@ async def _store_version(
     meta = {"namespace": version.namespace, "name": version.object_name}
     snapshot: dict[str, object] = {"apiVersion": BLUEPRINT_VERSION.api_version, "kind": BLUEPRINT_VERSION.kind}
     snapshot |= {"metadata": meta, "spec": spec.model_dump(exclude_none=True)}
-    result = await objects.apply(BLUEPRINT_VERSION, snapshot, deadline)
+    result = await client.apply(BLUEPRINT_VERSION, snapshot, deadline)
     if not isinstance(result, KubeFailure | Stale):
         return None
     name = f"Blueprint {version.namespace}/{version.blueprint}"

@@ -44,7 +44,7 @@ class ArchiveCache:
             return files
         result = self._faults.get(address) or await self._await_download(address, deadline, namespace)
         if isinstance(result, Throttled) or (isinstance(result, Fault) and result.cause is not FaultCause.REFUSED):
-            self._faults.pop(address, None)  # a pass has heard of it, and the next one tries again
+            self._faults.pop(address, None)  # this pass reports it, and the next pass tries again
         return result
 
     def get_cached(self, address: ArchiveAddress) -> Files | None:
@@ -52,7 +52,7 @@ class ArchiveCache:
         entry = self._files.get(address)
         if entry is None:
             return None
-        self._files[address] = entry  # starts its time again
+        self._files[address] = entry  # restarts its TTL
         return entry[0]
 
     async def aclose(self) -> None:

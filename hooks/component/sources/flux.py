@@ -57,28 +57,28 @@ def source_of(namespace: str, ref: SourceRef) -> FluxSource | None:
 
 
 async def find_served_kind(
-    kind: str, objects: DynamicClient, deadline: Deadline, fresh: bool = False
+    kind: str, client: DynamicClient, deadline: Deadline, fresh: bool = False
 ) -> ApiResource | KubeFailure | None:
     """Returns the kind in the version that the cluster prefers; None if it is not installed."""
-    resources = await objects.resources(deadline, fresh)
+    resources = await client.resources(deadline, fresh)
     if isinstance(resources, KubeFailure):
         return resources
     found = resources.find(GROUP, kind)
-    return found if found or fresh else await find_served_kind(kind, objects, deadline, fresh=True)
+    return found if found or fresh else await find_served_kind(kind, client, deadline, fresh=True)
 
 
 async def read_current(
-    source: FluxSource, last: SourceStatus | None, objects: DynamicClient, deadline: Deadline, fresh: bool = False
+    source: FluxSource, last: SourceStatus | None, client: DynamicClient, deadline: Deadline, fresh: bool = False
 ) -> SourceStatus | FailingSource | Fault | KubeFailure:
     """Returns the version that the source has now, if it is ready. `last` is the one that the Component has."""
-    resource = await find_served_kind(source.kind, objects, deadline, fresh)
+    resource = await find_served_kind(source.kind, client, deadline, fresh)
     if resource is None:
         return missing(f"the cluster has no kind {source.kind} in {GROUP}: install Flux, or change spec.sourceRef")
     if isinstance(resource, KubeFailure):
         return resource
-    live = await objects.get(resource, source.namespace, source.name, deadline)
+    live = await client.get(resource, source.namespace, source.name, deadline)
     if isinstance(live, KubeFailure):  # the kind, or this version of it, may have been removed a moment ago
-        return live if fresh or live.throttled else await read_current(source, last, objects, deadline, fresh=True)
+        return live if fresh or live.throttled else await read_current(source, last, client, deadline, fresh=True)
     if live is None:
         return missing(f"{source} does not exist: create it, or change spec.sourceRef")
     return _read_version(source, live, last)

@@ -35,20 +35,20 @@ class SourceResolver:
 
     def __init__(
         self,
-        objects: DynamicClient,
-        client: AsyncClient,
+        client: DynamicClient,
+        http_client: AsyncClient,
         clock: Clock,
         cross_namespace: Callable[[], bool],
         stores: Callable[[], bool] = lambda: True,
         http_sources: Callable[[], AllowedUrls] = lambda: ANY_URL,
     ) -> None:
-        self._objects = objects
         self._client = client
+        self._http = http_client
         self._clock = clock
         self.cross_namespace = cross_namespace
-        self._stores = stores
+        self._may_store = stores
         self._http_sources = http_sources
-        self._cache = ArchiveCache(Downloader(client).download, clock)
+        self._cache = ArchiveCache(Downloader(http_client).download, clock)
         self.throttles = SourceThrottles(clock)
 
     async def resolve(
@@ -65,10 +65,10 @@ class SourceResolver:
         unless the spec now asks for another source or version, or the version is no longer stored.
         `last` is the version in the status of any Component. It is used again, as stale, while its source fails.
         """
-        if refused := self.check_allowed(namespace, spec):
-            return refused
-        kept = await self._resolve_previous(namespace, spec, keep, deadline) if keep else None
-        return kept or await self._resolve_current(namespace, spec, last, deadline)
+        if refusal := self.check_allowed(namespace, spec):
+            return refusal
+        sticky = await self._resolve_previous(namespace, spec, keep, deadline) if keep else None
+        return sticky or await self._resolve_current(namespace, spec, last, deadline)
 
     def check_allowed(self, namespace: str, spec: ComponentSpec) -> Fault | None:
         """Says why the settings do not allow this source."""
@@ -89,12 +89,12 @@ class SourceResolver:
 
         A rule for a kind that is not served would stop all its passes. In doubt there is none, and `is_polled` holds.
         """
-        named, source = _source_object(namespace, ref), flux.source_of(namespace, ref)
+        target, source = _source_object(namespace, ref), flux.source_of(namespace, ref)
         deadline = Deadline(self._clock.monotonic() + DISCOVERY_TIMEOUT)
-        kind = await flux.find_served_kind(source.kind, self._objects, deadline) if source else BLUEPRINT
-        if named is None or not isinstance(kind, ApiResource):
+        kind = await flux.find_served_kind(source.kind, self._client, deadline) if source else BLUEPRINT
+        if target is None or not isinstance(kind, ApiResource):
             return []
-        return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=named[0], names=[named[1]])]
+        return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=target[0], names=[target[1]])]
 
     async def aclose(self) -> None:
         """Ends the running downloads."""
@@ -105,12 +105,12 @@ class SourceResolver:
     ) -> ResolveResult:
         ref = spec.sourceRef
         if blueprint := blueprint_of(namespace, ref):
-            return await blueprints.read_current(*blueprint, namespace, spec, self._objects, deadline, self._stores())
+            return await blueprints.read_current(*blueprint, namespace, spec, self._client, deadline, self._may_store())
         version: SourceStatus | FailingSource | ResolveResult = refused(
             "spec.sourceRef names no source: set one of its fields"
         )
         if source := flux.source_of(namespace, ref):
-            version = await flux.read_current(source, last, self._objects, deadline)
+            version = await flux.read_current(source, last, self._client, deadline)
         elif ref.httpRepository:
             version = await self._read_http_version(namespace, ref, ref.httpRepository)
         if isinstance(version, FailingSource):
@@ -133,7 +133,7 @@ class SourceResolver:
     ) -> SourceStatus | FailingSource | Fault:
         if throttle := self.throttles.check(namespace, ref):
             return FailingSource(throttle)
-        found = await http.read_current(repository, self._client, self._http_sources())
+        found = await http.read_current(repository, self._http, self._http_sources())
         return FailingSource(self.throttles.record(namespace, ref, found)) if isinstance(found, Throttled) else found
 
     async def _fall_back_to_last(
@@ -147,18 +147,18 @@ class SourceResolver:
         return found._replace(stale=stale)
 
     async def _resolve_previous(
-        self, namespace: str, spec: ComponentSpec, keep: SourceStatus, deadline: Deadline
+        self, namespace: str, spec: ComponentSpec, previous: SourceStatus, deadline: Deadline
     ) -> ResolveResult | None:
-        artifact = keep.artifact
+        artifact = previous.artifact
         if artifact is None or check_pin(spec, artifact):
             return None
         if not _is_url_of_source(artifact.url or "", namespace, spec.sourceRef):
             return None
         if spec.sourceRef.blueprint:
-            return await blueprints.read_stored(artifact, namespace, self._objects, deadline)
-        found = await self._load_archive(namespace, spec, keep, deadline)
-        lost = isinstance(found, Fault) and found.cause in (FaultCause.VERSION_GONE, FaultCause.REFUSED)
-        return None if lost else found
+            return await blueprints.read_stored(artifact, namespace, self._client, deadline)
+        found = await self._load_archive(namespace, spec, previous, deadline)
+        is_gone = isinstance(found, Fault) and found.cause in (FaultCause.VERSION_GONE, FaultCause.REFUSED)
+        return None if is_gone else found
 
     async def _load_archive(
         self, namespace: str, spec: ComponentSpec, version: SourceStatus, deadline: Deadline

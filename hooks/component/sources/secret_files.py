@@ -15,11 +15,11 @@ from pydantic import TypeAdapter
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.faults import Fault, missing, refused
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.sources.blueprint_versions import name_stem
 from hooks.component.sources.secrets import SECRET, ObjectGetter
 
-SECRET_TYPE = f"{NAME}/files"
+SECRET_TYPE = f"{SAP_OPERATOR_NAME}/files"
 DATA_KEY = "files"
 """Its value is a JSON object with the content of each file in base64, by path."""
 GUARD_PATH = "/needs an operator that knows spec.secretFilesDigest"
@@ -39,7 +39,7 @@ def encode(files: Mapping[str, bytes]) -> tuple[bytes, str]:
 
 
 async def read_secret_files(
-    namespace: str, blueprint: str, digest: str, tenant: str, objects: ObjectGetter, deadline: Deadline
+    namespace: str, blueprint: str, digest: str, tenant: str, client: ObjectGetter, deadline: Deadline
 ) -> dict[str, str] | Fault | KubeFailure:
     """Returns the files in base64, for a Component in the Namespace `tenant`."""
     name, owner = secret_name(blueprint), f"Blueprint {namespace}/{blueprint}"
@@ -48,7 +48,7 @@ async def read_secret_files(
             f"{owner} keeps files in a Secret (spec.secretFilesDigest), which only Components in its Namespace may "
             f"use: deploy the files to the Namespace {tenant}"
         )
-    live = await objects.get(SECRET, namespace, name, deadline)
+    live = await client.get(SECRET, namespace, name, deadline)
     if isinstance(live, KubeFailure):
         return live
     secret, advice = f"Secret {namespace}/{name} with files of {owner}", "restore it, or run deploy again"

@@ -43,7 +43,7 @@ class ObjectGetter(Protocol):
 
 
 async def read_secrets(
-    namespace: str, spec: ComponentSpec, objects: ObjectGetter, deadline: Deadline
+    namespace: str, spec: ComponentSpec, client: ObjectGetter, deadline: Deadline
 ) -> ReferencedData | Fault | KubeFailure:
     """Reads each object once from the API server, in the Namespace of the Component."""
     if spec.decryption and spec.decryption.provider not in (None, "", "sops"):
@@ -52,7 +52,7 @@ async def read_secrets(
     for field, (kind, name) in _references(spec):
         if (kind, name) in data:
             continue
-        live = await objects.get(KINDS[kind], namespace, name, deadline)
+        live = await client.get(KINDS[kind], namespace, name, deadline)
         if isinstance(live, KubeFailure):
             return live
         if live is None:
@@ -69,11 +69,11 @@ def _as_secret_data(config_map: Raw) -> dict[str, str]:
 
 
 async def read_kubeconfig(
-    namespace: str, ref: SecretKeyRef, objects: ObjectGetter, deadline: Deadline
+    namespace: str, ref: SecretKeyRef, client: ObjectGetter, deadline: Deadline
 ) -> tuple[str, str] | Fault | KubeFailure:
     """Returns the text of the kubeconfig, and the UID of its Secret."""
     secret, field = f"Secret {namespace}/{ref.name}", "spec.kubeConfig.secretRef"
-    live = await objects.get(SECRET, namespace, ref.name, deadline)
+    live = await client.get(SECRET, namespace, ref.name, deadline)
     if not isinstance(live, dict):
         return live or missing(f"{secret} does not exist: create it, or change {field}")
     data, wanted = live.get("data") or {}, (ref.key,) if ref.key else KUBECONFIG_KEYS

@@ -33,11 +33,11 @@ def links(world: World, resources: list[Resource]) -> list[Json]:
     return [{"uri": uri(world, resource), "strictCorrelation": False} for resource in resources]
 
 
-def user_links(world: World, resource: Resource, others: Sequence[Resource] = ()) -> list[Json] | None:
-    """Returns `linkedResources` of something that servers use: `others`, and the servers (quirk `backLinks`)."""
+def user_links(world: World, resource: Resource, extra: Sequence[Resource] = ()) -> list[Json] | None:
+    """Returns `linkedResources` of something that servers use: `extra`, and the servers (quirk `backLinks`)."""
     if world.quirks.back_links == "null":
         return None
-    return links(world, [*others, *(() if world.quirks.back_links else resource.links.values())])
+    return links(world, [*extra, *(() if world.quirks.back_links else resource.links.values())])
 
 
 def location(region: str | None) -> Json | None:
@@ -49,8 +49,8 @@ def category(kind: Kind) -> Json:
     return {"name": family, "provider": kind.provider, "typology": {"id": kind.typology, "name": kind.name}}
 
 
-def metadata(world: World, resource: Resource, *, owned: bool) -> Json:
-    """Returns the full metadata. `owned` adds the members that key pairs and servers lack."""
+def metadata(world: World, resource: Resource, *, with_owner: bool) -> Json:
+    """Returns the full metadata. `with_owner` adds the members that key pairs and servers lack."""
     fields: Json = {
         "id": resource.id,
         "uri": uri(world, resource),
@@ -67,7 +67,7 @@ def metadata(world: World, resource: Resource, *, owned: bool) -> Json:
         "createdUser": ACCOUNT,
         "updatedUser": ACCOUNT if resource.updated else None,
     }
-    if owned:
+    if with_owner:
         fields |= {"ownerId": ACCOUNT, "linkedResources": [], "managedBy": None}
     if resource.region is None:
         del fields["location"]

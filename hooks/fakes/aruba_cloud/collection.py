@@ -99,7 +99,7 @@ class Collection:
             query = dict.fromkeys(unsafe, "true") | dict(request.query)
             self.rules.check_deletable(self.world, resource, query)
             lifecycle.begin_delete(self.world, resource, self.rules.on_delete(self.world, resource, query))
-        if self.rules.delete_body:
+        if self.rules.delete_has_body:
             return JSONResponse(self.body(resource), self.rules.delete_status)
         return Response(status_code=self.rules.delete_status)
 
@@ -111,15 +111,15 @@ class Collection:
         metadata = root.nested("metadata")
         name, tags = read_name(self.world, metadata), read_tags(metadata)
         region = read_region(metadata, required=self.rules.regional)
-        draft = CreateRequest(
+        request = CreateRequest(
             parent, metadata, root.nested("properties"), region or (parent.region if parent else None), query
         )
-        properties = self.rules.validate_create(self.world, draft)
+        properties = self.rules.validate_create(self.world, request)
         root.check()
         resource = Resource(self.kind, self.world.ids.resource(), name, parent, owner, self.world.now(), properties)
-        resource.tags, resource.region = tags, draft.region
+        resource.tags, resource.region = tags, request.region
         self.world.store.add(resource)
-        self.rules.on_stored(self.world, resource, draft)
+        self.rules.on_stored(self.world, resource, request)
         self._begin_creation(resource)
         return resource
 
@@ -133,7 +133,7 @@ class Collection:
     def body(self, resource: Resource) -> Json:
         """Returns the resource as a response shows it."""
         body = {
-            "metadata": bodies.metadata(self.world, resource, owned=self.rules.shows_owner),
+            "metadata": bodies.metadata(self.world, resource, with_owner=self.rules.shows_owner),
             "status": bodies.status(resource),
             "properties": self.rules.properties(self.world, resource) | resource.masks,
             **self.rules.extra_fields(resource),
@@ -163,18 +163,20 @@ class Collection:
 
     def _with_unsafe_defaults(self, body: Any) -> Any:
         """Sets the flags that the request omits, if the quirk `unsafeDefaults` is on."""
-        sent = (body.get("properties") or {}) if isinstance(body, dict) else None
-        if not self.world.quirks.unsafe_defaults or not isinstance(sent, dict):
+        properties = (body.get("properties") or {}) if isinstance(body, dict) else None
+        if not self.world.quirks.unsafe_defaults or not isinstance(properties, dict):
             return body
-        explicit = {name: value for name, value in sent.items() if value is not None}
+        explicit = {name: value for name, value in properties.items() if value is not None}
         return {**body, "properties": dict.fromkeys(self.rules.unsafe_flags, True) | explicit}
 
     def _begin_creation(self, resource: Resource) -> None:
         if (reason := self.rules.failure_reason(self.world, resource)) is not None:
             lifecycle.begin_failing(self.world, resource, reason)
             return
-        completed = partial(self.rules.on_created, self.world, resource)
-        lifecycle.begin_transition(self.world, resource, "InCreation", self.rules.create_operation(resource), completed)
+        on_created = partial(self.rules.on_created, self.world, resource)
+        lifecycle.begin_transition(
+            self.world, resource, "InCreation", self.rules.create_operation(resource), on_created
+        )
 
     def _find_parent(self, request: ApiRequest) -> Resource | None:
         if self.kind.parent is None:
@@ -199,8 +201,8 @@ class Collection:
     def _apply_filter(self, items: list[Resource], text: str | None) -> list[Resource]:
         if not text:
             return items
-        test = listing.parse_filter(text)
-        return [item for item in items if test(self.body(item))]
+        matches = listing.parse_filter(text)
+        return [item for item in items if matches(self.body(item))]
 
     def _is_deleted_but_visible(self, resource: Resource, request: ApiRequest) -> bool:
         if resource.deleted is None:

@@ -11,7 +11,7 @@ from typing import Any
 from pydantic import BaseModel, ConfigDict, Field
 
 from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.compute.server import bind_resource
 from hooks.fakes.aruba_cloud.database.contents import NamedCollection, delete_now
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.validation import REGION, last_segment
@@ -87,7 +87,7 @@ def change_resource(world: World, resource: Resource, changes: ResourceChange) -
         resource.tags = metadata.pop("tags")
     resource.overrides |= metadata
     for other in changes.uses:
-        bind(resource, require_existing(world, other), world.now())
+        bind_resource(resource, require_existing(world, other), world.now())
 
 
 def require_existing(world: World, resource_id: str) -> Resource:

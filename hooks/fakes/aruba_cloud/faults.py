@@ -84,19 +84,19 @@ class FaultInjector:
         return None
 
     def as_json(self) -> list[dict[str, Any]]:
-        return [fault.model_dump() | {"struck": counter.struck} for fault, counter in self._faults]
+        return [fault.model_dump() | {"struck": counter.applied} for fault, counter in self._faults]
 
 
 class _FaultCounter:
     def __init__(self) -> None:
-        self.passed = 0
-        self.struck = 0
+        self.skipped = 0
+        self.applied = 0
 
     def count_request(self, fault: Fault) -> bool:
-        if fault.times is not None and self.struck >= fault.times:
+        if fault.times is not None and self.applied >= fault.times:
             return False
-        if self.passed < fault.after:
-            self.passed += 1
+        if self.skipped < fault.after:
+            self.skipped += 1
             return False
-        self.struck += 1
+        self.applied += 1
         return True

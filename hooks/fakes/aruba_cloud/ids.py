@@ -15,8 +15,8 @@ class IdGenerator:
 
     def __init__(self, seed: int) -> None:
         self._random: Random = seeded_random(seed)
-        self._addresses = 0
-        self._interfaces = 0
+        self._address_count = 0
+        self._mac_count = 0
 
     def hex(self, digits: int) -> str:
         return f"{self._random.getrandbits(digits * 4):0{digits}x}"
@@ -30,14 +30,14 @@ class IdGenerator:
         return f"00-{self.hex(32)}-{self.hex(16)}-00"
 
     def mac(self) -> str:
-        self._interfaces += 1
-        low = f"{self._interfaces:06x}"
+        self._mac_count += 1
+        low = f"{self._mac_count:06x}"
         return f"fa:16:3e:{low[0:2]}:{low[2:4]}:{low[4:6]}"
 
     def public_address(self) -> str:
         """Returns the next unused public address."""
-        index = self._addresses
-        self._addresses += 1
+        index = self._address_count
+        self._address_count += 1
         for network in _PUBLIC_NETWORKS:
             usable = network.num_addresses - 2
             if index < usable:

@@ -14,9 +14,9 @@ OnComplete = Callable[[datetime], None]
 
 def settled_state(resource: Resource) -> str:
     """Returns the state of the resource while no transition is in progress."""
-    if resource.kind.settled == "NotUsed" and resource.used:
+    if resource.kind.settled_state == "NotUsed" and resource.used:
         return "Used"
-    return str(resource.hidden.get("power", resource.kind.settled))
+    return str(resource.hidden.get("power", resource.kind.settled_state))
 
 
 def begin_transition(
@@ -27,7 +27,7 @@ def begin_transition(
 
 
 def begin_timed_transition(
-    world: World, resource: Resource, state: str, pace: TransitionDuration, effect: OnComplete | None = None
+    world: World, resource: Resource, state: str, duration: TransitionDuration, effect: OnComplete | None = None
 ) -> None:
     """Like `begin_transition`, with another timing: a volume takes as long as the server that attaches it."""
 
@@ -37,7 +37,7 @@ def begin_timed_transition(
         _settle(world, resource, when)
 
     resource.enter(state, world.now())
-    world.timeline.start(resource, pace, on_done, world.now())
+    world.timeline.start(resource, duration, on_done, world.now())
 
 
 def begin_failing(world: World, resource: Resource, reason: str) -> None:
@@ -80,9 +80,9 @@ def delete(world: World, resource: Resource, when: datetime) -> None:
     for part in world.store.descendants(resource):
         _delete_one(world, part, when)
     _delete_one(world, resource, when)
-    for own in resource.hidden.get("own", ()):
-        if own.alive:
-            delete(world, own, when)
+    for companion in resource.hidden.get("own", ()):
+        if companion.alive:
+            delete(world, companion, when)
 
 
 def _delete_one(world: World, resource: Resource, when: datetime) -> None:

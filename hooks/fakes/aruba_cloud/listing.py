@@ -37,8 +37,8 @@ _EQUALITY_OPERATORS: Mapping[str, Callable[[Any, Any], bool]] = {
 def parse_filter(text: str) -> Predicate:
     """Parses `field:op(args)` conditions, joined by `;` or `,filter=`. All must match. Raises a 400 for other input."""
     clauses = [part for joined in text.split(",filter=") for part in _split_clauses(joined) if part.strip()]
-    tests = [_parse_clause(clause) for clause in clauses]
-    return lambda body: all(test(body) for test in tests)
+    predicates = [_parse_clause(clause) for clause in clauses]
+    return lambda body: all(matches(body) for matches in predicates)
 
 
 def _split_clauses(text: str) -> list[str]:

@@ -8,14 +8,14 @@ from datetime import datetime
 from functools import cached_property
 from typing import Any
 
-Done = Callable[[datetime], None]
+OnDone = Callable[[datetime], None]
 
 
 @dataclass(eq=False)
 class Transition:
     """A transition in progress. `done` is called with the time at which it ended."""
 
-    done: Done
+    done: OnDone
     reads_left: int | None = None
 
 
@@ -36,10 +36,10 @@ class Kind:
     typology: str
     parent: Kind | None = None
     provider: str = ""
-    settled: str = "Active"
+    settled_state: str = "Active"
     binds: bool = False  # what it is linked to is in use, and cannot be deleted
     flat: bool = False  # its name replaces the ID in paths, and its project does not list it
-    inner: bool = False  # it has an ID, but its project does not list it either
+    unlisted: bool = False  # it has an ID, but its project does not list it
 
     @cached_property
     def lineage(self) -> tuple[Kind, ...]:
@@ -180,6 +180,6 @@ class ResourceStore:
             return [self._projects]
         siblings = self._children.setdefault((resource.parent.id, resource.kind.name), {})
         parts = self._by_parent.setdefault(resource.parent.id, {})
-        if resource.kind.flat or resource.kind.inner:
+        if resource.kind.flat or resource.kind.unlisted:
             return [siblings, parts]
         return [siblings, parts, self._by_project.setdefault(resource.project.id, {})]

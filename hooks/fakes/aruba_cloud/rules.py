@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import ClassVar
 
 from hooks.fakes.aruba_cloud.errors import in_use
-from hooks.fakes.aruba_cloud.resource import Done, Json, Kind, Resource
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
@@ -42,17 +42,17 @@ class KindRules:
     deleted_flag: ClassVar[str] = ""  # query parameter with which GET returns deleted resources
     put_status: ClassVar[int | None] = 200  # status code of a PUT; None: not supported
     delete_status: ClassVar[int] = 202  # status code of a DELETE
-    delete_body: ClassVar[bool] = False
+    delete_has_body: ClassVar[bool] = False
     paused_state: ClassVar[str | None] = None  # a state that allows a PUT, although the resource is not usable
     blocking_kinds: ClassVar[tuple[str, ...]] = ()  # child kinds that prevent a deletion
     unsafe_flags: ClassVar[tuple[str, ...]] = ()  # properties that the quirk `unsafeDefaults` sets if omitted
     delete_flags: ClassVar[tuple[str, ...]] = ()  # the same for the query parameters of a DELETE
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
         """Validates the body of a create and returns the properties to store. Raises an error if it is invalid."""
         return {}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         """Runs after the resource was stored: links resources and creates presets."""
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
@@ -81,11 +81,11 @@ class KindRules:
         if resource.used:
             raise in_use()
 
-    def blocks_deletion(self, part: Resource) -> bool:
+    def blocks_deletion(self, child: Resource) -> bool:
         """Whether this child prevents the deletion of its parent."""
         return True
 
-    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
         """Runs when a DELETE is accepted. Returns what happens when the deletion is complete."""
         return None
 

@@ -27,19 +27,19 @@ _FALLBACK = {"createBootable": "create", "attach": "action", "action": "update"}
 class Timings:
     """The duration of each operation, by CR kind."""
 
-    paces: DurationTable
+    durations: DurationTable
 
     def duration(self, kind: str, operation: str) -> TransitionDuration:
         """Returns the duration of an operation; if it is not set, that of the more general operation in `_FALLBACK`."""
-        durations = self.paces.get(kind, {})
-        while operation not in durations and operation in _FALLBACK:
+        of_kind = self.durations.get(kind, {})
+        while operation not in of_kind and operation in _FALLBACK:
             operation = _FALLBACK[operation]
-        return durations.get(operation, Immediately())
+        return of_kind.get(operation, Immediately())
 
 
 def _build_timings(**kinds: Mapping[str, float]) -> Timings:
-    paces = {kind: MappingProxyType({op: _from_seconds(s) for op, s in ops.items()}) for kind, ops in kinds.items()}
-    return Timings(MappingProxyType(paces))
+    table = {kind: MappingProxyType({op: _from_seconds(s) for op, s in ops.items()}) for kind, ops in kinds.items()}
+    return Timings(MappingProxyType(table))
 
 
 def _from_seconds(seconds: float) -> TransitionDuration:
@@ -118,16 +118,19 @@ def load_timings(source: str) -> Timings:
         content = read_map(source, read_file(source))
     except InvalidFileError as error:
         raise ValueError(f"timings {source!r}: must be fast, realistic or a readable YAML file: {error}") from error
-    return Timings({**FAST.paces, **{kind: _parse_kind(kind, paces) for kind, paces in content.items()}})
+    return Timings({**FAST.durations, **{kind: _parse_kind(kind, entries) for kind, entries in content.items()}})
 
 
-def _parse_kind(kind: object, paces: object) -> Mapping[str, TransitionDuration]:
-    if not isinstance(kind, str) or kind not in FAST.paces:
-        raise ValueError(f"timings: unknown kind {kind!r}; use one of {', '.join(FAST.paces)}")
-    if not isinstance(paces, dict):
-        raise ValueError(f"timings: {kind}: must be a mapping of operations, not {paces!r}")
-    durations = {str(op): _parse_duration(f"{kind}.{op}", op, value) for op, value in paces.items()}
-    return {**{op: pace for op, pace in FAST.paces[kind].items() if _FALLBACK.get(op) not in durations}, **durations}
+def _parse_kind(kind: object, entries: object) -> Mapping[str, TransitionDuration]:
+    if not isinstance(kind, str) or kind not in FAST.durations:
+        raise ValueError(f"timings: unknown kind {kind!r}; use one of {', '.join(FAST.durations)}")
+    if not isinstance(entries, dict):
+        raise ValueError(f"timings: {kind}: must be a mapping of operations, not {entries!r}")
+    durations = {str(op): _parse_duration(f"{kind}.{op}", op, value) for op, value in entries.items()}
+    return {
+        **{op: duration for op, duration in FAST.durations[kind].items() if _FALLBACK.get(op) not in durations},
+        **durations,
+    }
 
 
 def _parse_duration(key: str, operation: object, value: object) -> TransitionDuration:

@@ -42,7 +42,7 @@ class TokenIssuer:
         self._tokens: dict[str, _Token] = {}
 
     def grant(self, authorization: str, form: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-        """Issues a token for the credentials in the HTTP Basic header or the form; raises Denied if they are wrong."""
+        """Issues a token for the credentials in the HTTP Basic header or the form; raises OAuthError if wrong."""
         grant = form.get("grant_type")
         if grant is None:
             raise OAuthError(400, "invalid_request", "Missing form parameter: grant_type")

@@ -8,7 +8,7 @@ import heapq
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from hooks.fakes.aruba_cloud.resource import Done, Resource, Transition
+from hooks.fakes.aruba_cloud.resource import OnDone, Resource, Transition
 
 
 @dataclass(frozen=True)
@@ -38,10 +38,10 @@ class Timeline:
 
     def __init__(self) -> None:
         self.stuck_kind: str | None = None
-        self._due: list[tuple[datetime, int, Resource, Transition]] = []
-        self._count = 0
+        self._queue: list[tuple[datetime, int, Resource, Transition]] = []
+        self._sequence = 0
 
-    def start(self, resource: Resource, duration: TransitionDuration, done: Done, now: datetime) -> None:
+    def start(self, resource: Resource, duration: TransitionDuration, done: OnDone, now: datetime) -> None:
         """Starts a transition, which replaces the current one of the resource."""
         transition = resource.transition = Transition(done)
         match duration:
@@ -56,8 +56,8 @@ class Timeline:
     def settle(self, now: datetime) -> None:
         """Ends all transitions that are due."""
         stuck = []
-        while self._due and self._due[0][0] <= now:
-            due, _, resource, transition = heapq.heappop(self._due)
+        while self._queue and self._queue[0][0] <= now:
+            due, _, resource, transition = heapq.heappop(self._queue)
             if resource.transition is not transition:
                 continue
             if resource.kind.name == self.stuck_kind:
@@ -77,8 +77,8 @@ class Timeline:
             self._finish(resource, transition, now)
 
     def _push(self, due: datetime, resource: Resource, transition: Transition) -> None:
-        self._count += 1
-        heapq.heappush(self._due, (due, self._count, resource, transition))
+        self._sequence += 1
+        heapq.heappush(self._queue, (due, self._sequence, resource, transition))
 
     def _finish(self, resource: Resource, transition: Transition, when: datetime) -> None:
         resource.transition = None

@@ -50,8 +50,8 @@ class Controller:
             for name, webhook in composite.webhooks.items()
         }
 
-    async def run(self, workers: int, flush: float) -> None:
-        """Runs until cancelled. Every `flush` seconds it queues all parents."""
+    async def run(self, workers: int, flush_period: float) -> None:
+        """Runs until cancelled. Every `flush_period` seconds it queues all parents."""
         parents = await self._watch_parents()
         related = RelatedObjects(
             self._composite, self._hooks.get("customize"), self._informers, parents, self._enqueue, self._clock
@@ -61,7 +61,7 @@ class Controller:
             async with asyncio.TaskGroup() as group:
                 for _ in range(workers):
                     group.create_task(self._run_worker(syncer))
-                for period in self._resync_periods(flush):
+                for period in self._resync_periods(flush_period):
                     group.create_task(self._resync(parents, period))
                 self.ready.set()
         finally:
@@ -123,10 +123,10 @@ class Controller:
         for parent in parents.objects():
             self._enqueue(parent)
 
-    def _resync_periods(self, flush: float) -> list[float]:
+    def _resync_periods(self, flush_period: float) -> list[float]:
         """Returns the periods of the timers. A resync that is slower than the flush has none (mc §1.1)."""
         resync = self._composite.resync
-        return [flush] if resync is None or resync >= flush else [resync, flush]
+        return [flush_period] if resync is None or resync >= flush_period else [resync, flush_period]
 
     async def _resync(self, parents: Informer, period: float) -> None:
         """Queues all parents at once, without jitter (mc §3.1)."""

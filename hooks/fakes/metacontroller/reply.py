@@ -56,14 +56,14 @@ class RelatedRule:
 
 
 def parse_composite_reply(raw: bytes) -> Reply:
-    found = check_fields(parse_json(raw), COMPOSITE_FIELDS, "")
-    children = found.get("children", [])
+    fields = check_fields(parse_json(raw), COMPOSITE_FIELDS, "")
+    children = fields.get("children", [])
     if None in children:
         raise WebhookError(f"children[{children.index(None)}] is null, which crashes the real Metacontroller")
     if children:
         raise UnsupportedError("children must be empty: the local Metacontroller does not support child resources")
-    resync_after = float(found.get("resyncAfterSeconds", 0))
-    return Reply(status=found.get("status", {}), resync_after=resync_after, finalized=found.get("finalized", False))
+    resync_after = float(fields.get("resyncAfterSeconds", 0))
+    return Reply(status=fields.get("status", {}), resync_after=resync_after, finalized=fields.get("finalized", False))
 
 
 def parse_customize_reply(raw: bytes) -> tuple[RelatedRule, ...]:
@@ -74,15 +74,15 @@ def parse_customize_reply(raw: bytes) -> tuple[RelatedRule, ...]:
 def _parse_rule(item: Any, location: str) -> RelatedRule:
     if item is None:
         raise WebhookError(f"{location} is null, which crashes the real Metacontroller")
-    found = check_fields(item, RULE_FIELDS, location)
-    if "namespaceSelector" in found:
+    fields = check_fields(item, RULE_FIELDS, location)
+    if "namespaceSelector" in fields:
         raise UnsupportedError(f"{location}.namespaceSelector is not supported; use namespace, names or labelSelector")
     return RelatedRule(
-        api_version=found.get("apiVersion", ""),
-        resource=found.get("resource", ""),
-        namespace=found.get("namespace", ""),
-        names=frozenset(check_strings(found.get("names", []), f"{location}.names")),
-        selector=Selector.parse(found["labelSelector"], f"{location}.labelSelector")
-        if "labelSelector" in found
+        api_version=fields.get("apiVersion", ""),
+        resource=fields.get("resource", ""),
+        namespace=fields.get("namespace", ""),
+        names=frozenset(check_strings(fields.get("names", []), f"{location}.names")),
+        selector=Selector.parse(fields["labelSelector"], f"{location}.labelSelector")
+        if "labelSelector" in fields
         else None,
     )

@@ -37,13 +37,13 @@ class Selector:
 
     @classmethod
     def parse(cls, raw: Any, location: str) -> Selector:
-        found = check_fields(raw, SELECTOR_FIELDS, location)
-        match_labels = found.get("matchLabels", {})
+        fields = check_fields(raw, SELECTOR_FIELDS, location)
+        match_labels = fields.get("matchLabels", {})
         check_strings(list(match_labels.values()), f"{location}.matchLabels")
         equal = [_Requirement(key, "In", frozenset({value or ""})) for key, value in match_labels.items()]
         expressions = [
             _parse_expression(item, f"{location}.matchExpressions[{n}]")
-            for n, item in enumerate(found.get("matchExpressions", []))
+            for n, item in enumerate(fields.get("matchExpressions", []))
         ]
         return cls((*equal, *expressions))
 
@@ -52,11 +52,11 @@ class Selector:
 
 
 def _parse_expression(raw: Any, location: str) -> _Requirement:
-    found = check_fields(raw, EXPRESSION_FIELDS, location)
-    operator = found.get("operator", "")
-    values = check_strings(found.get("values", []), f"{location}.values")
+    fields = check_fields(raw, EXPRESSION_FIELDS, location)
+    operator = fields.get("operator", "")
+    values = check_strings(fields.get("values", []), f"{location}.values")
     if operator not in OPERATORS:
         raise WebhookError(f"{location}.operator: {operator!r} is not a valid label selector operator")
     if bool(values) != (operator in ("In", "NotIn")):
         raise WebhookError(f"{location}.values: In and NotIn need values, Exists and DoesNotExist take none")
-    return _Requirement(found.get("key", ""), operator, frozenset(values))
+    return _Requirement(fields.get("key", ""), operator, frozenset(values))

@@ -41,9 +41,7 @@ class ParentSyncer:
         self._events = events
 
     async def run(self, key: str) -> None:
-        """Runs a pass. On a `SyncError` it emits an Event and raises it; `RetryLater` and `NotSyncedError` have no
-        Event.
-        """
+        """Runs a pass. A `SyncError` emits an Event and is re-raised; `RetryLater` and `NotSyncedError` emit none."""
         parent = self._parents.get(key)
         if parent is None:
             return

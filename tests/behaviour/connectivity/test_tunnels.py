@@ -132,7 +132,7 @@ async def test_settings_start_with_defaults_and_change_in_one_request() -> None:
 
 
 async def test_a_tunnel_that_takes_a_quarter_of_an_hour_never_fails() -> None:
-    slow = Timings({**FAST.paces, TUNNEL: {"create": AfterSeconds(900)}})
+    slow = Timings({**FAST.durations, TUNNEL: {"create": AfterSeconds(900)}})
     async with running_system(timings=slow) as system:
         tunnel = await kinds.prepared(system, TUNNEL)
         async with recording(system) as history:

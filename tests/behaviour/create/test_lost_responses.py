@@ -208,7 +208,7 @@ async def test_case_43_the_response_to_the_post_has_wrong_values(kind: str, stat
     The object becomes Ready only after a GET shows it. No value of the first response appears in the status.
     """
     late = {operation: AfterSeconds(8) for operation in ("create", "createBootable")}
-    slow = FAST if kind in BARE else Timings({**FAST.paces, kind: {**FAST.paces[kind], **late}})
+    slow = FAST if kind in BARE else Timings({**FAST.durations, kind: {**FAST.durations[kind], **late}})
     history = History(kind)
     async with running_system(delivery=history, timings=slow) as system:
         item = await kinds.prepared(system, kind)

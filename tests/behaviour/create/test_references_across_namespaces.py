@@ -20,8 +20,10 @@ pytestmark = pytest.mark.every_kind
 
 Object = dict[str, Any]
 ELSEWHERE = "team-green"
-SLOWED = {kind: {**paces, "create": AfterSeconds(7)} for kind, paces in FAST.paces.items() if kind in kinds.STATEFUL}
-SLOW = Timings({**FAST.paces, **SLOWED})
+SLOWED = {
+    kind: {**paces, "create": AfterSeconds(7)} for kind, paces in FAST.durations.items() if kind in kinds.STATEFUL
+}
+SLOW = Timings({**FAST.durations, **SLOWED})
 RENAME = "arubacloud.com/resource-name"
 
 

@@ -27,8 +27,8 @@ Object = dict[str, Any]
 
 def slow_to_go(*names: str) -> Timings:
     """A deleted resource shows `Deleting` for five reads."""
-    paces = {kind: {**FAST.paces[kind], "delete": AfterReads(5)} for kind in names}
-    return Timings({**FAST.paces, **paces})
+    paces = {kind: {**FAST.durations[kind], "delete": AfterReads(5)} for kind in names}
+    return Timings({**FAST.durations, **paces})
 
 
 @pytest.mark.quick

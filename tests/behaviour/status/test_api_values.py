@@ -265,7 +265,7 @@ def two_volumes() -> list[Object]:
     return [*objects, make("BlockStorage", "vol-a", spec), make("BlockStorage", "vol-b", dict(spec))]
 
 
-SLOW_ATTACH = Timings({**FAST.paces, "CloudServer": {**FAST.paces["CloudServer"], "attach": AfterSeconds(8)}})
+SLOW_ATTACH = Timings({**FAST.durations, "CloudServer": {**FAST.durations["CloudServer"], "attach": AfterSeconds(8)}})
 ATTACH = "/attachDetachDataVolumes"
 
 

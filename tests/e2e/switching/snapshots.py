@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator
 from typing import Any, NamedTuple
 
 from hooks.common.http import AsyncClient
-from hooks.component.model.names import GROUP, NAME, OWNER_ID
+from hooks.component.model.names import GROUP, OWNER_ID, SAP_OPERATOR_NAME
 from tests.e2e.switching.cases import Object
 
 _DISCOVERY = {"Accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
@@ -110,14 +110,16 @@ def _content(obj: Object, exact: bool) -> Object:
     if exact:
         return obj | {"status": None, "metadata": meta | {"managedFields": managers}}
     meta["generation"] = None  # a Deployment also counts changes of its annotations
-    meta["finalizers"] = [name for name in meta.get("finalizers", ()) if not name.startswith(NAME)]
+    meta["finalizers"] = [name for name in meta.get("finalizers", ()) if not name.startswith(SAP_OPERATOR_NAME)]
     for part in ("labels", "annotations"):
         meta[part] = {name: value for name, value in meta.get(part, {}).items() if not _is_mark(name, value)}
     return obj | {"status": None, "metadata": meta}
 
 
 def _is_mark(name: str, value: str) -> bool:
-    return name in _MARKS or name.partition("/")[0].endswith(NAME) or (name, value) == (_MANAGED_BY, "Helm")
+    return (
+        name in _MARKS or name.partition("/")[0].endswith(SAP_OPERATOR_NAME) or (name, value) == (_MANAGED_BY, "Helm")
+    )
 
 
 def _changed(before: Any, after: Any, path: str) -> Iterator[str]:

@@ -10,7 +10,7 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from typing import NamedTuple
 
 from hooks.common.http import AsyncClient
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.kube.transport import MERGE_PATCH
 from tests.bench.process import running
 from tests.bench.rivals.flux import HelmReleases, Kustomizations
@@ -26,7 +26,7 @@ from tests.support.artifacts import Artifacts, Flux, listening
 
 FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=5s")
 """With these addresses, a controller listens on no socket."""
-CONTROLLERS = {Kustomizations: ("--no-remote-bases", f"--override-manager={NAME}"), HelmReleases: ()}
+CONTROLLERS = {Kustomizations: ("--no-remote-bases", f"--override-manager={SAP_OPERATOR_NAME}"), HelmReleases: ()}
 EVERYTHING = "*"
 """A case that reserves this runs alone."""
 

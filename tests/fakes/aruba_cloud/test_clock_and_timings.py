@@ -79,7 +79,7 @@ def test_named_timings() -> None:
     assert REALISTIC.duration("CloudServer", "attach") == AfterSeconds(4)
     assert FAST.duration("KeyPair", "create") == FAST.duration("Project", "delete") == Immediately()
     longest = max(
-        pace.seconds for paces in FAST.paces.values() for pace in paces.values() if isinstance(pace, AfterSeconds)
+        pace.seconds for paces in FAST.durations.values() for pace in paces.values() if isinstance(pace, AfterSeconds)
     )
     assert longest < 1
 

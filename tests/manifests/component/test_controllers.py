@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.component.manifests.rbac import operator_rbac, watch_rbac
+from hooks.component.manifests.rbac import metacontroller_watch_rbac, operator_rbac
 from hooks.component.names import operator_names
 from hooks.manifests import composite_controllers
 
@@ -38,7 +38,7 @@ def test_the_hooks_have_all_rights_and_the_role_says_why():
 
 
 def test_metacontroller_writes_only_our_kinds_and_watches_workloads():
-    (role,) = watch_rbac(operator_names())
+    (role,) = metacontroller_watch_rbac(operator_names())
     allowed = {(r["apiGroups"][0], name): set(r["verbs"]) for r in role["rules"] for name in r["resources"]}
     writable = {name for (_, name), verbs in allowed.items() if "update" in verbs}
     assert writable == {"components", "components/status", "blueprints", "blueprints/status"}

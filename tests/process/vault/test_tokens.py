@@ -10,7 +10,7 @@ import pytest
 
 from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
-from hooks.aruba.credentials.vault_reader import NEW_LOGIN_AFTER, LookupOutcome, VaultReader
+from hooks.aruba.credentials.vault_reader import MIN_AGE_FOR_RELOGIN, LookupOutcome, VaultReader
 from hooks.common.clock import SystemClock
 from tests.process.vault.clock import AdjustableClock
 from tests.process.vault.place import Place
@@ -103,7 +103,7 @@ async def test_case_72_a_new_policy_of_the_role_applies_after_some_minutes(place
     place.role(token_policies=[place.policy, "late"])
     assert held.look_up("t-100").outcome is LookupOutcome.DENIED
     assert proxy.logins == 1
-    clock.off = NEW_LOGIN_AFTER
+    clock.off = MIN_AGE_FOR_RELOGIN
     assert held.look_up("t-100").outcome is LookupOutcome.OK
     assert proxy.logins == 2
 

@@ -87,7 +87,7 @@ PLANTED = {
         "tags_removed",
     ),
     "a restored cluster acts": Planted(
-        "engine.decide.step:apply_mode", lambda _, step, *__: step, "a restored copy", "second_cluster"
+        "engine.decide.step:restrict_step", lambda _, step, *__: step, "a restored copy", "second_cluster"
     ),
     "a deletion does not wait for a create in flight": Planted(
         "engine.decide.step:_decide_delete",

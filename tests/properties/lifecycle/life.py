@@ -8,7 +8,7 @@ from typing import Any
 from hypothesis import strategies as st
 from hypothesis.stateful import invariant, precondition, rule
 
-from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.compute.server import bind_resource
 from hooks.fakes.aruba_cloud.lifecycle import refresh_state
 from hooks.fakes.aruba_cloud.resource import unlink
 from tests.properties import lifecycle
@@ -72,7 +72,7 @@ class Life(Stage):
             unlink(server, other)
             refresh_state(other, now)
         elif not other.linked("CloudServer"):
-            bind(server, other, now)
+            bind_resource(server, other, now)
 
     @rule(kind=st.sampled_from(["VPC", "Subnet", "Snapshot", "KeyPair"]))
     def make_at_console(self, kind: str) -> None:

@@ -10,7 +10,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.component.manifests import crds
-from hooks.component.model.names import API_VERSION, NAME
+from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.resolve import SourceResolver
@@ -33,7 +33,7 @@ class Cluster:
         self.api = KubernetesApi(self.clock, seeded_random(1))
         self.net = Loopback({KUBE: self.api.app})
         self.client = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
-        self.objects = DynamicClient(self.client, self.clock, NAME)
+        self.objects = DynamicClient(self.client, self.clock, SAP_OPERATOR_NAME)
         self.sources = SourceResolver(self.objects, AsyncClient(transport=self.net), self.clock, lambda: True)
 
     async def prepare(self) -> Cluster:

@@ -10,7 +10,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from starlette.requests import Request
 from starlette.responses import Response
 
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from tests.support.component.running import HOOKS, RunningCluster
 from tests.support.component.user import Object, User
 
@@ -48,7 +48,11 @@ async def events(user: User, kind: str) -> list[Object]:
     """Returns the operator's Events on objects of a kind, the oldest first."""
     await asyncio.sleep(0.1)
     items = (await user.client.get("/api/v1/events")).json()["items"]
-    found = [item for item in items if item["involvedObject"]["kind"] == kind and item["source"]["component"] == NAME]
+    found = [
+        item
+        for item in items
+        if item["involvedObject"]["kind"] == kind and item["source"]["component"] == SAP_OPERATOR_NAME
+    ]
     return sorted(found, key=lambda one: int(one["metadata"]["resourceVersion"]))
 
 

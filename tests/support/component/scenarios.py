@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterator
 
-from hooks.component.model.names import DIGEST, NAME, OWNER_ID
+from hooks.component.model.names import DIGEST, OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.component.app import GATES, GROUP, AppUser, gate, manifest, widget
 from tests.support.component.user import Object, User, config_map, definition
 
@@ -42,7 +42,7 @@ async def one_config_map(user: AppUser) -> None:
     assert set(label) <= set("abcdefghijklmnopqrstuvwxyz234567")
     assert marks[OWNER_ID] == f"{cluster['metadata']['uid']}/default/app"
     assert len(bytes.fromhex(marks[DIGEST])) == 32
-    assert list(managers(live)) == [(NAME, "Apply")]
+    assert list(managers(live)) == [(SAP_OPERATOR_NAME, "Apply")]
 
     component = await user.live("Component", "app")
     status = component["status"]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 
-from hooks.component.model.names import NAME, OWNER_ID
+from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.component.app import confirm
 from tests.support.component.user import User, blueprint, component, config_map, definition, instance
 
@@ -162,7 +162,7 @@ async def cs_74_finalizer_of_a_definition(user: User) -> None:
     crd = f"cs74widgets.{group}"
     await user.apply(blueprint("cs-74", definition(group, kind)), component("cs-74"))
     await user.until_state("Ready", "cs-74")
-    assert NAME in (await user.live("CustomResourceDefinition", crd))["metadata"]["finalizers"]
+    assert SAP_OPERATOR_NAME in (await user.live("CustomResourceDefinition", crd))["metadata"]["finalizers"]
     await user.delete("CustomResourceDefinition", crd)
     await user.clock.sleep(3)
     assert "deletionTimestamp" in (await user.live("CustomResourceDefinition", crd))["metadata"]
@@ -174,7 +174,7 @@ async def cs_74_finalizer_of_a_definition(user: User) -> None:
     await user.until_state("Ready", "cs-74")
     await _remove(user, "cs-74")
     kept = (await user.live("CustomResourceDefinition", crd))["metadata"]
-    assert NAME not in kept.get("finalizers", ())
+    assert SAP_OPERATOR_NAME not in kept.get("finalizers", ())
     await user.delete("CustomResourceDefinition", crd)
     await user.until_gone("CustomResourceDefinition", crd)
 

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from hooks.common.times import format_time
 from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.model.names import NAME, OWNER_ID
+from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
 from hooks.kube.transport import MERGE_PATCH
 from tests.support.component.user import Object, User
 
@@ -54,7 +54,9 @@ async def _create(user: User, item: Object) -> None:
     place = "namespaces/default/" if "namespace" in meta else ""
     path = f"/{'apis' if '/' in version else 'api'}/{version}/{place}{item['kind'].lower()}s"
     given = {name: meta[name] for name in ("name", "labels", "annotations", "finalizers") if name in meta}
-    answers = [await user.client.post(path, json=item | {"metadata": given}, params={"fieldManager": NAME})]
+    answers = [
+        await user.client.post(path, json=item | {"metadata": given}, params={"fieldManager": SAP_OPERATOR_NAME})
+    ]
     path = f"{path}/{meta['name']}"
     if item["kind"] in ("Component", "Job"):
         answers.append(await user.client.patch(f"{path}/status", json={"status": item["status"]}, headers=headers))

@@ -14,7 +14,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncClient
 from hooks.common.times import parse_time
 from hooks.component.manifests import crds
-from hooks.component.model.names import API_VERSION, NAME
+from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE, operator_names
 from hooks.manifests import composite_controllers
 from tests.manifests.chart.charted import of
@@ -102,10 +102,10 @@ async def test_what_the_chart_installs():
 
 
 async def test_the_finalizer_of_sap_may_stay_after_the_change_over():
-    site, old = Site(), app(finalizers=[NAME])
+    site, old = Site(), app(finalizers=[SAP_OPERATOR_NAME])
     site.paths[f"/apis/{API_VERSION}/components"] = {"items": [old]}
     assert "wrote the present status of shop/app" in await site.problems()
-    old["status"]["releaseService"] = NAME
+    old["status"]["releaseService"] = SAP_OPERATOR_NAME
     assert await site.problems() == ""
 
 

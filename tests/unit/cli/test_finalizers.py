@@ -10,7 +10,7 @@ from hooks.cli.finalizers import process_finalizers
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.model.names import API_VERSION, NAME, OWNER_ID
+from hooks.component.model.names import API_VERSION, OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import COMPOSITES, DEFINITIONS, status
 
@@ -40,8 +40,8 @@ class Api(AsyncBaseTransport):
                 {"namespace": "a", "name": "free"},
             ),
             DEFINITIONS: listed(
-                {"name": "menus.example.org", "finalizers": [NAME], "labels": shop_in("here")},
-                {"name": "foreign.example.org", "finalizers": [NAME], "labels": shop_in("elsewhere")},
+                {"name": "menus.example.org", "finalizers": [SAP_OPERATOR_NAME], "labels": shop_in("here")},
+                {"name": "foreign.example.org", "finalizers": [SAP_OPERATOR_NAME], "labels": shop_in("elsewhere")},
             ),
             SYSTEM: (200, {"metadata": {"uid": "here"}}),
             SHOP: (200, {}),

@@ -11,7 +11,7 @@ from hooks.aruba.kinds import discover
 from hooks.cli.graph import build_graph
 from hooks.cli.graph.drawing import (
     MISSING,
-    UNREAD,
+    UNREADABLE,
     GraphEdge,
     ObjectGraph,
     escape_dot,
@@ -87,7 +87,7 @@ async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
     assert (await draw(world)).nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
     world.paths[f"{KINDS}/projects"] = status(403, "not you")
     picture = await draw(world)
-    assert picture.nodes[ObjectKey("Project", "default", "prj-a")] == UNREAD
+    assert picture.nodes[ObjectKey("Project", "default", "prj-a")] == UNREADABLE
     assert picture.problems == ["Project: the Kubernetes API answered 403: not you"]
 
 
@@ -118,7 +118,7 @@ async def test_one_namespace_with_the_objects_that_it_uses_from_others() -> None
     ("phase", "name"),
     [
         ("Active", "active"), ("Failed", "failed"), ("Deleting", "leaving"), ("Deleted", "leaving"),
-        ("Creating", "waiting"), ("anything", "waiting"), (MISSING, "missing"), (UNREAD, "unread"),
+        ("Creating", "waiting"), ("anything", "waiting"), (MISSING, "missing"), (UNREADABLE, "unread"),
     ],
 )  # fmt: skip
 def test_phases_have_a_style(phase: str, name: str) -> None:

@@ -11,7 +11,7 @@ from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.component.controllers.blueprint import BlueprintController
-from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
+from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.fakes.metacontroller import Metacontroller
 from hooks.kube import KubeClient
@@ -39,7 +39,7 @@ def composite():
 @asynccontextmanager
 async def running():
     cluster = await Cluster().prepare()
-    kube = KubeClient(cluster.client, cluster.clock, GROUP, VERSION, NAME)
+    kube = KubeClient(cluster.client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     telemetry = Telemetry(create_logger(io.StringIO(), "error", cluster.clock.now), Metrics("component"))
     controller = BlueprintController(cluster.objects, kube).controller()
     gate = InFlightLimiter(ServerLimits())

@@ -12,7 +12,7 @@ import yaml
 
 from hooks.common.http import ConnectError
 from hooks.kube import KubeconfigError, connect
-from hooks.kube.config import _Bearer
+from hooks.kube.config import _BearerAuth
 from hooks.kube.kubeconfig import read_kubeconfig
 
 
@@ -59,7 +59,7 @@ def test_paths_are_relative_to_the_file_and_inline_data_has_priority(tmp_path):
 
 
 def test_a_token_file_is_read_again_after_a_change_and_kept_if_it_vanishes(tmp_path):
-    file, bearer = tmp_path / "token", _Bearer(tmp_path / "token")
+    file, bearer = tmp_path / "token", _BearerAuth(tmp_path / "token")
     file.write_text("one\n")
     assert bearer.current() == "one"
     file.write_text("two\n")

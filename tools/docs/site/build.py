@@ -9,17 +9,17 @@ from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.pages import Page
 
-from tools.docs.site.markup import copy_commands, indent_lists, label_cells
+from tools.docs.site.markup import indent_lists, label_cells, mark_copyable_commands
 from tools.docs.site.navigation import expand_nav, search_weight
 from tools.docs.site.sources import collect_pages, find_external_urls
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
-    written = {file.src_uri: file for file in files.documentation_pages()}
-    config.nav = expand_nav(config.nav or [], written)
+    existing = {file.src_uri: file for file in files.documentation_pages()}
+    config.nav = expand_nav(config.nav or [], existing)
     for name, text in collect_pages(Path(config.docs_dir).resolve().parent).items():
-        if name in written:
-            written[name].content_string = text
+        if name in existing:
+            existing[name].content_string = text
         else:
             files.append(File.generated(config, name, content=text, inclusion=InclusionLevel.NOT_IN_NAV))
     return files
@@ -31,10 +31,10 @@ def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
 
 
 def on_page_content(html: str, **_: object) -> str:
-    return copy_commands(label_cells(html))
+    return mark_copyable_commands(label_cells(html))
 
 
 def on_post_page(output: str, page: Page, config: MkDocsConfig) -> str:
-    if addresses := find_external_urls(output):
-        raise PluginError(f"{page.file.src_uri} loads {addresses[0]} from another host. Put the file into docs/")
+    if urls := find_external_urls(output):
+        raise PluginError(f"{page.file.src_uri} loads {urls[0]} from another host. Put the file into docs/")
     return output.replace('<html lang="en"', '<html lang="it"') if page.url.startswith("it/") else output

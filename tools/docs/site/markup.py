@@ -13,10 +13,10 @@ _BLOCK_OR_ITEM = re.compile(r"^(```+)(?s:.*?)^\1|^(?P<mark>- |\d+\. ).*(?:\n+  .
 def indent_lists(markdown: str) -> str:
     """Indents the later lines of list items by four spaces, and ends long items with a blank line, for MkDocs."""
 
-    def indent(found: re.Match[str]) -> str:
-        if not found["mark"]:
-            return found[0]
-        return found[0].replace("\n" + " " * len(found["mark"]), "\n    ") + ("\n" if "\n\n" in found[0] else "")
+    def indent(match: re.Match[str]) -> str:
+        if not match["mark"]:
+            return match[0]
+        return match[0].replace("\n" + " " * len(match["mark"]), "\n    ") + ("\n" if "\n\n" in match[0] else "")
 
     return _BLOCK_OR_ITEM.sub(indent, markdown)
 
@@ -33,7 +33,7 @@ def label_cells(html: str) -> str:
     return re.sub("<table>.*?</table>", label, html, flags=re.DOTALL)
 
 
-def copy_commands(html: str) -> str:
+def mark_copyable_commands(html: str) -> str:
     """Makes the copy button of a block with prompts copy only the commands, without prompts and output."""
 
     def mark(block: re.Match[str]) -> str:

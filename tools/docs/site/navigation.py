@@ -12,8 +12,8 @@ def expand_nav(nav: list[Any], pages: Iterable[str]) -> list[Any]:
     entries = set(_entries(nav))
     matches: dict[str, list[str]] = {entry: [] for entry in sorted(entries) if "*" in entry}
     for page in sorted(set(pages) - entries, key=lambda name: name.removesuffix("README.md")):
-        if fitting := [pattern for pattern in matches if fnmatchcase(page, pattern)]:
-            matches[max(fitting, key=len)].append(page)
+        if patterns := [pattern for pattern in matches if fnmatchcase(page, pattern)]:
+            matches[max(patterns, key=len)].append(page)
     return list(_replace_patterns(nav, matches))
 
 

@@ -16,19 +16,19 @@ _FIRST_COMMENT = re.compile(r"\A<!--.*?-->\s*", re.DOTALL)
 def collect_pages(root: Path) -> dict[str, str]:
     """Returns the Markdown of all pages by their names in the site."""
     pages: dict[str, str] = {}
-    waiting = list((root / "docs").rglob("*.md"))
-    while waiting:
-        path = waiting.pop()
+    queue = list((root / "docs").rglob("*.md"))
+    while queue:
+        path = queue.pop()
         name = _page_name(root, path)
         if name.endswith(".md") and name not in pages:
-            pages[name], linked = _rewrite_links(root, path)
-            waiting += linked
+            pages[name], targets = _rewrite_links(root, path)
+            queue += targets
     return pages
 
 
 def _page_name(root: Path, path: Path) -> str:
-    inside = path.is_relative_to(root / "docs")
-    name = str(path.relative_to(root / "docs") if inside else "repository" / path.relative_to(root))
+    in_docs = path.is_relative_to(root / "docs")
+    name = str(path.relative_to(root / "docs") if in_docs else "repository" / path.relative_to(root))
     if path.is_dir():
         return f"{name}/README.md"
     return name if path.suffix in (".md", ".svg", ".png") else f"{name}.md"
@@ -47,19 +47,19 @@ def _to_markdown(root: Path, path: Path) -> str:
 
 def _rewrite_links(root: Path, path: Path) -> tuple[str, list[Path]]:
     """Returns a page and what it links to. A broken link is left as it is, and MkDocs reports it."""
-    linked = []
+    targets = []
 
-    def rewrite(found: re.Match[str]) -> str:
-        if not found["target"]:
-            return found[0]
-        target = ((path if path.is_dir() else path.parent) / found["target"]).resolve()
+    def rewrite(match: re.Match[str]) -> str:
+        if not match["target"]:
+            return match[0]
+        target = ((path if path.is_dir() else path.parent) / match["target"]).resolve()
         if not (target.exists() and target.is_relative_to(root)):
-            return found[0]
-        linked.append(target / "README.md" if (target / "README.md").exists() else target)
-        relative = os.path.relpath(_page_name(root, linked[-1]), Path(_page_name(root, path)).parent)
-        return f"]({relative}{found['anchor'] or ''})"
+            return match[0]
+        targets.append(target / "README.md" if (target / "README.md").exists() else target)
+        relative = os.path.relpath(_page_name(root, targets[-1]), Path(_page_name(root, path)).parent)
+        return f"]({relative}{match['anchor'] or ''})"
 
-    return _CODE_OR_LINK.sub(rewrite, _to_markdown(root, path)), linked
+    return _CODE_OR_LINK.sub(rewrite, _to_markdown(root, path)), targets
 
 
 def find_external_urls(html: str) -> list[str]:

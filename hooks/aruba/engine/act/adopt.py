@@ -47,9 +47,9 @@ async def adopt(assessment: Assessment, ports: Ports, deadline: Deadline) -> Out
     live, meta = assessment.observation.live, assessment.parent.metadata
     assert live is not None, "only a resource that was seen can be adopted"
     intent = mark_adopting(meta, live.id)
-    recorded = meta.annotations.get(ADOPTING) == intent[ADOPTING]
+    has_intent = meta.annotations.get(ADOPTING) == intent[ADOPTING]
     result, version = await _find_rival(assessment, live, ports, deadline), meta.resourceVersion
-    if isinstance(result, Done) and not recorded and (not result.rival or result.rival_yields):
+    if isinstance(result, Done) and not has_intent and (not result.rival or result.rival_yields):
         patched = await patch_self(assessment, ports, deadline, intent)
         if not isinstance(patched, Patched):
             return patched
@@ -57,12 +57,12 @@ async def adopt(assessment: Assessment, ports: Ports, deadline: Deadline) -> Out
         result = await _find_rival(assessment, live, ports, deadline)
     if isinstance(result, KubeFailure) or result.rival_yields:
         return result
-    withdraw: Mapping[str, str | None] = {ADOPTING: None} if recorded or version != meta.resourceVersion else {}
+    withdrawal: Mapping[str, str | None] = {ADOPTING: None} if has_intent or version != meta.resourceVersion else {}
     account = await ports.cloud.account(assessment.tenant, deadline)
     if isinstance(account, Failure):
         return account
     if result.rival:
-        return await _patch_annotations(assessment, withdraw, version, ports, deadline) or result
+        return await _patch_annotations(assessment, withdrawal, version, ports, deadline) or result
     return await _complete_adoption(assessment, live, account, version, ports, deadline)
 
 
@@ -94,7 +94,7 @@ async def _is_restored_login(assessment: Assessment, ports: Ports, deadline: Dea
     """
     if assessment.kind.rotation is None or assessment.kind.collection.by_name is None or assessment.kind.owner is None:
         return False
-    if assessment.policies.restoring or assessment.policies.adoption != "always" or assessment.named_id:
+    if assessment.policies.restoring or assessment.policies.adoption != "always" or assessment.annotated_id:
         return assessment.policies.restoring
     [server] = assessment.references.for_field(assessment.kind.owner.name)
     path, _, server_id = reference_uri(server).rpartition("/")
@@ -120,22 +120,22 @@ async def _find_rival(assessment: Assessment, live: Live, ports: Ports, deadline
     """Finds an object with a better claim: the owner of the resource, else the oldest object that is adopting it."""
     moving = bool(assessment.move.offered_id)
     owner = None if moving else await read_reported_owner(assessment, live, ports.kube, deadline)
-    external = None if moving else _external_rival(assessment, live)
+    outsider = None if moving else _external_rival(assessment, live)
     if owner:
         return Done(live, rival=owner)
-    if external and owner is not None:
-        return external
-    others = await _list_claimants(assessment, live, ports, deadline)
-    if isinstance(others, KubeFailure):
-        return others
-    for other in others:
+    if outsider and owner is not None:
+        return outsider
+    claimants = await _list_claimants(assessment, live, ports, deadline)
+    if isinstance(claimants, KubeFailure):
+        return claimants
+    for other in claimants:
         if owns(other, live):
             return Done(live, rival=str(other))
-    if external:
-        return external
-    rivals = sorted((other for other in others if _is_adopting(other, live)), key=_age_key)
-    if not assessment.named_id:
-        rivals = [*(other for other in others if _has_go_create_pending(other, live)), *rivals]
+    if outsider:
+        return outsider
+    rivals = sorted((other for other in claimants if _is_adopting(other, live)), key=_age_key)
+    if not assessment.annotated_id:
+        rivals = [*(other for other in claimants if _has_go_create_pending(other, live)), *rivals]
     if not rivals:
         return Done(live)
     meta = assessment.parent.metadata

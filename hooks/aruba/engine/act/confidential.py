@@ -31,7 +31,7 @@ class ConfidentialValues(NamedTuple):
 
 
 async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> ConfidentialValues | Failure:
-    found = ConfidentialValues({})
+    values = ConfidentialValues({})
     for field in ctx.kind.fields:
         if field.confidential is None or ctx.references.spec is None:
             continue
@@ -43,11 +43,11 @@ async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> Confi
                     Cause.NOT_READY, secret.error, title="Secret unavailable", detail=secret.error, sent=False
                 )
                 return failure._replace(reason="SecretUnavailable") if ctx.kind.rotation else failure
-            found.by_path[field.confidential.path] = secret.value
-            found = found._replace(rotated=secret) if ctx.kind.rotation else found
+            values.by_path[field.confidential.path] = secret.value
+            values = values._replace(rotated=secret) if ctx.kind.rotation else values
         elif spec_value:
-            found.by_path[field.confidential.path] = spec_value.encode()
-    return found
+            values.by_path[field.confidential.path] = spec_value.encode()
+    return values
 
 
 def redact_quotes(failure: Failure, values: Iterable[bytes]) -> Failure:

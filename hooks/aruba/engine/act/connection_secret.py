@@ -67,7 +67,7 @@ class _SecretWriter:
         self._namespace, self._name = assessment.parent.metadata.namespace or "", name
         self._recorded = decide.recorded_secret(assessment)
         self._description = f"the Secret {self._namespace}/{self._name} of spec.connectionSecret"
-        self._checked = False
+        self._is_fresh = False
 
     async def record_name(self) -> SecretState:
         """Adds the new name to the status, and drops the earlier names that have no Secret."""
@@ -109,7 +109,7 @@ class _SecretWriter:
         owners = self._new_secret({})["metadata"]["ownerReferences"]
         taken = await self._secrets.set_owners(live, owners, self._deadline)
         if isinstance(taken, KubeFailure):
-            return self._explain_failure(taken, written=True)
+            return self._explain_failure(taken, on_write=True)
         return taken if isinstance(taken, Stale) else await self.write()
 
     async def _store_with_confidential(
@@ -140,8 +140,8 @@ class _SecretWriter:
         """Repairs the other keys and keeps the confidential key. A new Secret is only ever written complete."""
         if not (values and self._recorded.version):
             return SecretState(self._recorded, WAITING, text)
-        present = ((live or {}).get("data") or {}).get(key.key)
-        stored = await self._store(live, values | ({key.key: b64decode(present)} if present else {}), Written())
+        old_value = ((live or {}).get("data") or {}).get(key.key)
+        stored = await self._store(live, values | ({key.key: b64decode(old_value)} if old_value else {}), Written())
         if isinstance(stored, SecretState) and not stored.reason:
             return stored._replace(reason=WAITING, text=text)
         return stored
@@ -151,9 +151,9 @@ class _SecretWriter:
         key_ref = rotated_key(other.kind, other.spec)
         if key_ref is not None:
             secret = await read_secret(*key_ref, self._namespace, self._kube, self._deadline)
-            accepted, version = Fingerprint.from_status(other.status), secret.fingerprint.version
+            fingerprint, version = Fingerprint.from_status(other.status), secret.fingerprint.version
             usable = secret.value and version != other.status.get("pendingSecret")
-            if secret.failure or (usable and accepted.matches(secret.value, version)):
+            if secret.failure or (usable and fingerprint.matches(secret.value, version)):
                 return secret.failure or {key.key: secret.value}
         return _MissingValue(f"the cloud has not accepted the present {key.key} of {other}: check that object")
 
@@ -181,7 +181,7 @@ class _SecretWriter:
         else:
             stored = await self._secrets.set_data(live, data, self._deadline)
         if isinstance(stored, KubeFailure):
-            return self._explain_failure(stored, written=True)
+            return self._explain_failure(stored, on_write=True)
         if isinstance(stored, Stale):
             return stored
         update = {"names": self._recorded.names, "version": decide.version_of(stored)}
@@ -214,15 +214,15 @@ class _SecretWriter:
 
     async def _check_fresh(self) -> StaleCheck:
         """Checks, once per pass, that the webhook call is not stale."""
-        stale = None if self._checked else await check_before_secret(self._ctx, self._kube, self._deadline)
-        self._checked = stale is None
+        stale = None if self._is_fresh else await check_before_secret(self._ctx, self._kube, self._deadline)
+        self._is_fresh = stale is None
         return stale
 
-    def _explain_failure(self, failure: KubeFailure, *, written: bool = False) -> SecretState | KubeFailure:
+    def _explain_failure(self, failure: KubeFailure, *, on_write: bool = False) -> SecretState | KubeFailure:
         """Describes a failure. It hides the response to a write, because an admission webhook may quote the Secret."""
         if not failure.permanent:
-            return failure._replace(text=f"cannot write {self._description}") if written else failure
+            return failure._replace(text=f"cannot write {self._description}") if on_write else failure
         advice = role_binding_advice(self._namespace, failure)
-        if written and "cannot " not in failure.text:  # it was not RBAC
+        if on_write and "cannot " not in failure.text:  # it was not RBAC
             advice = "check the quota and admission policies of the Namespace, or delete the Secret if it is immutable"
         return SecretState(self._recorded, UNAVAILABLE, f"Kubernetes refuses to write {self._description}: {advice}")

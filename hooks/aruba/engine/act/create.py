@@ -8,7 +8,7 @@ from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_sel
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe import overwrite_consent
 from hooks.aruba.engine.observe.name_checks import check_name_free
-from hooks.aruba.engine.observe.owned_items import announce_items
+from hooks.aruba.engine.observe.owned_items import added_items_annotation
 from hooks.aruba.engine.observe.ownership import check_no_rival, has_other_source
 from hooks.aruba.engine.observe.preflight import check_exclusive_use, check_prerequisites
 from hooks.aruba.engine.observe.replacement import create_only_digest
@@ -56,11 +56,11 @@ async def record_intent(assessment: Assessment, ports: Ports, deadline: Deadline
         replaced = Replaced(old.id.lower(), assessment.path or "")
         intent |= mark_replaced(parent.metadata, assessment.previous.replaced, replaced)
     if assessment.previous.resource_id:
-        forgotten = [CREATED_ID, OWNER_TAG, RESOURCE_PATH]
+        obsolete_keys = [CREATED_ID, OWNER_TAG, RESOURCE_PATH]
         if assessment.origin in (Origin.ADOPTED, Origin.GO_OPERATOR):
-            forgotten.append(RESOURCE_ID)
-        intent = {**intent, **dict.fromkeys(forgotten)}
-    if assessment.needs_intent:
+            obsolete_keys.append(RESOURCE_ID)
+        intent = {**intent, **dict.fromkeys(obsolete_keys)}
+    if assessment.needs_intent_patch:
         patched = await patch_if_fresh(ports.kube, assessment.kind.names.plural, parent, deadline, intent, {})
         if not isinstance(patched, Patched):
             return patched
@@ -86,33 +86,36 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     if isinstance(values, Failure):
         return values
     call = requests.create_request(kind, meta, assessment.references, path, values.by_path)
-    used = {r.id.lower() for r in assessment.references.objects if not kind.by_name[r.field].late}
-    failure: Outcome | None = await _check_not_in_use(assessment, used, ports, deadline)
+    used_ids = {r.id.lower() for r in assessment.references.objects if not kind.by_name[r.field].attached_later}
+    failure: Outcome | None = await _check_not_in_use(assessment, used_ids, ports, deadline)
     failure = failure or await check_name_free(assessment, path, ports, deadline)
     failure = failure or await check_prerequisites(assessment, ports, deadline)
     failure = failure or await ports.cloud.reserve(tenant, deadline)
     account = failure or await ports.cloud.account(tenant, deadline)
     if not isinstance(account, str):
         return account
-    fenced_at, stamped = ports.clock.monotonic(), ports.clock.now()
-    sent = mark_attachments(meta, _initial_attachments(assessment)) | announce_items(assessment, None)
+    fenced_at, mark_time = ports.clock.monotonic(), ports.clock.now()
+    annotations = mark_attachments(meta, _initial_attachments(assessment)) | added_items_annotation(assessment, None)
     name = assessment.references.resource_name(kind)
     if name or kind.replace.fields:
-        sent[REQUESTED] = f"{name or create_only_digest(assessment)} {meta.uid}"
+        annotations[REQUESTED] = f"{name or create_only_digest(assessment)} {meta.uid}"
     fence = await patch_self(
-        assessment, ports, deadline, mark_attempt(meta, stamped, ResourceLocation(tenant, path, account)) | sent
+        assessment,
+        ports,
+        deadline,
+        mark_attempt(meta, mark_time, ResourceLocation(tenant, path, account)) | annotations,
     )
     if not isinstance(fence, Patched):
         return fence
-    if _has_clock_jumped(stamped, fenced_at, ports):
+    if _has_clock_jumped(mark_time, fenced_at, ports):
         return await _correct_mark(assessment, ports, deadline, fence)
-    leave_by = fenced_at + assessment.settings.act_within.total_seconds()
+    send_by = fenced_at + assessment.settings.act_within.total_seconds()
     unchanged = _is_unchanged(assessment, fence.raw)
-    stale = await _use_consent(assessment, ports, deadline) if unchanged else Stale("the object changed")
-    if stale or ports.clock.monotonic() > leave_by:
+    stale = await _record_overwrite(assessment, ports, deadline) if unchanged else Stale("the object changed")
+    if stale or ports.clock.monotonic() > send_by:
         await _withdraw_attempt(assessment, ports, deadline, fence)
         return stale or Stale("the fence took too long: nothing was sent")
-    response = await ports.cloud.write(tenant, call, deadline, leave_by)
+    response = await ports.cloud.write(tenant, call, deadline, send_by)
     if isinstance(response, Failure):
         redacted = confidential.redact_quotes(response, values.by_path.values())
         failure = await _handle_failure(assessment, ports, deadline, fence, redacted)
@@ -127,7 +130,7 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     return Done(response, account=account, secret=values.fingerprint(assessment))
 
 
-async def _use_consent(assessment: Assessment, ports: Ports, deadline: Deadline) -> Stale | KubeFailure | None:
+async def _record_overwrite(assessment: Assessment, ports: Ports, deadline: Deadline) -> Stale | KubeFailure | None:
     """Records this object on the object whose data it overwrites, fenced by the version that has the consent."""
     if (target := overwrite_consent.overwrite_target(assessment)) is None:
         return None
@@ -144,17 +147,20 @@ async def _use_consent(assessment: Assessment, ports: Ports, deadline: Deadline)
 
 
 async def _check_not_in_use(
-    assessment: Assessment, used: set[str], ports: Ports, deadline: Deadline
+    assessment: Assessment, used_ids: set[str], ports: Ports, deadline: Deadline
 ) -> Failure | Stale | None:
-    """Checks that no other resource uses `used`. If the call is stale, that user may be this object's new resource."""
-    conflict = await check_exclusive_use(assessment, used, ports, deadline)
+    """Checks that no other resource uses these IDs. In a stale call, the user may be our own new resource."""
+    conflict = await check_exclusive_use(assessment, used_ids, ports, deadline)
     stale = conflict and await check_fresh(ports.kube, assessment.kind.names.plural, assessment.parent, deadline)
     return stale if isinstance(stale, Stale) else conflict
 
 
 def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:
     """Returns what the create request attaches. It is recorded because the spec may change before the next lookup."""
-    ids = {f.name: frozenset() if f.late else as_set(assessment.references.ids(f)) for f in assessment.kind.attachments}
+    ids = {
+        f.name: frozenset() if f.attached_later else as_set(assessment.references.ids(f))
+        for f in assessment.kind.attachments
+    }
     return {name: AttachmentRecord(attached, attached) for name, attached in ids.items()}
 
 
@@ -173,16 +179,16 @@ async def _handle_failure(
     return failure
 
 
-def _has_clock_jumped(stamped: datetime, fenced_at: float, ports: Ports) -> bool:
+def _has_clock_jumped(mark_time: datetime, fenced_at: float, ports: Ports) -> bool:
     """Whether the response to the fence corrected our clock by more than the create window allows for."""
-    passed = timedelta(seconds=ports.clock.monotonic() - fenced_at)
-    return abs(ports.clock.now() - stamped - passed) > MAX_SKEW
+    elapsed = timedelta(seconds=ports.clock.monotonic() - fenced_at)
+    return abs(ports.clock.now() - mark_time - elapsed) > MAX_SKEW
 
 
 async def _correct_mark(assessment: Assessment, ports: Ports, deadline: Deadline, fence: Patched) -> Outcome:
     """Corrects the time in the create mark. An earlier attempt gets a full window, because its age was wrong too."""
     meta = assessment.parent.metadata
-    nothing_pending = assessment.mark in NOTHING_PENDING
+    nothing_pending = assessment.create_mark in NOTHING_PENDING
     now = ports.clock.now()
     mark = mark_refused(meta, now) if nothing_pending else restore_mark(meta, now, assessment.path)
     await patch_self(assessment, ports, deadline, mark, version=_resource_version(fence))

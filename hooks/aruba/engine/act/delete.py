@@ -43,9 +43,9 @@ async def delete_children(assessment: Assessment, ports: Ports, deadline: Deadli
     `delete-policy: orphan` is copied to all children before the first child is deleted.
     """
     assert assessment.deletion_facts is not None, "decide deletes only what `objections` has cleared"
-    orphans = assessment.goal is Goal.ORPHAN and assessment.policies.deletion == "orphan"
+    orphaning = assessment.goal is Goal.ORPHAN and assessment.policies.deletion == "orphan"
     all_children = assessment.dependents.children
-    unmarked = [child for child in all_children if orphans and child.annotation(DELETE_POLICY) != "orphan"]
+    unmarked = [child for child in all_children if orphaning and child.annotation(DELETE_POLICY) != "orphan"]
     recovered = [child for child in all_children if was_recovered(child) and not child.annotation(DELETE_POLICY)]
     for write, children in (
         (partial(_set_policy, "orphan"), unmarked),
@@ -78,25 +78,25 @@ async def delete(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     assert assessment.observation.live is not None, "decide deletes only a resource that was seen"
     if assessment.observation.live.unremovable:
         return _defer_to_owner(assessment)
-    blocked: Outcome | None = await check_no_rival(assessment, assessment.observation.live, ports.kube, deadline)
-    blocked = blocked or await check_delete_blockers(assessment, assessment.resource_path, ports, deadline)
-    blocked = blocked or await _recheck_objections(assessment, ports, deadline)
-    blocked = blocked or await check_name_not_reused(assessment, assessment.observation.live, ports, deadline)
-    if blocked is not None:
-        return blocked
+    blocker: Outcome | None = await check_no_rival(assessment, assessment.observation.live, ports.kube, deadline)
+    blocker = blocker or await check_delete_blockers(assessment, assessment.resource_path, ports, deadline)
+    blocker = blocker or await _recheck_objections(assessment, ports, deadline)
+    blocker = blocker or await check_name_not_reused(assessment, assessment.observation.live, ports, deadline)
+    if blocker is not None:
+        return blocker
     call = requests.delete_request(assessment.kind, assessment.resource_path, assessment.references.spec)
     response = await ports.cloud.write(assessment.tenant, call, deadline)
     if not isinstance(response, Failure):
         return Done(response)
-    if response.cause is Cause.GONE and assessment.mark is CreateMark.RECENT:
+    if response.cause is Cause.GONE and assessment.create_mark is CreateMark.RECENT:
         return response._replace(cause=Cause.NOT_READY, sent=False)  # a new resource is not known everywhere yet
     if response.cause is Cause.GONE:
         return await _check_404(assessment, ports, deadline)
     if response.cause not in REFUSAL_CAUSES:
         return response
-    settled = await _check_refusal(assessment, ports, deadline)
-    settled = settled or await _unset_default(response, assessment, ports, deadline)
-    return settled or await _explain_refusal(response, assessment, ports, deadline)
+    outcome = await _check_already_gone(assessment, ports, deadline)
+    outcome = outcome or await _unset_default(response, assessment, ports, deadline)
+    return outcome or await _explain_refusal(response, assessment, ports, deadline)
 
 
 async def _recheck_objections(assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
@@ -109,12 +109,12 @@ async def _recheck_objections(assessment: Assessment, ports: Ports, deadline: De
         unmanaged = await find_unmanaged(assessment, [obj], ports.clock.now(), ports.cloud, deadline)
         facts = facts._replace(unmanaged=unmanaged)
     for text, _, reason, _, failure in find_objections(assessment, facts):
-        held = Failure(Cause.HELD, text, title="In the way", detail=text, reason=reason)
-        return (failure or held)._replace(text=text, sent=False)
+        refusal = Failure(Cause.IN_USE, text, title="In the way", detail=text, reason=reason)
+        return (failure or refusal)._replace(text=text, sent=False)
     return None
 
 
-async def orphan(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def set_orphan_policy(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Copies the owner's `delete-policy: orphan` to the object, so that it still applies when the owner is gone."""
     patched = await patch_self(assessment, ports, deadline, {DELETE_POLICY: "orphan"})
     return Done() if isinstance(patched, Patched) else patched
@@ -144,17 +144,17 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
     put = next((item for item in assessment.kind.changes if isinstance(item, Put) and "default" in item.body), None)
     if put is None or assessment.kind.owner is None or "default" not in refusal.text.lower():
         return None
-    advised = refusal._replace(text=f"{refusal.text}. Make another one the default. {ORPHAN_ADVICE}")
+    with_advice = refusal._replace(text=f"{refusal.text}. Make another one the default. {ORPHAN_ADVICE}")
     owner = _owner_object(assessment)  # without an object, its resource may well stay
     if owner is None or not owner.deleting:
-        return advised
+        return with_advice
     path, _, resource_id = assessment.resource_path.rpartition("/")
     reading = await ports.cloud.get_resource(tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
     if isinstance(reading, Failure) or reading.live is None or reading.live.get("default") is not True:
         return None
     call = requests.flag_request(assessment.kind, assessment.resource_path, put, reading.live, "default", value=False)
     if isinstance(await ports.cloud.write(tenant, call, deadline), Failure):
-        return advised
+        return with_advice
     return refusal._replace(cause=Cause.NOT_READY, text=f"it was the default {assessment.kind}, and is not any more")
 
 
@@ -173,7 +173,7 @@ def _after_now(ports: Ports) -> datetime:
     return ports.clock.now() + timedelta(milliseconds=1)
 
 
-async def _check_refusal(assessment: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure | None:
+async def _check_already_gone(assessment: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure | None:
     """Checks with a GET whether the resource is gone anyway: the API also refuses a second DELETE."""
     path, _, resource_id = assessment.resource_path.rpartition("/")
     reading = await ports.cloud.get_resource(
@@ -215,7 +215,7 @@ def has_go_finalizer(assessment: Assessment) -> bool:
     return go_finalizer(assessment.kind.names.singular) in assessment.parent.metadata.finalizers
 
 
-def is_released(assessment: Assessment) -> bool:
+def only_other_finalizers(assessment: Assessment) -> bool:
     """Whether only other finalizers remain. Metacontroller then still calls the webhook and stores the status."""
     finalizers = assessment.parent.metadata.finalizers
     return bool(finalizers) and finalizer_name(assessment.kind.names.plural, GROUP) not in finalizers

@@ -5,7 +5,14 @@ from types import MappingProxyType
 
 from hooks.aruba.engine.act.adopt import adopt
 from hooks.aruba.engine.act.create import create, record_intent, restore_lost_mark
-from hooks.aruba.engine.act.delete import delete, delete_children, has_go_finalizer, is_released, orphan, release
+from hooks.aruba.engine.act.delete import (
+    delete,
+    delete_children,
+    has_go_finalizer,
+    only_other_finalizers,
+    release,
+    set_orphan_policy,
+)
 from hooks.aruba.engine.act.delete_replaced import delete_replaced
 from hooks.aruba.engine.act.hand_over import hand_over
 from hooks.aruba.engine.act.outcome import Done, Outcome
@@ -29,12 +36,16 @@ StepHandler = Callable[[Assessment, Ports, Deadline], Awaitable[Outcome]]
 async def act(step: Step, assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
     """Carries out the step, unless the webhook call is stale."""
     if step is Step.RELEASE and not has_go_finalizer(assessment):
-        stale = await check_before_reply(step, assessment, ports.kube, deadline) if is_released(assessment) else None
+        stale = (
+            await check_before_reply(step, assessment, ports.kube, deadline)
+            if only_other_finalizers(assessment)
+            else None
+        )
         return stale or Done()
     if step not in _CLOUD_WRITES and not _writes_to_kubernetes(step, assessment):
         return await check_before_reply(step, assessment, ports.kube, deadline) or Done()
-    if step in _CLOUD_WRITES and (busy := await ports.cloud.admit_write(assessment.tenant, deadline)):
-        return busy
+    if step in _CLOUD_WRITES and (throttled := await ports.cloud.admit_write(assessment.tenant, deadline)):
+        return throttled
     stale = await check_before_write(step, assessment, ports.kube, deadline)
     if stale is not None:
         return stale
@@ -65,7 +76,7 @@ async def _patch_ownership(assessment: Assessment, ports: Ports, deadline: Deadl
 
 
 _CLOUD_WRITES = MappingProxyType(
-    {Step.CREATE: create, Step.UPDATE: update, Step.RETIRE: delete_replaced, Step.DELETE: delete}
+    {Step.CREATE: create, Step.UPDATE: update, Step.DELETE_REPLACED: delete_replaced, Step.DELETE: delete}
 )
 _KUBERNETES_WRITES = MappingProxyType(
     {
@@ -74,7 +85,7 @@ _KUBERNETES_WRITES = MappingProxyType(
         Step.RESTORE_MARK: restore_lost_mark,
         Step.ADOPT: adopt,
         Step.DELETE_CHILDREN: delete_children,
-        Step.ORPHAN: orphan,
+        Step.ORPHAN: set_orphan_policy,
         Step.HAND_OVER: hand_over,
         Step.RELEASE: release,
     }

@@ -60,8 +60,8 @@ def inherited_annotations(assessment: Assessment, old: OtherObject, live: Live) 
     records: dict[str, str | None] = {
         name: f"{value} {meta.uid}" for name in _INHERITED_ANNOTATIONS if (value := old.recorded_value(name))
     }
-    if overwritten := old.annotation(OVERWRITTEN_BY):
-        records[OVERWRITTEN_BY] = overwritten
+    if overwriters := old.annotation(OVERWRITTEN_BY):
+        records[OVERWRITTEN_BY] = overwriters
     if live.name != assessment.name and not (
         collection.by_name or collection.cloud_names or RESOURCE_NAME in meta.annotations
     ):
@@ -77,7 +77,7 @@ async def hand_over(assessment: Assessment, ports: Ports, deadline: Deadline) ->
         return Done() if isinstance(patched, Patched) else patched
     if not meta.deleting:
         return Done(gone=assessment.goal is Goal.RELEASE)
-    if successor is not None and not _has_settled(assessment, successor):
+    if successor is not None and not _is_successor_ready(assessment, successor):
         return Done()
     relabeled = (
         await _relabel_dependents(assessment, successor, ports, deadline) if successor is not None else Done(gone=True)
@@ -88,7 +88,7 @@ async def hand_over(assessment: Assessment, ports: Ports, deadline: Deadline) ->
     return relabeled
 
 
-def _has_settled(assessment: Assessment, successor: OtherObject) -> bool:
+def _is_successor_ready(assessment: Assessment, successor: OtherObject) -> bool:
     """Whether the new object has the resource, is ready for its dependents, and has taken the connection Secret.
 
     Kubernetes would otherwise delete that Secret together with the old object.

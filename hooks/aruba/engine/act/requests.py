@@ -92,9 +92,13 @@ def secret_request(assessment: Assessment, pending: PendingChange, live: Live, v
 
 
 def _set_confidential(kind: Kind, properties: Raw, values: Mapping[str, bytes]) -> None:
-    for mark in (field.confidential for field in kind.fields):
-        if mark is not None and mark.path in values:
-            set_at(properties, mark.path, (values[mark.path] if mark.plain else b64encode(values[mark.path])).decode())
+    for marker in (field.confidential for field in kind.fields):
+        if marker is not None and marker.path in values:
+            set_at(
+                properties,
+                marker.path,
+                (values[marker.path] if marker.plain else b64encode(values[marker.path])).decode(),
+            )
 
 
 def flag_request(kind: Kind, path: str, put: Put, live: Live, flag: str, value: bool) -> Call:
@@ -167,10 +171,10 @@ def _put_metadata(subject: PutSubject, put: Put, live: Live) -> Raw:
     spec, meta = subject.references.spec, subject.meta
     metadata: Raw = {"name": live.name or resource_name(meta)}
     if "tags" in put.metadata:
-        owner = [tag for tag in live.tags if is_owner_tag(tag)] or [tag_of(meta)] * subject.created_by_us
+        owner_tags = [tag for tag in live.tags if is_owner_tag(tag)] or [tag_of(meta)] * subject.created_by_us
         spec_tags = value_at(spec, "tags") if spec is not None else None
         wanted = live.tags if spec_tags is None else spec_tags
-        metadata["tags"] = _unique(*wanted, *owner)
+        metadata["tags"] = _unique(*wanted, *owner_tags)
     region = live.meta("location.value") or (value_at(spec, "region") if spec is not None else None)
     if "location" in put.metadata and region:
         metadata["location"] = {"value": region}
@@ -190,7 +194,7 @@ def _request_value(field: FieldSpec, references: ResolvedRefs) -> Any:
         if value == "" and field.follows is not None:
             sources = references.for_field(field.follows.source)
             return next((source.spec.get(field.name) for source in sources), "") or field.default
-        return None if field.word and value == "" else plain(value)
+        return None if field.ignores_case and value == "" else plain(value)
     uris = [{"uri": reference_uri(reference)} for reference in references.for_field(field.name) if reference.id]
     if field.many:
         return uris

@@ -30,7 +30,7 @@ async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort,
     trusted = (assessment.shows_last_reply and not (assessment.edited and step is Step.DONE)) or is_at_rest(
         step, assessment
     )
-    if trusted and not assessment.keeps_changing:
+    if trusted and not assessment.is_flapping:
         return None
     return await check_fresh(
         kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=step is Step.DONE
@@ -48,11 +48,11 @@ async def check_before_write(step: Step, assessment: Assessment, kube: KubePort,
     """Checks a call whose step writes. The object itself comes last, so that this read is the most recent."""
     checks = [_check_reference(reference, kube, deadline) for reference in _references_in_use(step, assessment)]
     if _depends_on_policies(step, assessment):
-        checks += [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
+        checks += [_check_namespace(name, cached, kube, deadline) for name, cached in assessment.namespaces_used]
     for stale in await kube.gather(checks):
         if stale is not None:
             return stale
-    if step is Step.CLAIM or (step is Step.RECORD_INTENT and assessment.needs_intent):
+    if step is Step.CLAIM or (step is Step.RECORD_INTENT and assessment.needs_intent_patch):
         return None  # their patch compares the object: see `patch_if_fresh`
     return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
 
@@ -81,7 +81,7 @@ def _depends_on_policies(step: Step, assessment: Assessment) -> bool:
     """Whether the step changes the cloud, or which resource the object has. A deletion has read its policies live."""
     forgets_resource = step is Step.RECORD_INTENT and bool(assessment.previous.resource_id)
     return assessment.goal is Goal.KEEP and (
-        step in (Step.CREATE, Step.UPDATE, Step.RETIRE, Step.ADOPT) or forgets_resource
+        step in (Step.CREATE, Step.UPDATE, Step.DELETE_REPLACED, Step.ADOPT) or forgets_resource
     )
 
 
@@ -111,12 +111,12 @@ def _used_values(reference: OtherObject) -> Raw:
 
 
 async def _check_namespace(
-    name: str, used: Mapping[str, object] | None, kube: KubePort, deadline: Deadline
+    name: str, cached: Mapping[str, object] | None, kube: KubePort, deadline: Deadline
 ) -> StaleCheck:
     raw = await kube.get_namespace(name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
-    return None if have_same_policies(raw, used) else Stale(f"the Namespace {name} has changed since")
+    return None if have_same_policies(raw, cached) else Stale(f"the Namespace {name} has changed since")
 
 
 def have_same_policies(first: Mapping[str, object] | None, second: Mapping[str, object] | None) -> bool:

@@ -9,7 +9,7 @@ from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import PendingChange, compute_diff
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
-from hooks.aruba.engine.observe.owned_items import announce_items
+from hooks.aruba.engine.observe.owned_items import added_items_annotation
 from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, ownership_of
 from hooks.aruba.engine.observe.preflight import check_exclusive_use
 from hooks.aruba.engine.observe.rotation import current_fingerprint, sends_secret_in_every_put
@@ -80,9 +80,12 @@ async def _send_with_secret(
     if isinstance(values, Failure):
         return values
     call = requests.secret_request(assessment, pending, live, values.by_path)
-    current, version = current_fingerprint(assessment), values.rotated.fingerprint.version if values.rotated else ""
-    replaces = current.digest and version not in ("", current.version)
-    annotations = {SECRET_REPLACED: f"{current.digest} {assessment.parent.metadata.uid}"} if replaces else {}
+    recorded, new_version = (
+        current_fingerprint(assessment),
+        values.rotated.fingerprint.version if values.rotated else "",
+    )
+    replaces = recorded.digest and new_version not in ("", recorded.version)
+    annotations = {SECRET_REPLACED: f"{recorded.digest} {assessment.parent.metadata.uid}"} if replaces else {}
     outcome = await _annotate_and_send(assessment, call, annotations, ports, deadline)
     if isinstance(outcome, Failure):
         return confidential.redact_quotes(outcome, values.by_path.values())
@@ -101,7 +104,7 @@ async def _rediff_and_put(
             text = f"the cloud does not show all of spec.{field.name}, and a request would remove what it hides"
             return Failure(Cause.NOT_READY, text, sent=False)
     has_keyed_list = any(field.name in remaining.fields for field in assessment.kind.keyed)
-    annotations = announce_items(assessment, live) if has_keyed_list else {}
+    annotations = added_items_annotation(assessment, live) if has_keyed_list else {}
     call = requests.change_request(assessment, remaining, live)
     return await _annotate_and_send(assessment, call, annotations, ports, deadline)
 

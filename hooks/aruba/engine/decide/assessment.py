@@ -28,7 +28,7 @@ class Assessment(Context):
     situation: Situation
     decided_step: Step
     """The step that a suspended or observed object would take."""
-    owners: Mapping[str, str] = field(default_factory=dict)
+    resource_owners: Mapping[str, str] = field(default_factory=dict)
     """Objects of this cluster that own other resources, by the resource's ID in lower case."""
     deletion_facts: DeletionFacts | None = None
     """The input of the deletion guards. If it is None, nothing is deleted."""
@@ -36,9 +36,11 @@ class Assessment(Context):
     """The reasons why the deletion must not destroy anything now."""
 
     @property
-    def owner(self) -> str:
+    def conflict_owner(self) -> str:
         """The object that owns the conflicting resource; empty if it is unknown."""
-        return self.owners.get(self.observation.live.id.lower(), "") if self.observation.live is not None else ""
+        return (
+            self.resource_owners.get(self.observation.live.id.lower(), "") if self.observation.live is not None else ""
+        )
 
     @property
     def name_conflicts(self) -> tuple[str, ...]:
@@ -51,13 +53,13 @@ class Assessment(Context):
 
     def _describe_conflict(self, row: Live, recorded: tuple[str, ...]) -> str:
         before = next((text for text in recorded if text.partition(" ")[0] == row.id), "")
-        owner = self.owners.get(row.id.lower())
+        owner = self.resource_owners.get(row.id.lower())
         return f"{row.id} ({owner})" if owner else before or row.id
 
     @property
-    def needs_intent(self) -> bool:
+    def needs_intent_patch(self) -> bool:
         """Whether the metadata must change to record the intent. Otherwise only the status lacks it."""
-        return bool(self.previous.resource_id or self.diff.replaced) or self.mark is CreateMark.MISSING
+        return bool(self.previous.resource_id or self.diff.replaced) or self.create_mark is CreateMark.MISSING
 
     @property
     def is_resend(self) -> bool:
@@ -86,8 +88,8 @@ def assess(
     """Decides the next step, and returns it with everything that led to it."""
     violations = find_violations(ctx, observation, diff)
     dependents, facts = deletion
-    found = find_objections(ctx, facts) if facts is not None else ()
-    situation = classify_situation(ctx, observation, diff, violations, dependents, found)
+    objections = find_objections(ctx, facts) if facts is not None else ()
+    situation = classify_situation(ctx, observation, diff, violations, dependents, objections)
     return Assessment(
         **vars(ctx),
         observation=observation,
@@ -96,7 +98,7 @@ def assess(
         all_violations=violations,
         situation=situation,
         decided_step=decide(situation),
-        owners=owners,
+        resource_owners=owners,
         deletion_facts=facts,
-        objections=found,
+        objections=objections,
     )

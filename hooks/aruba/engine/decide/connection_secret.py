@@ -31,7 +31,7 @@ def may_write(step: Step, assessment: Assessment) -> bool:
     if assessment.violations or live is None or state not in (ResourceState.READY, ResourceState.IN_PROGRESS):
         return False
     return step is Step.DONE or (
-        bool(recorded_secret(assessment).version) and live.id == assessment.previous.id_of("resourceID")
+        bool(recorded_secret(assessment).version) and live.id == assessment.previous.text_of("resourceID")
     )
 
 
@@ -53,10 +53,10 @@ def may_take_ownership(assessment: Assessment, secret: Raw) -> bool:
     A backup tool may drop the owner reference. Such a Secret is accepted only if this object never sent a create.
     """
     meta, owners = assessment.parent.metadata, secret["metadata"].get("ownerReferences") or ()
-    earlier = moved_from(meta)
-    names = {meta.name, *([earlier.name] if earlier and earlier.namespace == meta.namespace else [])}
-    continued = all(owner.get("kind") == str(assessment.kind) and owner.get("name") in names for owner in owners)
-    return secret.get("type") == CONNECTION and continued and assessment.attempt.at is None
+    old_name = moved_from(meta)
+    names = {meta.name, *([old_name.name] if old_name and old_name.namespace == meta.namespace else [])}
+    of_predecessor = all(owner.get("kind") == str(assessment.kind) and owner.get("name") in names for owner in owners)
+    return secret.get("type") == CONNECTION and of_predecessor and assessment.attempt.at is None
 
 
 def version_of(secret: Raw) -> str:

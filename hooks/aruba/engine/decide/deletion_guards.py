@@ -233,22 +233,22 @@ def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
 
     The cloud reportedly refuses while keys exist. There is only one such report, so no annotation skips that check.
     """
-    for found in filter(_is_data, facts.unmanaged):
-        assert found.kind is not None, "the inventory of a project is no data"
-        collection, is_self = found.kind.collection.name, found.container.uid == ctx.parent.metadata.uid
-        subject, target = ("it", "this object") if is_self else (str(found.container), str(found.container))
+    for contents in filter(_is_data, facts.unmanaged):
+        assert contents.kind is not None, "the inventory of a project is no data"
+        collection, is_self = contents.kind.collection.name, contents.container.uid == ctx.parent.metadata.uid
+        subject, target = ("it", "this object") if is_self else (str(contents.container), str(contents.container))
         advice = f"set the annotation {DELETE_POLICY}: delete on {target} to delete all data in it"
-        if found.kind.collection.tag_in_name:
+        if contents.kind.collection.tag_in_name:
             advice = f"set the annotation {DELETE_POLICY}: orphan on this object to keep them"
-        elif own_deletion_policy(found.container.meta) == "delete":
+        elif own_deletion_policy(contents.container.meta) == "delete":
             continue
-        if found.rows:
-            names = list_first([repr(row.get("name")) for row in found.rows])
+        if contents.rows:
+            names = list_first([repr(row.get("name")) for row in contents.rows])
             reason = f"{collection.capitalize()}Exist"
             yield Objection(f"{subject} has {collection} without an object ({names}): {advice}", reason=reason)
-        elif found.failure is not None:
-            text = f"cannot list the {collection} of {target}: {found.failure.text}. Or {advice}"
-            yield Objection(text, failure=found.failure)
+        elif contents.failure is not None:
+            text = f"cannot list the {collection} of {target}: {contents.failure.text}. Or {advice}"
+            yield Objection(text, failure=contents.failure)
 
 
 def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -269,12 +269,12 @@ def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
             yield Objection(f"{text}, {advice}", failure=found.failure)
 
 
-def _is_data(found: UnmanagedContents) -> bool:
-    return found.kind is not None and found.kind.holds_data and found.container.kind.holds_data
+def _is_data(contents: UnmanagedContents) -> bool:
+    return contents.kind is not None and contents.kind.holds_data and contents.container.kind.holds_data
 
 
-def _describe_row(found: UnmanagedContents, row: Live) -> str:
-    return f"{found.kind or row.meta('category.typology.name') or 'resource'} {row.name!r} ({unstamped(row.id)})"
+def _describe_row(contents: UnmanagedContents, row: Live) -> str:
+    return f"{contents.kind or row.meta('category.typology.name') or 'resource'} {row.name!r} ({unstamped(row.id)})"
 
 
 GUARDS = (

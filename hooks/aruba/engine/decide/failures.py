@@ -41,8 +41,8 @@ WRITE_RULES = {
     Cause.CONFLICT: FailureRule("Conflict", 5 * MINUTE),
     Cause.TRANSIENT: FailureRule("CloudRefused", 5 * MINUTE),
     Cause.ACCOUNT: FailureRule("AccountOrBilling", 5 * MINUTE, "Check the account and its billing"),
-    Cause.HELD: FailureRule("DependencyInUse", 30.0, "Detach it there, or name another one in the spec"),
-    Cause.BLIND: FailureRule("TenantUnreadable", MINUTE, "Check the credentials and the API's address"),
+    Cause.IN_USE: FailureRule("DependencyInUse", 30.0, "Detach it there, or name another one in the spec"),
+    Cause.NOT_VISIBLE: FailureRule("TenantUnreadable", MINUTE, "Check the credentials and the API's address"),
     Cause.THROTTLED: FailureRule("Throttled", MINUTE),
     Cause.CREDENTIALS: FailureRule("CredentialsUnavailable", 2 * MINUTE),
     Cause.FORBIDDEN: FailureRule("Forbidden", 5 * MINUTE, "Give these credentials the permission"),
@@ -55,11 +55,11 @@ DELETE_RULES = {
     Cause.NOT_READY: FailureRule("DeleteRefused", 5 * MINUTE),
     Cause.CONFLICT: FailureRule("DeleteRefused", 5 * MINUTE),
     Cause.TRANSIENT: FailureRule("DeleteRefused", 5 * MINUTE),
-    Cause.HELD: FailureRule("InUse", 5 * MINUTE, "Delete these first", stalled=True),
+    Cause.IN_USE: FailureRule("InUse", 5 * MINUTE, "Delete these first", stalled=True),
 }
 
 MAX_BACKOFF_BY_REASON = MappingProxyType(
-    {row.reason: row.max_backoff for cause, row in WRITE_RULES.items() if cause is not Cause.BLIND}
+    {row.reason: row.max_backoff for cause, row in WRITE_RULES.items() if cause is not Cause.NOT_VISIBLE}
 )
 """The maximum backoff after a failed create or change, by the reason in the status."""
 
@@ -69,12 +69,12 @@ def rule_for(failure: Failure, deleting: bool) -> FailureRule:
     return rule._replace(reason=failure.reason or rule.reason, advice=failure.advice or rule.advice)
 
 
-def backoff(failure: Failure, rule: FailureRule, elapsed: float, uid: str, flat: bool) -> float:
+def backoff(failure: Failure, rule: FailureRule, elapsed: float, uid: str, max_if_invalid: bool) -> float:
     """Returns the seconds until the retry. They grow with `elapsed`, and are at least the cloud's `Retry-After`.
 
-    With `flat`, a request that the cloud found invalid gets the maximum backoff at once.
+    With `max_if_invalid`, a request that the cloud found invalid gets the maximum backoff at once.
     """
-    if flat and failure.cause is Cause.SEMANTIC:
+    if max_if_invalid and failure.cause is Cause.SEMANTIC:
         return rule.max_backoff
     delay = requeue.backoff(elapsed, uid, rule.max_backoff)
     return max(delay, failure.retry_after) if failure.retry_after else delay

@@ -55,7 +55,7 @@ class Step(Enum):
     ADOPT = auto()
     UPDATE = auto()
     """Send one change."""
-    RETIRE = auto()
+    DELETE_REPLACED = auto()
     """Delete a resource that was replaced, or check whether it is gone."""
     DONE = auto()
     """The cloud matches the spec, or the resource is gone."""
@@ -87,7 +87,7 @@ class Situation(NamedTuple):
     diff: DiffKind
     dependents: DependentState
     history: History
-    due: bool
+    retry_due: bool
     """The backoff after a failed request is over."""
     overdue: bool
     """The phase has lasted longer than its timeout."""
@@ -142,10 +142,10 @@ def _decide_existing(state: Situation) -> Step:
     if state.replacement is Replacement.DUE:
         return Step.RECORD_INTENT
     if state.replacement is Replacement.LEFT_OVER:
-        return Step.RETIRE if state.due else Step.WAIT
+        return Step.DELETE_REPLACED if state.retry_due else Step.WAIT
     if state.diff not in (DiffKind.PENDING, DiffKind.BOTH):
         return Step.DONE
-    return Step.UPDATE if state.due else Step.WAIT
+    return Step.UPDATE if state.retry_due else Step.WAIT
 
 
 def _decide_missing(state: Situation) -> Step:
@@ -164,7 +164,7 @@ def _decide_missing(state: Situation) -> Step:
         return Step.WAIT
     if state.history is History.NEW and state.mark is not CreateMark.RECENT:
         return Step.RECORD_INTENT
-    return Step.CREATE if state.mark is not CreateMark.RECENT and state.due else Step.WAIT
+    return Step.CREATE if state.mark is not CreateMark.RECENT and state.retry_due else Step.WAIT
 
 
 def _decide_delete(state: Situation) -> Step:
@@ -178,7 +178,7 @@ def _decide_delete(state: Situation) -> Step:
     if state.dependents is DependentState.CHILDREN:
         return Step.WAIT if state.resource is ResourceState.AMBIGUOUS else Step.DELETE_CHILDREN
     if state.replacement is Replacement.LEFT_OVER:
-        return Step.RETIRE if state.due else Step.WAIT
+        return Step.DELETE_REPLACED if state.retry_due else Step.WAIT
     return _decide_resource_delete(state)
 
 
@@ -191,7 +191,7 @@ def _decide_resource_delete(state: Situation) -> Step:
         return _decide_gone(state)
     exists = state.resource in (ResourceState.READY, ResourceState.FAILED, ResourceState.UNKNOWN)
     stuck = state.resource is ResourceState.IN_PROGRESS and state.overdue
-    if (exists or stuck) and state.dependents is DependentState.NONE and state.due:
+    if (exists or stuck) and state.dependents is DependentState.NONE and state.retry_due:
         return Step.DELETE
     return Step.RESTORE_MARK if _is_mark_lost(state) and state.resource is ResourceState.NOT_FOUND else Step.WAIT
 
@@ -228,40 +228,48 @@ def _is_absence_trusted(state: Situation) -> bool:
 
 
 CLOUD_CHANGING_STEPS = frozenset(
-    {Step.RECORD_INTENT, Step.CREATE, Step.UPDATE, Step.RETIRE, Step.DELETE, Step.DELETE_CHILDREN, Step.RESTORE_MARK}
+    {
+        Step.RECORD_INTENT,
+        Step.CREATE,
+        Step.UPDATE,
+        Step.DELETE_REPLACED,
+        Step.DELETE,
+        Step.DELETE_CHILDREN,
+        Step.RESTORE_MARK,
+    }
 )
 """Steps that change the cloud, or that lead to a change: deleted children have resources too."""
 
 
-def apply_mode(step: Step, ctx: Context) -> Step:
+def restrict_step(step: Step, ctx: Context) -> Step:
     """Replaces a step that a hand-over, another installation, `suspend` or `mode: observe` forbids.
 
     Only `delete-policy: orphan` overrides another installation and `suspend`.
     """
     if ctx.move.handed_over:
         return Step.HAND_OVER
-    requested = ctx.goal is Goal.ORPHAN and ctx.policies.deletion == "orphan"
-    if requested or ctx.goal is Goal.RELEASE:
+    explicit_orphan = ctx.goal is Goal.ORPHAN and ctx.policies.deletion == "orphan"
+    if explicit_orphan or ctx.goal is Goal.RELEASE:
         return step
     if ctx.managed_by:
         return Step.DRY_RUN
     if ctx.policies.suspended:
         return Step.SUSPEND
-    adopts_by_name = step is Step.ADOPT and not ctx.named_id
+    adopts_by_name = step is Step.ADOPT and not ctx.annotated_id
     forbidden = step in CLOUD_CHANGING_STEPS or step is Step.ORPHAN or adopts_by_name
     return Step.DRY_RUN if ctx.policies.observing and forbidden else step
 
 
 def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple[Violation, ...]:
     """Returns the rules that forbid the next step. Rules about values count only if the next request contains them."""
-    found = ctx.violations
+    violations = ctx.violations
     if ctx.create_violations and observation.state not in (*PRESENT_STATES, ResourceState.ADOPTABLE):
-        found += ctx.create_violations
+        violations += ctx.create_violations
     if diff.replaced:
-        found += check_create(ctx.kind, ctx.parent, ctx.references) + ctx.expiry_violations
+        violations += check_create(ctx.kind, ctx.parent, ctx.references) + ctx.expiry_violations
     elif diff.changes:
-        found += check_values(ctx.kind, ctx.references, diff.changes[0].fields) + check_secret_confirmed(ctx)
-    return found
+        violations += check_values(ctx.kind, ctx.references, diff.changes[0].fields) + check_secret_confirmed(ctx)
+    return violations
 
 
 MAX_RESEND_BACKOFF = 300.0
@@ -283,8 +291,8 @@ def _is_request_due(ctx: Context, observation: Observation, changes: tuple[Pendi
     first = changes[0]
     if first.digest != ctx.previous.last_change:
         return True
-    ignored = isinstance(first.change, Put) and set(first.fields) <= set(first.change.doubtful)
-    return not (ignored and ctx.previous.change_accepted) and (ctx.backoff_over or not _is_backoff_current(ctx))
+    may_be_ignored = isinstance(first.change, Put) and set(first.fields) <= set(first.change.doubtful)
+    return not (may_be_ignored and ctx.previous.change_accepted) and (ctx.backoff_over or not _is_backoff_current(ctx))
 
 
 def _is_backoff_current(ctx: Context) -> bool:
@@ -305,17 +313,17 @@ def classify_situation(
     objections: tuple[Objection, ...] = (),
 ) -> Situation:
     """Reduces everything that the pass knows to the enums that decide the step."""
-    waits = ReferenceState.WAITING if ctx.references.waits else ReferenceState.READY
+    reference_state = ReferenceState.WAITING if ctx.references.waits else ReferenceState.READY
     return Situation(
         goal=ctx.goal,
         claimed=ctx.metadata_patch.is_empty,
-        references=ReferenceState.INVALID if violations or diff.wrong_parents else waits,
+        references=ReferenceState.INVALID if violations or diff.wrong_parents else reference_state,
         resource=observation.state,
-        mark=ctx.mark,
+        mark=ctx.create_mark,
         diff=diff.kind,
         dependents=_dependent_state(dependents, objections),
         history=ctx.history,
-        due=ctx.retry_due if ctx.pending_replaced else _is_request_due(ctx, observation, diff.changes),
+        retry_due=ctx.retry_due if ctx.pending_replaced else _is_request_due(ctx, observation, diff.changes),
         overdue=ctx.overdue,
         recreates_lost=ctx.recreates_lost,
         replacement=_replacement_state(ctx, diff),

@@ -25,7 +25,9 @@ def _may_have_owner(live: Live) -> bool:
     return not live.tags or any(map(is_owner_tag, live.tags))
 
 
-async def find_named_id(ctx: Context, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def find_annotated_id(
+    ctx: Context, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline
+) -> Observation:
     """Looks up the resource that the annotation resource-id names.
 
     A new reading must confirm that the resource is missing, or that it carries an owner tag.
@@ -55,7 +57,7 @@ async def find_named_id(ctx: Context, path: str, resource_id: str, cloud: CloudP
 
 def may_only_adopt(ctx: Context) -> bool:
     """Whether the spec is invalid for a create, but may still adopt by name, such as a user without a password."""
-    unsent = not ctx.previous.resource_id and ctx.mark in (CreateMark.MISSING, CreateMark.INTENT)
+    unsent = not ctx.previous.resource_id and ctx.create_mark in (CreateMark.MISSING, CreateMark.INTENT)
     only_create = bool(ctx.create_violations) and not (ctx.violations or ctx.references.waits)
     allowed = ctx.policies.adoption in ("if-unowned", "always") and not ctx.policies.suspended
     return only_create and unsent and allowed and ctx.goal is Goal.KEEP and ctx.move.predecessor is None
@@ -65,8 +67,8 @@ async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort, dead
     """Looks for a resource to adopt by name. If there is none, the violations of the create are reported."""
     listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_ADOPT, deadline, proof=False)
     rows = () if isinstance(listing, Failure) else listing.matching(ctx.name)
-    named = [row for row in rows if row.name == ctx.name and not ctx.previous.is_replaced(row.id)]
-    found = resolve_name_conflicts(ctx, [row for row in named if state_of(ctx, row) is not StateClass.GONE])
+    same_name = [row for row in rows if row.name == ctx.name and not ctx.previous.is_replaced(row.id)]
+    found = resolve_name_conflicts(ctx, [row for row in same_name if state_of(ctx, row) is not StateClass.GONE])
     return found if found.state is ResourceState.ADOPTABLE else Observation(ResourceState.NOT_CHECKED)
 
 

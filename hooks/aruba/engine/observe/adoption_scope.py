@@ -19,7 +19,7 @@ def restrict_to_scope(ctx: Context, found: Observation) -> Observation:
     live = found.live
     if live is None:
         return found
-    is_own = _is_proven(ctx, live) or _is_offered(ctx, live) or _is_below_own_parent(ctx, found, live)
+    is_own = _is_proven_own(ctx, live) or _is_offered(ctx, live) or _is_below_own_parent(ctx, found, live)
     if is_own or may_adopt(ctx, live.id):
         return found._replace(
             candidates=tuple(item for item in found.candidates if item == live.id or may_adopt(ctx, item)),
@@ -38,8 +38,8 @@ def may_adopt(ctx: Context, resource_id: str) -> bool:
     return project.lower() in ctx.adoptable_projects
 
 
-def _is_proven(ctx: Context, live: Live) -> bool:
-    recorded = ctx.previous.id_of("resourceID")
+def _is_proven_own(ctx: Context, live: Live) -> bool:
+    recorded = ctx.previous.text_of("resourceID")
     return live.id.lower() == recorded.lower() or owner_tag(ctx.parent.metadata.uid) in live.tags
 
 
@@ -61,10 +61,10 @@ def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
 def refuse_adoption(ctx: Context) -> Observation:
     """Returns the refusal, which says nothing about the resource."""
     namespace = ctx.parent.metadata.namespace
-    if ctx.previous.resource_id not in ("", ctx.previous.id_of("resourceID")):
+    if ctx.previous.resource_id not in ("", ctx.previous.text_of("resourceID")):
         cause = f"the annotation {CREATED_ID} names a resource without this object's tag"
         advice = "remove the annotation"
-    elif ctx.named_id or ctx.move.offered_id:
+    elif ctx.annotated_id or ctx.move.offered_id:
         annotation = MOVED_FROM if ctx.move.offered_id else RESOURCE_ID
         cause, advice = f"the annotation {annotation} asks for an existing resource", "remove the annotation"
     elif ctx.kind.collection.cloud_names:
@@ -75,17 +75,17 @@ def refuse_adoption(ctx: Context) -> Observation:
         advice = f"choose another metadata.name or set the annotation {RESOURCE_NAME}"
         advice = f"change spec.{by_name.field}" if (by_name := ctx.kind.collection.by_name) else advice
     project = ctx.kind.collection.ids(ctx.path or "").get("project", "PROJECT_ID")
-    allow = (
+    admin_step = (
         f"add the ID of the project to the annotation {ADOPTION_GRANTS} of the Namespace "
         f"(kubectl annotate namespace {namespace} {ADOPTION_GRANTS}={project})"
     )
     if ctx.settings.adoption == "none":
-        allow = "change the setting adoption-scope"
-    rename = (
+        admin_step = "change the setting adoption-scope"
+    rename_hint = (
         "" if ctx.move.predecessor else f"If this is the new name of another object, set {MOVED_FROM} to the old name. "
     )
     text = (
-        f"{cause}, and Namespace {namespace} may not adopt it. {rename}To adopt it, ask a cluster administrator to "
-        f"{allow}. Only for a new, empty resource, {advice}"
+        f"{cause}, and Namespace {namespace} may not adopt it. {rename_hint}To adopt it, ask a cluster administrator to "
+        f"{admin_step}. Only for a new, empty resource, {advice}"
     )
     return Observation(ResourceState.NOT_OURS, violation=Violation("AdoptionMustBeAllowed", text, "AdoptionNotAllowed"))

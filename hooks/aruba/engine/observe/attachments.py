@@ -51,7 +51,7 @@ def collection_of(ctx: Context, field: FieldSpec) -> str:
     """Returns the path of the collection that has the resources of a field. Raises ValueError for an unknown parent."""
     assert field.to is not None, "only references are attached"
     parents = {
-        parent.to.kind.lower(): ctx.previous.id_of(parent.id_field)
+        parent.to.kind.lower(): ctx.previous.text_of(parent.id_field)
         or next(iter(as_set(ctx.references.ids(parent))), "")
         for parent in ctx.kind.references
         if parent.to is not None and not parent.many
@@ -124,24 +124,26 @@ async def _infer_from_gets(
     ctx: Context, field: FieldSpec, live: Live, since: datetime, cloud: CloudPort, deadline: Deadline
 ) -> AttachedIds | Failure:
     """Reads each volume or address that the spec names or that the operator attached."""
-    wanted, own = as_set(ctx.references.ids(field)), managed_ids(ctx, field)
-    first_sight = ctx.origin is not Origin.CREATED and not ctx.previous.was_active
+    wanted, managed = as_set(ctx.references.ids(field)), managed_ids(ctx, field)
+    just_adopted = ctx.origin is not Origin.CREATED and not ctx.previous.was_active
     attached, assumed = set(), False
-    for item_id in sorted(filter(is_id, wanted | own)):
-        read = await cloud.get_resource(ctx.tenant, collection_of(ctx, field), item_id, since, deadline, proof=False)
-        if not isinstance(read, Failure) and read.live is None:
-            read = await cloud.get_resource(ctx.tenant, collection_of(ctx, field), item_id, since, deadline, proof=True)
-        if isinstance(read, Failure):
-            return read
-        if read.live is None:
+    for item_id in sorted(filter(is_id, wanted | managed)):
+        result = await cloud.get_resource(ctx.tenant, collection_of(ctx, field), item_id, since, deadline, proof=False)
+        if not isinstance(result, Failure) and result.live is None:
+            result = await cloud.get_resource(
+                ctx.tenant, collection_of(ctx, field), item_id, since, deadline, proof=True
+            )
+        if isinstance(result, Failure):
+            return result
+        if result.live is None:
             continue
-        if user_ids := users(read.live):
+        if user_ids := users(result.live):
             is_attached = live.id.lower() in user_ids
-        elif state_of(ctx, read.live) is StateClass.FAILED:
+        elif state_of(ctx, result.live) is StateClass.FAILED:
             is_attached = False  # nothing confirms it, so the server waits for the attachment
-        elif (used := in_use(read.live)) is None:
+        elif (used := in_use(result.live)) is None:
             is_attached, assumed = item_id in _requested_ids(ctx, field, live), True
         else:
-            is_attached = used and (item_id in own or first_sight)
+            is_attached = used and (item_id in managed or just_adopted)
         attached |= {item_id} if is_attached else set()
     return AttachedIds(frozenset(attached), assumed)

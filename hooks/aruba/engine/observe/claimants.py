@@ -148,10 +148,10 @@ def _may_have_same_parent(target: OtherObject, other: OtherObject) -> bool:
     owner = target.kind.owner
     if owner is None:
         return target.spec.get("tenant") == other.spec.get("tenant")
-    if wanted := other.recorded_ids(owner):
-        return wanted == target.recorded_ids(owner)
-    unseen = not other.phase and other.spec.get(owner.name) == target.spec.get(owner.name)
-    return unseen or other.namespace == target.namespace
+    if parent_ids := other.recorded_ids(owner):
+        return parent_ids == target.recorded_ids(owner)
+    new_same_ref = not other.phase and other.spec.get(owner.name) == target.spec.get(owner.name)
+    return new_same_ref or other.namespace == target.namespace
 
 
 async def _may_claim(

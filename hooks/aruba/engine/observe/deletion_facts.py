@@ -79,8 +79,8 @@ async def observe_deletion(
     facts = DeletionFacts(ctx.goal is Goal.DELETE and state is not ResourceState.NOT_OURS, False, may_exist)
     if previous.delete_accepted or (ctx.tenant_violations and ctx.goal is Goal.DELETE and may_exist):
         return DeletionState(facts=facts)
-    if ctx.goal_failure is not None:
-        return DeletionState(Dependents(failure=ctx.goal_failure))
+    if ctx.policy_failure is not None:
+        return DeletionState(Dependents(failure=ctx.policy_failure))
     if may_exist and ctx.now < deletion_requested_at(ctx) + ctx.settings.deletion_delay:
         return DeletionState(facts=facts)  # what is read now would have to be read again
     dependents = await _drop_foreign_children(ctx, await list_dependents(ctx, kube, deadline), kube, deadline)
@@ -88,8 +88,8 @@ async def observe_deletion(
         return DeletionState(dependents)
     if ctx.policies.deletion == "orphan":  # the way out of every deadlock: users do not stop it
         dependents = Dependents(children=dependents.children)
-    starts = bool(dependents.children) and not has_cascade_started(previous.raw) and ctx.policies.deletion != "orphan"
-    facts, lister = facts._replace(deletes_children=starts), _ObjectLister(cache, kube, deadline)
+    cascades = bool(dependents.children) and not has_cascade_started(previous.raw) and ctx.policies.deletion != "orphan"
+    facts, lister = facts._replace(deletes_children=cascades), _ObjectLister(cache, kube, deadline)
     found = await _read_tree(ctx, observation, facts, dependents, lister, ports.cloud)
     if isinstance(found, KubeFailure):
         return DeletionState(Dependents(failure=found))
@@ -128,7 +128,7 @@ class _ObjectLister:
         self._cache, self.kube, self.deadline = cache, kube, deadline
         self._objects: dict[str, list[OtherObject]] = {}
 
-    async def read(self, kinds: Sequence[Kind]) -> KubeFailure | None:
+    async def load(self, kinds: Sequence[Kind]) -> KubeFailure | None:
         new = list({str(kind): kind for kind in kinds if str(kind) not in self._objects}.values())
         results = await self.kube.gather(self.kube.list_objects(kind.names.plural, "", self.deadline) for kind in new)
         for kind, listed in zip(new, results, strict=True):
@@ -145,7 +145,7 @@ class _ObjectLister:
         cached = self._cache.get(kind, deletion_requested_at(ctx) + ctx.settings.deletion_delay, ctx.now)
         if cached is not None:
             return cached
-        if failure := await self.read([kind]):
+        if failure := await self.load([kind]):
             return failure
         listed = ClaimCandidates.from_objects(self[kind], ctx.now)
         self._cache.put(kind, listed)
@@ -156,10 +156,10 @@ async def _find_tree_claims(
     ctx: Context, observation: Observation, facts: DeletionFacts, subtree: Sequence[OtherObject], lister: _ObjectLister
 ) -> tuple[ResourceClaim, ...] | KubeFailure:
     """Finds the claims, unless an owner did so for its whole subtree before it began to delete its children."""
-    deleted = [owner.object for owner in ctx.ancestors if owner.verified and owner.deleted_at]
-    if not facts.may_exist or any(has_cascade_started(owner.status) for owner in deleted):
+    deleting = [owner.object for owner in ctx.ancestors if owner.verified and owner.deleted_at]
+    if not facts.may_exist or any(has_cascade_started(owner.status) for owner in deleting):
         return ()
-    targets = [ctx.as_object, *deleted, *(other for other in subtree if other.kind.holds_data)]
+    targets = [ctx.as_object, *deleting, *(other for other in subtree if other.kind.holds_data)]
     claims: list[ResourceClaim] = []
     name = observation.live.name if observation.live is not None else ""
     for kind in {str(target.kind): target.kind for target in targets}.values():
@@ -182,7 +182,7 @@ async def _describe_descendants(
         return namespaces
     kinds = {str(other.kind): other.kind for other in subtree}.values()
     user_kinds = list({str(user): user for kind in kinds for user in ctx.catalog.users(kind)}.values())
-    if failure := await lister.read(user_kinds):
+    if failure := await lister.load(user_kinds):
         return failure
     tree_uids = {ctx.parent.metadata.uid, *(other.uid for other in subtree)}
     users = _index_by_target([user for kind in user_kinds for user in lister[kind] if user.uid not in tree_uids])
@@ -200,8 +200,8 @@ def _index_by_target(users: Sequence[OtherObject]) -> dict[str, list[OtherObject
     for user in users:
         if user.deleting and condition_of(user.status, "Stalled").get("status") != "True":
             continue
-        for field, named in named_references(user.kind, user.spec, user.namespace):
-            for key in (f"{field.to.kind if field.to else ''} {named}", *user.recorded_ids(field)):
+        for field, ref_name in named_references(user.kind, user.spec, user.namespace):
+            for key in (f"{field.to.kind if field.to else ''} {ref_name}", *user.recorded_ids(field)):
                 index.setdefault(key, []).append(user)
     return index
 
@@ -232,5 +232,5 @@ async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort
     namespaces = await read_namespace_annotations(foreign, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return Dependents(failure=namespaces)
-    kept = {obj.uid for obj in foreign if policies_of(ctx, obj, namespaces).protected or obj.annotation(USED_BY)}
-    return found._replace(children=tuple(child for child in found.children if child.uid not in kept))
+    undeletable = {obj.uid for obj in foreign if policies_of(ctx, obj, namespaces).protected or obj.annotation(USED_BY)}
+    return found._replace(children=tuple(child for child in found.children if child.uid not in undeletable))

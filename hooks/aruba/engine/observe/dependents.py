@@ -64,13 +64,15 @@ class Dependents(NamedTuple):
         Copies wait for the servers too: if a server cannot be deleted, its volumes remain and need their copies.
         """
         kinds = {child.kind.names.kind: child.kind for child in self.children}
-        used = {name for name in kinds if any(refers(kind, name) for other, kind in kinds.items() if other != name)}
-        others = [kind for kind in kinds.values() if kind.source is None]
+        deferred = {name for name in kinds if any(refers(kind, name) for other, kind in kinds.items() if other != name)}
+        non_copies = [kind for kind in kinds.values() if kind.source is None]
         sources = {name: kind.source.to.kind for name, kind in kinds.items() if kind.source and kind.source.to}
-        used |= {name for name, source in sources.items() if any(refers(kind, source) for kind in others)}
+        deferred |= {name for name, source in sources.items() if any(refers(kind, source) for kind in non_copies)}
         if not all(kind.goes_last for kind in kinds.values()):
-            used |= {name for name, kind in kinds.items() if kind.goes_last}
-        return tuple(c for c in self.children if not c.deleting and c.kind.names.kind not in used and _has_finalizer(c))
+            deferred |= {name for name, kind in kinds.items() if kind.goes_last}
+        return tuple(
+            c for c in self.children if not c.deleting and c.kind.names.kind not in deferred and _has_finalizer(c)
+        )
 
 
 def _has_finalizer(child: OtherObject) -> bool:
@@ -98,10 +100,10 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
 
     Each change of a dependent starts another pass. After the timeout, the call is no longer trusted.
     """
-    unusual = (
-        ctx.goal_failure or ctx.policies.protected or ctx.tenant_violations or ctx.overdue or ctx.reconcile_requested
+    needs_read = (
+        ctx.policy_failure or ctx.policies.protected or ctx.tenant_violations or ctx.overdue or ctx.reconcile_requested
     )
-    if ctx.goal is not Goal.DELETE or ctx.previous.deletion_sent or unusual:
+    if ctx.goal is not Goal.DELETE or ctx.previous.deletion_sent or needs_read:
         return None
     cached = _cached_dependents(ctx, related)
     under_way = cached.children and has_cascade_started(ctx.previous.raw) and not cached.deletable_children()
@@ -118,18 +120,20 @@ def _cached_dependents(ctx: Context, related: Related) -> Dependents:
 async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> Dependents:
     """Lists the dependents live, as a DELETE requires."""
     kind, catalog, uid = ctx.kind, ctx.catalog, ctx.parent.metadata.uid
-    owned, using = f"{OWNER_LABEL}{kind.names.singular}={uid}", f"{user_label(uid)}=true"
+    by_owner, by_user = f"{OWNER_LABEL}{kind.names.singular}={uid}", f"{user_label(uid)}=true"
     children: list[OtherObject] = []
     users: list[OtherObject] = []
-    direct = [(child, owned, children) for child in catalog.children(kind)]
-    direct += [(user, using, users) for user in catalog.outside_users(kind)]
-    nested = [(user, using, users) for user in catalog.users(kind) if user not in catalog.outside_users(kind)]
+    direct = [(child, by_owner, children) for child in catalog.children(kind)]
+    direct += [(user, by_user, users) for user in catalog.outside_users(kind)]
+    nested = [(user, by_user, users) for user in catalog.users(kind) if user not in catalog.outside_users(kind)]
     for queries in (direct, nested):
-        results = await kube.gather(kube.list_objects(other.names.plural, term, deadline) for other, term, _ in queries)
-        for (other, _, into), found in zip(queries, results, strict=True):
+        results = await kube.gather(
+            kube.list_objects(other.names.plural, query, deadline) for other, query, _ in queries
+        )
+        for (other, _, target), found in zip(queries, results, strict=True):
             if isinstance(found, KubeFailure):
                 return Dependents(failure=found)
-            into += [wrap_object(other, raw) for raw in found]
+            target += [wrap_object(other, raw) for raw in found]
         if any(ctx.relatives.is_child(child) and ctx.relatives.may_block(child) for child in children):
             break  # users among the descendants matter only when the children are gone
     return _verify_dependents(ctx, children, users)
@@ -147,15 +151,15 @@ async def list_descendants(
     ctx: Context, children: Sequence[OtherObject], kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
     """Lists the whole subtree live, without the objects that may not block the deletion."""
-    found: list[OtherObject] = []
+    subtree: list[OtherObject] = []
     level = list(filter(ctx.relatives.may_block, children))
     while level:
-        found += level
-        below = await _list_children(ctx, level, kube, deadline)
-        if isinstance(below, KubeFailure):
-            return below
-        level = below
-    return found
+        subtree += level
+        next_level = await _list_children(ctx, level, kube, deadline)
+        if isinstance(next_level, KubeFailure):
+            return next_level
+        level = next_level
+    return subtree
 
 
 async def _list_children(

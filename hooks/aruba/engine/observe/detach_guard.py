@@ -19,19 +19,19 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadl
     The objects are read live: the spec no longer refers to them, and the protection may be very recent.
     """
     changes: list[PendingChange] = []
-    protected: list[str] = []
+    messages: list[str] = []
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
         detached = await _list_by_ids(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
         if isinstance(detached, KubeFailure):
             return diff._replace(failure=detached)
-        found = await _find_protected(ctx, detached, kube, deadline)
-        if isinstance(found, KubeFailure):
-            return diff._replace(failure=found)
+        reasons = await _find_protected(ctx, detached, kube, deadline)
+        if isinstance(reasons, KubeFailure):
+            return diff._replace(failure=reasons)
         advice = f"{UNPROTECT_ADVICE}, or add it to spec.{field.name} again"
-        protected += [f"{text}, so it stays attached: {advice}" for text in found.values()]
-        changes += _exclude_ids(pending._replace(detached=tuple(detached)), field, frozenset(found))
-    return diff._replace(changes=tuple(changes), protected=tuple(protected))
+        messages += [f"{text}, so it stays attached: {advice}" for text in reasons.values()]
+        changes += _exclude_ids(pending._replace(detached=tuple(detached)), field, frozenset(reasons))
+    return diff._replace(changes=tuple(changes), protected=tuple(messages))
 
 
 async def _list_by_ids(
@@ -51,15 +51,15 @@ async def _list_by_ids(
 
 
 async def _find_protected(
-    ctx: Context, found: list[OtherObject], kube: KubePort, deadline: Deadline
+    ctx: Context, objects: list[OtherObject], kube: KubePort, deadline: Deadline
 ) -> dict[str, str] | KubeFailure:
     """Returns a message for each protected object, by the ID of its resource."""
-    namespaces = await read_namespace_annotations(found, kube, deadline)
+    namespaces = await read_namespace_annotations(objects, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     return {
         other.id.lower(): f"{other} is protected{policies.invalid_remark(PROTECTION)}"
-        for other in found
+        for other in objects
         if (policies := policies_of(ctx, other, namespaces)).protected
     }
 
@@ -70,11 +70,11 @@ def _shared_owner(ctx: Context, kind: Kind) -> OtherObject | None:
     return next((other for other in ctx.references.objects if str(other.kind) == owner and other.uid), None)
 
 
-def _exclude_ids(pending: PendingChange, field: FieldSpec, kept: frozenset[str]) -> list[PendingChange]:
-    """Returns the change without detaching `kept`. A single reference is replaced completely or not at all."""
-    if not kept:
+def _exclude_ids(pending: PendingChange, field: FieldSpec, kept_ids: frozenset[str]) -> list[PendingChange]:
+    """Returns the change without detaching `kept_ids`. A single reference is replaced completely or not at all."""
+    if not kept_ids:
         return [pending]
-    add, remove = pending.add if field.many else frozenset(), pending.remove - kept
+    add, remove = pending.add if field.many else frozenset(), pending.remove - kept_ids
     if not add and not remove:
         return []
     return [pending._replace(digest=digest([pending.digest, add, remove]), add=add, remove=remove)]

@@ -128,13 +128,13 @@ def _refuse_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
         return diff
     recorded, reported = recorded_bindings(ctx.previous), {field.field for field in diff.immutable}
     actual = actual_values(ctx.kind, live)
-    refused = (
+    immutable = (
         ImmutableField(reference.field, reference.id, recorded[reference.field].id)
         for reference in references
         if reference.id and reference.field not in reported and reference.id.lower() != actual.get(reference.field)
     )
     waits = (reference.problem for reference in references if not reference.id)
-    return diff._replace(immutable=(*diff.immutable, *refused), waits=(*diff.waits, *waits))
+    return diff._replace(immutable=(*diff.immutable, *immutable), waits=(*diff.waits, *waits))
 
 
 def _compare_values(ctx: Context, live: Live) -> Diff:
@@ -149,15 +149,15 @@ def _compare_values(ctx: Context, live: Live) -> Diff:
     moved, wrong_parents = tuple(_moved_references(ctx)), tuple(_wrong_parents(ctx, live))
     if not differing:
         return Diff(immutable=moved, unmanaged=foreign, wrong_parents=wrong_parents, digest=desired_digest)
-    unwritten = ctx.defaulted_fields
-    defaulted = tuple(f.name for f in differing if f.name in unwritten)
+    at_default = ctx.defaulted_fields
+    defaulted = tuple(f.name for f in differing if f.name in at_default)
     differing = [f for f in differing if f.name not in defaulted and not _is_verified_source(ctx, f)]
     changes = tuple(item for change in kind.changes for item in _plan_change(ctx, change, differing, (desired, actual)))
     drifted = _has_drifted(ctx, changes, desired_digest)
-    reported = drifted and not ctx.corrects_drift
+    report_only = drifted and not ctx.corrects_drift
     return Diff(
-        changes=() if reported else changes,
-        drift=changes if reported else (),
+        changes=() if report_only else changes,
+        drift=changes if report_only else (),
         drifted=drifted,
         immutable=(*moved, *_find_immutable(kind, differing, desired, actual)),
         defaulted=defaulted,
@@ -180,8 +180,8 @@ def compared_values(ctx: Context, live: Live) -> tuple[Values, Values]:
 
 def _foreign_items(kind: Kind, live: Live, actual: Values) -> Iterator[UnmanagedLink]:
     for field in kind.keyed:
-        if others := frozenset(keyed.rows(field, kind.translated(live)) or ()) - set(actual[field.name] or ()):
-            yield UnmanagedLink(field.name, others)
+        if keys := frozenset(keyed.rows(field, kind.translated(live)) or ()) - set(actual[field.name] or ()):
+            yield UnmanagedLink(field.name, keys)
 
 
 def _unconfirmed_fields(ctx: Context, desired: Values, actual: Values, desired_digest: str) -> Iterator[FieldSpec]:

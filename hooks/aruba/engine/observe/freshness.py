@@ -41,21 +41,21 @@ def _since_reference_lost(ctx: Context) -> datetime | None:
 def _since_for_phase(ctx: Context) -> datetime | None:
     if ctx.reconcile_requested:
         return ctx.now
-    if ctx.previous.phase == Phase.CREATING and not ctx.previous.id_of("resourceID"):
+    if ctx.previous.phase == Phase.CREATING and not ctx.previous.text_of("resourceID"):
         return ctx.now  # the reply with the ID was lost, and only a lookup may put it into the status
-    to_delete = ctx.goal is Goal.DELETE and not ctx.previous.delete_accepted
-    if to_delete and ctx.previous.next_attempt is not None:
+    needs_delete = ctx.goal is Goal.DELETE and not ctx.previous.delete_accepted
+    if needs_delete and ctx.previous.next_attempt is not None:
         return ctx.now if ctx.retry_due else None  # a failed DELETE: no lookup during the backoff, then a new one
-    change_late = ctx.previous.phase == Phase.FAILED and ctx.previous.change_accepted
-    if ctx.previous.phase in TIMED or change_late or ctx.goal is Goal.DELETE:
-        if to_delete and _was_ready(ctx):
+    change_overdue = ctx.previous.phase == Phase.FAILED and ctx.previous.change_accepted
+    if ctx.previous.phase in TIMED or change_overdue or ctx.goal is Goal.DELETE:
+        if needs_delete and _was_ready(ctx):
             return _not_before_active(ctx, ctx.now - ctx.settings.listing_age)
         start = ctx.previous.phase_start
         if start is None:
             return ctx.now
         return _relax_for_sharing(start, poll_times(ctx, start)[0])
-    moved = ctx.previous.condition(Phase.FAILED).get("reason") == Reason.POST_FAILED
-    if not _was_ready(ctx) or (moved and ctx.previous.phase == Phase.FAILED):
+    wrong_parent = ctx.previous.condition(Phase.FAILED).get("reason") == Reason.POST_FAILED
+    if not _was_ready(ctx) or (wrong_parent and ctx.previous.phase == Phase.FAILED):
         return ctx.now - timedelta(seconds=requeue.POLL_INTERVAL)
     age = ctx.settings.listing_age
     due = requeue.resync_times(age, ctx.path or "", ctx.parent.metadata.uid, ctx.now)[0]
@@ -78,8 +78,8 @@ def may_predate_active(ctx: Context, reading: Reading) -> bool:
     active_at = parse_time(ctx.previous.condition(Phase.ACTIVE).get("lastTransitionTime"))
     if ctx.previous.phase != Phase.ACTIVE or active_at is None or reading.live is None or ctx.goal is not Goal.KEEP:
         return False
-    attached = (user.active_since for user in ctx.users if is_attached(ctx.kind, user, reading.live.id))
-    if not in_use(reading.live) and any(at and reading.started < at + timedelta(seconds=1) for at in attached):
+    attach_times = (user.active_since for user in ctx.users if is_attached(ctx.kind, user, reading.live.id))
+    if not in_use(reading.live) and any(at and reading.started < at + timedelta(seconds=1) for at in attach_times):
         return True  # its server read it just before the attach
     if reading.started >= active_at + timedelta(seconds=1):
         return False
@@ -101,13 +101,13 @@ def fresh_since_by_tag(ctx: Context) -> datetime | None:
     if ctx.reconcile_requested:
         return ctx.now
     recent = ctx.now - MaxAge.BEFORE_FIRST_ATTEMPT
-    if ctx.mark is CreateMark.INTENT:
+    if ctx.create_mark is CreateMark.INTENT:
         return max((ctx.previous.phase_start or ctx.now) - SHARE_WINDOW, recent)
-    if ctx.mark is CreateMark.MISSING or ctx.attempt.at is None:
+    if ctx.create_mark is CreateMark.MISSING or ctx.attempt.at is None:
         return ctx.now
-    if ctx.mark is CreateMark.RECENT:
+    if ctx.create_mark is CreateMark.RECENT:
         return _relax_for_sharing(ctx.attempt.at, requeue.poll_times(ctx.attempt.at, ctx.now)[0])
-    if ctx.mark is CreateMark.REFUSED:  # during the backoff, as seldom as at rest
+    if ctx.create_mark is CreateMark.REFUSED:  # during the backoff, as seldom as at rest
         return max(ctx.attempt.at, recent if ctx.retry_due else ctx.now - ctx.settings.listing_age)
     # The phase may have begun long after the attempt, when a resource that existed was lost. Earlier listings may
     # still show it.
@@ -116,7 +116,7 @@ def fresh_since_by_tag(ctx: Context) -> datetime | None:
 
 def poll_times(ctx: Context, start: datetime) -> tuple[datetime | None, datetime]:
     """Returns the last time at which a lookup by ID was due, and the next one."""
-    return requeue.poll_times(start, ctx.now, ctx.kind.states is States.EXISTS, ctx.first_poll)
+    return requeue.poll_times(start, ctx.now, ctx.kind.states is States.EXISTS, ctx.first_poll_delay)
 
 
 def _relax_for_sharing(start: datetime, due: datetime | None) -> datetime | None:

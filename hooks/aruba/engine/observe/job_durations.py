@@ -28,7 +28,7 @@ DECAY = 0.75
 """Factor for the estimate if a job was done at the first lookup, so that a faster cloud is noticed."""
 MAX_FIRST_POLL = 15.0
 """Maximum seconds before the first lookup."""
-MAX_GUESS = 5.5
+MAX_DEFAULT_ESTIMATE = 5.5
 """Limit in seconds for an estimate that comes from other jobs."""
 _USABLE_STATES = frozenset({ResourceState.IN_PROGRESS, ResourceState.READY, ResourceState.DELETING, ResourceState.GONE})
 
@@ -40,7 +40,7 @@ class _Job:
     start: datetime
     estimate: float
     """The estimated duration when the job began."""
-    at_least: float = 0.0
+    min_duration: float = 0.0
     """The time of the lookup after the last one that found the job running."""
 
 
@@ -70,17 +70,17 @@ class JobDurationEstimator:
         if job is None or job.start != ctx.previous.phase_start or observation.state not in _USABLE_STATES:
             return
         if done:
-            self._samples[job.key].append(min(job.at_least, MAX_FIRST_POLL / POLL_FRACTION) or job.estimate * DECAY)
+            self._samples[job.key].append(min(job.min_duration, MAX_FIRST_POLL / POLL_FRACTION) or job.estimate * DECAY)
             del self._jobs[uid]
         else:
-            job.at_least = (requeue.poll_times(job.start, ctx.now, first=0.0)[1] - job.start).total_seconds()
+            job.min_duration = (requeue.poll_times(job.start, ctx.now, first=0.0)[1] - job.start).total_seconds()
 
     def _estimate(self, kind: str, operation: str) -> float:
         """Returns the estimated seconds. Without samples of its own, an operation gets the median of the others."""
         medians = {key: median_low(times) for key, times in self._samples.items()}
         if (kind, operation) in medians:
             return medians[kind, operation]
-        return min(median_low(medians.values()), MAX_GUESS) if medians else 0.0
+        return min(median_low(medians.values()), MAX_DEFAULT_ESTIMATE) if medians else 0.0
 
 
 def _running_operation(previous: PreviousStatus) -> str:

@@ -25,11 +25,11 @@ async def check_name_free(ctx: Context, path: str, ports: Ports, deadline: Deadl
     advice = f"change spec.{ctx.kind.collection.by_name.field}"
     if rival := next((other for other in others if _has_priority(other, ctx, path, name)), None):
         text = f"{rival} has asked for the name {name!r} first: {advice}, or delete one of the two"
-        return _held_failure(text, "NameTaken")
+        return _name_failure(text, "NameTaken")
     reading = await ports.cloud.get_resource(ctx.tenant, path, name, ports.clock.now(), deadline, proof=True)
     if isinstance(reading, Failure):
         return reading._replace(sent=False)
-    return _held_failure(f"{name!r} has just appeared in the cloud", "AlreadyExists") if reading.live else None
+    return _name_failure(f"{name!r} has just appeared in the cloud", "AlreadyExists") if reading.live else None
 
 
 def _has_priority(other: OtherObject, ctx: Context, path: str, name: str) -> bool:
@@ -42,9 +42,9 @@ def _has_priority(other: OtherObject, ctx: Context, path: str, name: str) -> boo
     if (unstamped(other.id) or other.recorded_value(REQUESTED)) == name:
         return bool(other.id) or not other.annotation(CREATE_PENDING).startswith("none")
     field = kind.collection.by_name.field
-    same = raw_at(other.spec, field) == raw_at(long_form(kind, ctx.parent.spec, meta.namespace), field)
+    same_name = raw_at(other.spec, field) == raw_at(long_form(kind, ctx.parent.spec, meta.namespace), field)
     own_age = format_time(meta.creationTimestamp) if meta.creationTimestamp else "", meta.uid
-    return same and not other.deleting and (str(other.metadata.get("creationTimestamp")), other.uid) < own_age
+    return same_name and not other.deleting and (str(other.metadata.get("creationTimestamp")), other.uid) < own_age
 
 
 async def check_name_not_reused(ctx: Context, live: Live, ports: Ports, deadline: Deadline) -> Failure | Stale | None:
@@ -59,5 +59,5 @@ async def check_name_not_reused(ctx: Context, live: Live, ports: Ports, deadline
     return None if reading.live else Stale("the resource has just been deleted")
 
 
-def _held_failure(text: str, reason: str) -> Failure:
-    return Failure(Cause.HELD, text, title="In the way", detail=text, sent=False, reason=reason)
+def _name_failure(text: str, reason: str) -> Failure:
+    return Failure(Cause.IN_USE, text, title="In the way", detail=text, sent=False, reason=reason)

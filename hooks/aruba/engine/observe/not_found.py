@@ -30,8 +30,8 @@ async def confirm_not_found(
     since the API may have misbehaved in between. `sent` means that this pass sent a DELETE.
     """
     account = await cloud.account(ctx.tenant, deadline)
-    same_key = _recorded_account(ctx) in ("", account)
-    if is_deletion_accepted(ctx) and (same_key or not _project_id(ctx)) and not ctx.kind.precious:
+    same_account = _recorded_account(ctx) in ("", account)
+    if is_deletion_accepted(ctx) and (same_account or not _project_id(ctx)) and not ctx.kind.precious:
         return None  # in other cases, a wrong 404 could hide a deletion that the cloud has accepted and then dropped
     result = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at, deadline)
     if isinstance(result, Failure):
@@ -40,7 +40,7 @@ async def confirm_not_found(
         return None
     if isinstance(account, Failure):
         return account
-    if not same_key:
+    if not same_account:
         return _other_account_failure(ctx)
     if result is ProjectVisibility.PROJECT_ANSWERS or _is_project_loss_expected(ctx, result, resource_id, sent):
         return None
@@ -53,7 +53,7 @@ def _recorded_account(ctx: Context) -> str:
     """Returns the account that showed the resource, or that a create request with an unknown result was sent with."""
     if ctx.previous.resource_id and ctx.previous.account:
         return ctx.previous.account
-    sent = ctx.previous.resource_id or ctx.mark not in NOTHING_PENDING
+    sent = ctx.previous.resource_id or ctx.create_mark not in NOTHING_PENDING
     return (recorded_value(ctx.parent.metadata, RESOURCE_ACCOUNT) or ctx.previous.account) if sent else ""
 
 
@@ -84,7 +84,7 @@ def _nothing_visible_failure(ctx: Context) -> Failure:
         f"the API shows neither {_project_label(ctx)} nor any other project, which may be an error: the operator "
         f"creates and deletes nothing"
     )
-    return Failure(Cause.BLIND, text, title="Nothing is visible")
+    return Failure(Cause.NOT_VISIBLE, text, title="Nothing is visible")
 
 
 def _no_project_failure(ctx: Context) -> Failure:
@@ -92,7 +92,7 @@ def _no_project_failure(ctx: Context) -> Failure:
         f"the API shows other projects, but not {_project_label(ctx)}: the operator checks again before it treats the "
         f"project as deleted"
     )
-    return Failure(Cause.BLIND, text, title="The project is not found")
+    return Failure(Cause.NOT_VISIBLE, text, title="The project is not found")
 
 
 def _other_account_failure(ctx: Context) -> Failure:
@@ -100,7 +100,7 @@ def _other_account_failure(ctx: Context) -> Failure:
         f"the API does not show {_project_label(ctx)}, and the API key is not the one that the resource was "
         f"created with: the operator creates and deletes nothing until it has that API key again"
     )
-    return Failure(Cause.BLIND, text, title="Another API key")
+    return Failure(Cause.NOT_VISIBLE, text, title="Another API key")
 
 
 def _project_label(ctx: Context) -> str:

@@ -27,12 +27,14 @@ def overwriters(target: OtherObject) -> list[str]:
 
 def check_consent(ctx: Context, target: OtherObject) -> Violation | None:
     """Returns a violation if the target has not consented, or if an earlier request may already have run."""
-    if ctx.mark is CreateMark.EXPIRED or (own_entry(ctx) in overwriters(target) and ctx.mark is not CreateMark.REFUSED):
+    if ctx.create_mark is CreateMark.EXPIRED or (
+        own_entry(ctx) in overwriters(target) and ctx.create_mark is not CreateMark.REFUSED
+    ):
         return may_have_run_violation(ctx)
-    meta, allowed = ctx.parent.metadata, target.annotation(ALLOW_RESTORE).strip()
+    meta, consent = ctx.parent.metadata, target.annotation(ALLOW_RESTORE).strip()
     name = meta.name if target.namespace == meta.namespace else f"{meta.namespace}/{meta.name}"
     caveat = _reason_to_require_uid(ctx, target)
-    if allowed == meta.uid or (allowed in (name, f"{meta.namespace}/{meta.name}") and not caveat):
+    if consent == meta.uid or (consent in (name, f"{meta.namespace}/{meta.name}") and not caveat):
         return None
     arguments = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
     text = (

@@ -16,15 +16,15 @@ from hooks.aruba.model.annotations import ITEMS_REQUESTED, recorded_value
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Live
 
-NEVER_CREATED, UNDATED, NEW = "-", "?", "new"
+NEVER_CREATED, UNDATED, NO_ID_YET = "-", "?", "new"
 
 
 class ItemRecord(NamedTuple):
-    """One entry of the status. `request` is `<resource>@<version of the object>`, as in the annotation."""
+    """One entry of the status. `request_id` is `<resource>@<version of the object>`, as in the annotation."""
 
     key: str
     date: str
-    request: str
+    request_id: str
 
     def matches(self, date: str | None) -> bool:
         """Whether an item with this creation date is the recorded item. None means that the cloud has no such item."""
@@ -43,41 +43,43 @@ def item_records(ctx: Context, field: FieldSpec, live: Live) -> list[ItemRecord]
     if dates is None or spec is None:
         return list(recorded.values())
     announced, wanted = _read_announcements(ctx).get(field.name, {}), keyed.desired(field, spec)
-    found = {
+    records = {
         key: item
         for key, item in recorded.items()
-        if item.matches(dates.get(key)) or announced.get(key) == item.request
+        if item.matches(dates.get(key)) or announced.get(key) == item.request_id
     }
-    for key, record in found.items():
+    for key, record in records.items():
         if record.date == UNDATED:
-            found[key] = record._replace(date=dates.get(key, NEVER_CREATED))
-    resources = (live.id.lower(), NEW) if ctx.owner_tag in live.tags else (live.id.lower(),)
+            records[key] = record._replace(date=dates.get(key, NEVER_CREATED))
+    resource_ids = (live.id.lower(), NO_ID_YET) if ctx.owner_tag in live.tags else (live.id.lower(),)
     for key, request in _unconfirmed_requests(ctx, field).items():
-        if request.partition("@")[0] in resources and (key in dates or key not in wanted):
-            found[key] = ItemRecord(key, dates.get(key, NEVER_CREATED), request)
-    return sorted(found.values())
+        if request.partition("@")[0] in resource_ids and (key in dates or key not in wanted):
+            records[key] = ItemRecord(key, dates.get(key, NEVER_CREATED), request)
+    return sorted(records.values())
 
 
-def announce_items(ctx: Context, live: Live | None) -> dict[str, str | None]:
+def added_items_annotation(ctx: Context, live: Live | None) -> dict[str, str | None]:
     """Returns the annotation for the items that the next request adds, if any. `live` is None for a create."""
     kind = ctx.kind
     spec, meta = ctx.references.spec, ctx.parent.metadata
     assert spec is not None, "an invalid spec sends nothing"
-    request = f"{live.id.lower() if live else NEW}@{meta.resourceVersion}"
+    request = f"{live.id.lower() if live else NO_ID_YET}@{meta.resourceVersion}"
     new: dict[str, dict[str, str]] = {}
     for field in kind.keyed:
         present: Iterable[str] = (_creation_dates(ctx, field, live) or ()) if live else ()
         new[field.name] = {key: request for key in keyed.desired(field, spec) if key not in present}
     if not any(new.values()):
         return {}
-    lists = {field.name: (_unconfirmed_requests(ctx, field) if live else {}) | new[field.name] for field in kind.keyed}
-    return {ITEMS_REQUESTED: f"{json.dumps(lists, sort_keys=True, separators=(',', ':'))} {meta.uid}"}
+    by_field = {
+        field.name: (_unconfirmed_requests(ctx, field) if live else {}) | new[field.name] for field in kind.keyed
+    }
+    return {ITEMS_REQUESTED: f"{json.dumps(by_field, sort_keys=True, separators=(',', ':'))} {meta.uid}"}
 
 
 def _unconfirmed_requests(ctx: Context, field: FieldSpec) -> dict[str, str]:
-    settled = {(record.key, record.request) for record in _read_records(ctx, field).values()}
+    confirmed = {(record.key, record.request_id) for record in _read_records(ctx, field).values()}
     announced = _read_announcements(ctx).get(field.name, {})
-    return {key: request for key, request in announced.items() if (key, request) not in settled}
+    return {key: request for key, request in announced.items() if (key, request) not in confirmed}
 
 
 def _read_announcements(ctx: Context) -> Mapping[str, Mapping[str, str]]:
@@ -85,14 +87,14 @@ def _read_announcements(ctx: Context) -> Mapping[str, Mapping[str, str]]:
     with suppress(ValueError, AttributeError, RecursionError):
         lists = json.loads(recorded_value(ctx.parent.metadata, ITEMS_REQUESTED) or "{}")
         return {
-            name: {key: _to_token(request) for key, request in keys.items() if key == _to_token(key)}
+            name: {key: _to_word(request) for key, request in keys.items() if key == _to_word(key)}
             for name, keys in lists.items()
         }
     return {}
 
 
 def _read_records(ctx: Context, field: FieldSpec) -> dict[str, ItemRecord]:
-    texts = ctx.previous.raw.get(field.made_field)
+    texts = ctx.previous.raw.get(field.owned_items_field)
     entries = [str(text).split() for text in texts] if isinstance(texts, list) else []
     return {parts[0]: ItemRecord(*parts) for parts in entries if len(parts) == len(ItemRecord._fields)}
 
@@ -103,8 +105,8 @@ def _creation_dates(ctx: Context, field: FieldSpec, live: Live) -> dict[str, str
     keys = keyed.rows(field, ctx.kind.translated(live))
     if keys is None:
         return None
-    return dict(zip(keys, (_to_token(date or "") for date in field.keyed.dates(live)), strict=True))
+    return dict(zip(keys, (_to_word(date or "") for date in field.keyed.dates(live)), strict=True))
 
 
-def _to_token(value: object) -> str:
+def _to_word(value: object) -> str:
     return "".join(str(value).split())[:100] or UNDATED

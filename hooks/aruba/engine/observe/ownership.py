@@ -85,30 +85,34 @@ def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
     if live.name != ctx.name:
         return Ownership.OTHERS
     if recorded:
-        new = ctx.mark is CreateMark.RECENT or _fits_attempt_time(ctx, live)  # RECENT needs no cloud clock
+        new = ctx.create_mark is CreateMark.RECENT or _fits_attempt_time(ctx, live)  # RECENT needs no cloud clock
         return Ownership.OURS if recorded == live.name and new else Ownership.UNPROVEN
-    return Ownership.UNPROVEN if ctx.mark is CreateMark.MISSING and ctx.previous.intent_recorded else Ownership.OTHERS
+    return (
+        Ownership.UNPROVEN
+        if ctx.create_mark is CreateMark.MISSING and ctx.previous.intent_recorded
+        else Ownership.OTHERS
+    )
 
 
 def is_from_lost_request(ctx: Context, live: Live) -> bool:
     """Whether an untagged resource matches a create whose response was lost. A person may have created it instead."""
-    lost = not ctx.previous.resource_id and ctx.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+    lost = not ctx.previous.resource_id and ctx.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED)
     return bool(ctx.kind.collection.by_name) and lost and live.name == ctx.name and _fits_attempt_time(ctx, live)
 
 
 def creation_tag(ctx: Context, live: Live) -> str:
     """Returns the tag with which an adoption counts as a creation. Empty for data that a person may have created."""
     meta = ctx.parent.metadata
-    restored = ctx.policies.restoring and not ctx.named_id
+    restored = ctx.policies.restoring and not ctx.annotated_id
     if ctx.kind.collection.by_name is None:
         return proven_tag(meta, live.tags) or (foreign_tag(ctx, live) if restored else "")
     if is_from_lost_request(ctx, live):
         return ctx.owner_tag if ctx.kind.recreate else ""
     # There is no tag. The ID in a saved object has the time of the creation; Git has only the manifest.
-    saved = meta.annotations.get(CREATED_ID, "").partition(" ")[0] == live.id
+    has_saved_id = meta.annotations.get(CREATED_ID, "").partition(" ")[0] == live.id
     owners = ctx.references.for_field(ctx.kind.owner.name) if ctx.kind.owner is not None else ()
     in_own_server = all(owner.status.get("origin") == CREATED for owner in owners)
-    return ctx.owner_tag if saved or (restored and (in_own_server or not ctx.kind.holds_data)) else ""
+    return ctx.owner_tag if has_saved_id or (restored and (in_own_server or not ctx.kind.holds_data)) else ""
 
 
 def _fits_attempt_time(ctx: Context, live: Live) -> bool:
@@ -127,7 +131,7 @@ def _ownership_of_recorded(ctx: Context, live: Live) -> Ownership:
         return Ownership.OURS
     if ctx.origin is not Origin.ADOPTED and any(map(is_owner_tag, live.tags)):
         return Ownership.OTHERS
-    confirmed = ctx.policies.own_deletion or ctx.named_id.lower() == live.id.lower()
+    confirmed = ctx.policies.own_deletion or ctx.annotated_id.lower() == live.id.lower()
     unproven = ctx.origin is Origin.UNPROVEN and ctx.goal is Goal.DELETE and not confirmed
     return Ownership.UNPROVEN if unproven else Ownership.OURS
 
@@ -137,14 +141,14 @@ def _fits_last_request(ctx: Context, live: Live) -> bool:
 
     If the object knows the ID of its resource, any other resource with its tag is a copy.
     """
-    if ctx.previous.resource_id or ctx.mark is CreateMark.INTENT:
+    if ctx.previous.resource_id or ctx.create_mark is CreateMark.INTENT:
         return False
-    return ctx.mark is CreateMark.MISSING or _is_newer_than_attempt(ctx, live)
+    return ctx.create_mark is CreateMark.MISSING or _is_newer_than_attempt(ctx, live)
 
 
 def _may_have_lost_its_tags(ctx: Context, live: Live) -> bool:
     """Whether this untagged resource may come from the last request, and somebody or some service removed its tags."""
-    response_lost = not ctx.previous.resource_id and ctx.mark is CreateMark.EXPIRED
+    response_lost = not ctx.previous.resource_id and ctx.create_mark is CreateMark.EXPIRED
     attempted = response_lost and ctx.attempt.at is not None
     return attempted and (ctx.kind.collection.cloud_names or _is_newer_than_attempt(ctx, live))
 
@@ -218,12 +222,12 @@ async def check_no_rival(ctx: Context, live: Live, kube: KubePort, deadline: Dea
         return others
     # Annotations in another Namespace count only while the object's status is lost.
     owners = [other for other in others if owns(other, live) and (_has_proof(ctx, other, live) or not other.phase)]
-    found = await filter_credible(ctx, owners, live, kube, deadline)
-    if isinstance(found, KubeFailure):
-        return found
-    if not found:
+    rivals = await filter_credible(ctx, owners, live, kube, deadline)
+    if isinstance(rivals, KubeFailure):
+        return rivals
+    if not rivals:
         return None
-    text = f"{found[0]} has the same resource {live.id}. Set {DELETE_POLICY}: orphan on the wrong object and delete it"
+    text = f"{rivals[0]} has the same resource {live.id}. Set {DELETE_POLICY}: orphan on the wrong object and delete it"
     return Failure(Cause.CONFLICT, text, title="Two objects", sent=False)
 
 
@@ -270,9 +274,9 @@ def owns(other: OtherObject, live: Live) -> bool:
     """
     if other.handed_over:
         return False
-    adopted = other.annotation(RESOURCE_ID).strip() if other.recorded_value(RESOURCE_PATH) is not None else ""
+    adopted_id = other.annotation(RESOURCE_ID).strip() if other.recorded_value(RESOURCE_PATH) is not None else ""
     tag = other.recorded_value(OWNER_TAG) or owner_tag(other.uid)
     if other.kind.collection.by_name and other.id == live.name:  # it has just created a resource with this name
         return True
-    untagged = other.recorded_value(CREATED_ID) if other.kind.collection.by_name else ""  # after a move or a restore
-    return tag in live.tags or (other.id or untagged or adopted).lower() == live.id.lower()
+    created_id = other.recorded_value(CREATED_ID) if other.kind.collection.by_name else ""  # after a move or a restore
+    return tag in live.tags or (other.id or created_id or adopted_id).lower() == live.id.lower()

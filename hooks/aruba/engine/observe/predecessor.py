@@ -1,6 +1,6 @@
 """Finds the resource that a renamed object takes over from the object in its annotation moved-from (protocol §20)."""
 
-from hooks.aruba.engine.observe.adoption import find_named_id
+from hooks.aruba.engine.observe.adoption import find_annotated_id
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context
@@ -25,7 +25,7 @@ async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: De
         return refuse_adoption(ctx)
     if ctx.installation.other_manager(old.annotation(INSTALLATION), old.uid, str(old.status.get("installation") or "")):
         return _refuse_move(f"Another installation manages {old}: follow the message of that object first")
-    found = await find_named_id(ctx, path, old.id, cloud, deadline)
+    found = await find_annotated_id(ctx, path, old.id, cloud, deadline)
     if found.violation is None:
         return found
     return _refuse_move(

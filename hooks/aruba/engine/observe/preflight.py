@@ -33,7 +33,7 @@ async def check_before_create(
 ) -> Observation | None:
     """Checks the other resources of the collection, and the resources that the spec names, before the first create."""
     target = overwrite_target(ctx) if ctx.goal is Goal.KEEP else None
-    if target and (target.ready or ctx.mark is CreateMark.EXPIRED) and (refusal := check_consent(ctx, target)):
+    if target and (target.ready or ctx.create_mark is CreateMark.EXPIRED) and (refusal := check_consent(ctx, target)):
         return Observation(ResourceState.NOT_OURS, violation=refusal)
     if not ctx.may_create or ctx.references.spec is None:
         return None
@@ -57,19 +57,19 @@ async def _check_pointer(
     uri = pointer.path(ctx.references.spec)
     if uri is None:
         return None
-    name = f"{pointer.field.split('.')[0].capitalize()}MustExist"
-    within = pointer.within.format_map(ctx.kind.collection.ids(path))
+    rule_name = f"{pointer.field.split('.')[0].capitalize()}MustExist"
+    expected = pointer.within.format_map(ctx.kind.collection.ids(path))
     collection, _, resource_id = uri.rstrip("/").rpartition("/")
-    if collection.lower() != within.lower() or not resource_id:
-        text = f"spec.{pointer.field} {uri!r} is not of the form {within}/<id>"
-        return Observation(ResourceState.NOT_OURS, violation=Violation(name, text))
+    if collection.lower() != expected.lower() or not resource_id:
+        text = f"spec.{pointer.field} {uri!r} is not of the form {expected}/<id>"
+        return Observation(ResourceState.NOT_OURS, violation=Violation(rule_name, text))
     since = ctx.now - MaxAge.OF_NAMED_RESOURCE
-    reading = await cloud.get_resource(ctx.tenant, within, resource_id, since, deadline, proof=True)
+    reading = await cloud.get_resource(ctx.tenant, expected, resource_id, since, deadline, proof=True)
     if isinstance(reading, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=reading)
     if reading.live is None:
         text = f"spec.{pointer.field} {uri!r} does not exist in the cloud"
-        return Observation(ResourceState.NOT_OURS, violation=Violation(name, text))
+        return Observation(ResourceState.NOT_OURS, violation=Violation(rule_name, text))
     return None
 
 
@@ -108,7 +108,7 @@ async def check_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) ->
     text = "; ".join(f"in the cloud, {place} has {' and '.join(texts)}" for place, texts in missing.items())
     advice = "Add what is missing; the operator sends the create only when it is ready"
     return Failure(
-        Cause.HELD, text, title="Not ready", detail=text, sent=False, reason="DependencyNotReady", advice=advice
+        Cause.IN_USE, text, title="Not ready", detail=text, sent=False, reason="DependencyNotReady", advice=advice
     )
 
 
@@ -129,10 +129,10 @@ async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, dead
     for holder in linked(reading.live):
         if last_segment(holder) != ctx.previous.resource_id.lower():
             text = f"{reference} is in use by {await _describe_holder(ctx, holder, ports, deadline)}"
-            return Failure(Cause.HELD, text, title="In use", detail=text, sent=False)
+            return Failure(Cause.IN_USE, text, title="In use", detail=text, sent=False)
     if in_use(reading.live) and not linked(reading.live):
         text = f"{reference} is in use by a resource that the cloud does not name"
-        return Failure(Cause.HELD, text, title="In use", detail=text, sent=False)
+        return Failure(Cause.IN_USE, text, title="In use", detail=text, sent=False)
     return None
 
 
@@ -145,8 +145,8 @@ async def _describe_holder(ctx: Context, holder: str, ports: Ports, deadline: De
     return f"{path.rpartition('/')[2]} {name}({last_segment(holder)})"
 
 
-async def check_delete_blockers(ctx: Context, item: str, ports: Ports, deadline: Deadline) -> Failure | None:
-    """Checks before a DELETE for resources that depend on the resource at `item`, such as snapshots of a volume."""
+async def check_delete_blockers(ctx: Context, uri: str, ports: Ports, deadline: Deadline) -> Failure | None:
+    """Checks before a DELETE for resources that depend on the resource at `uri`, such as snapshots of a volume."""
     for holder in ctx.kind.held_by:
         project = ctx.kind.collection.ids(ctx.path or "").get("project", "")
         path = f"/projects/{project}/providers/{holder.collection}"
@@ -154,7 +154,7 @@ async def check_delete_blockers(ctx: Context, item: str, ports: Ports, deadline:
         listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
         if isinstance(listing, Failure):
             return listing._replace(sent=False)
-        blockers = [row for row in listing.rows if _depends_on(row, holder, item)]
+        blockers = [row for row in listing.rows if _depends_on(row, holder, uri)]
         if blockers:
             return _still_needed_failure(blockers, holder)
         if not listing.complete:
@@ -163,12 +163,12 @@ async def check_delete_blockers(ctx: Context, item: str, ports: Ports, deadline:
     return None
 
 
-def _depends_on(row: Live, holder: Holder, item: str) -> bool:
-    return last_segment(row.get(f"{holder.by}.uri")) == last_segment(item) and row.state.lower() != "deleted"
+def _depends_on(row: Live, holder: Holder, uri: str) -> bool:
+    return last_segment(row.get(f"{holder.by}.uri")) == last_segment(uri) and row.state.lower() != "deleted"
 
 
 def _still_needed_failure(blockers: list[Live], holder: Holder) -> Failure:
     collection = holder.collection.rpartition("/")[2]
     text = f"it still has {collection}: {list_first([f'{row.name!r} ({row.id})' for row in blockers])}"
     reason = f"{collection.capitalize()}Exist"
-    return Failure(Cause.HELD, text, title="Still needed", detail=text, sent=False, reason=reason)
+    return Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason=reason)

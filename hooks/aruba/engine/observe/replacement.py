@@ -20,11 +20,11 @@ def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
     fields = ctx.kind.replace.fields
     if not fields or live is None or ctx.references.spec is None:
         return diff
-    others = tuple(item for item in diff.immutable if item.field not in fields)
+    unfixable = tuple(item for item in diff.immutable if item.field not in fields)
     references, edited = ctx.references, _edited_fields(ctx, diff, live)
     if references.update_waits or (edited and references.waits):
-        return diff._replace(immutable=others, waits=(*diff.waits, *references.waits))
-    if not edited or others:
+        return diff._replace(immutable=unfixable, waits=(*diff.waits, *references.waits))
+    if not edited or unfixable:
         return diff
     obstacle = "The cloud never deletes this preset: add another object" if live.unremovable else ""
     if not obstacle and keeps_resource(ctx.policies, ctx.origin):
@@ -40,11 +40,11 @@ def _edited_fields(ctx: Context, diff: Diff, live: Live) -> tuple[str, ...]:
     """
     fields = ctx.kind.replace.fields
     differing = tuple(item.field for item in diff.immutable if item.field in fields)
-    sent = recorded_value(ctx.parent.metadata, REQUESTED) if ctx.origin is Origin.CREATED else None
-    if sent is None:
+    sent_digest = recorded_value(ctx.parent.metadata, REQUESTED) if ctx.origin is Origin.CREATED else None
+    if sent_digest is None:
         applied = ctx.previous.applied_spec
         return () if (applied == diff.digest if applied else ctx.origin is Origin.GO_OPERATOR) else differing
-    if sent == create_only_digest(ctx):  # the spec may have followed a change in the cloud, and now be reverted
+    if sent_digest == create_only_digest(ctx):  # the spec may have followed a change in the cloud, and now be reverted
         reported = ctx.previous.raw.get("differingFields") or ()
         edited = ctx.previous.applied_spec not in ("", diff.digest)
         return tuple(name for name in differing if edited and name not in reported)

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 
 from hooks.aruba.engine.observe.adoption import (
     find_adoptable_by_name,
-    find_named_id,
+    find_annotated_id,
     may_only_adopt,
     refuse_empty_restore,
     resolve_name_conflicts,
@@ -78,21 +78,23 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
         return Observation(ResourceState.NOT_CHECKED if _may_exist(ctx) else ResourceState.GONE)
     if ctx.move.predecessor is not None and ctx.move.predecessor.id:
         return await find_predecessor_resource(ctx, cloud, deadline)
-    never_sent = ctx.mark in UNSENT_MARKS and ctx.history in (History.NEW, History.INTENT_RECORDED)
+    never_sent = ctx.create_mark in UNSENT_MARKS and ctx.history in (History.NEW, History.INTENT_RECORDED)
     can_adopt = never_sent and (ctx.goal is Goal.KEEP or _has_go_create_pending(ctx))
     if ctx.id_to_adopt and ctx.path is not None and can_adopt:
-        return await find_named_id(ctx, ctx.path, ctx.id_to_adopt, cloud, deadline)
-    if ctx.history is History.NEW and ctx.mark in UNSENT_MARKS:
+        return await find_annotated_id(ctx, ctx.path, ctx.id_to_adopt, cloud, deadline)
+    if ctx.history is History.NEW and ctx.create_mark in UNSENT_MARKS:
         # Before a creation the intent comes first. A deletion has nothing to look for.
         return Observation(ResourceState.GONE if ctx.goal is Goal.DELETE else ResourceState.NOT_CHECKED)
     if ctx.path is None:
-        return Observation(ResourceState.GONE if ctx.mark is CreateMark.INTENT else ResourceState.NOT_CHECKED)
+        return Observation(ResourceState.GONE if ctx.create_mark is CreateMark.INTENT else ResourceState.NOT_CHECKED)
     found = await (_look_up_by_id if ctx.previous.resource_id else _look_up_by_tag)(ctx, ctx.path, cloud, deadline)
     missing = ctx.goal is Goal.KEEP and found.state is ResourceState.GONE
-    named = ctx.named_id.lower() not in ("", ctx.previous.resource_id.lower())
+    names_other_id = ctx.annotated_id.lower() not in ("", ctx.previous.resource_id.lower())
     taken = ctx.goal is Goal.KEEP and found.state is ResourceState.NOT_OURS and not ctx.previous.resource_id
-    if named and (missing or taken or found.state is ResourceState.AMBIGUOUS):
-        return await find_named_id(ctx, ctx.path, ctx.named_id, cloud, deadline)  # a person said which one it is
+    if names_other_id and (missing or taken or found.state is ResourceState.AMBIGUOUS):
+        return await find_annotated_id(
+            ctx, ctx.path, ctx.annotated_id, cloud, deadline
+        )  # a person said which one it is
     return found
 
 
@@ -118,15 +120,17 @@ def _should_skip_lookup(ctx: Context) -> bool:
         return True
     if ctx.move.handed_over:
         return True
-    if ctx.goal is not Goal.KEEP or ctx.mark is CreateMark.REFUSED:
+    if ctx.goal is not Goal.KEEP or ctx.create_mark is CreateMark.REFUSED:
         return False
-    never_sent = not ctx.previous.resource_id and ctx.mark in UNSENT_MARKS
+    never_sent = not ctx.previous.resource_id and ctx.create_mark in UNSENT_MARKS
     tenant_recorded = ctx.previous.resource_id and recorded_value(ctx.parent.metadata, RESOURCE_TENANT) is not None
     if ctx.tenant_violations or (ctx.violations and not tenant_recorded):
         return True
-    if (ctx.create_violations and never_sent) or (ctx.history is History.INVALID and ctx.mark is CreateMark.INTENT):
+    if (ctx.create_violations and never_sent) or (
+        ctx.history is History.INVALID and ctx.create_mark is CreateMark.INTENT
+    ):
         return True
-    return not ctx.retry_due and not ctx.previous.resource_id and ctx.mark is CreateMark.INTENT
+    return not ctx.retry_due and not ctx.previous.resource_id and ctx.create_mark is CreateMark.INTENT
 
 
 def _has_go_create_pending(ctx: Context) -> bool:
@@ -136,8 +140,13 @@ def _has_go_create_pending(ctx: Context) -> bool:
 
 def _may_exist(ctx: Context) -> bool:
     """Whether any attempt to create the resource was ever made."""
-    lost = ctx.mark is CreateMark.MISSING and ctx.history is not History.NEW
-    return bool(ctx.previous.resource_id) or ctx.mark not in UNSENT_MARKS or lost or _has_go_create_pending(ctx)
+    mark_lost = ctx.create_mark is CreateMark.MISSING and ctx.history is not History.NEW
+    return (
+        bool(ctx.previous.resource_id)
+        or ctx.create_mark not in UNSENT_MARKS
+        or mark_lost
+        or _has_go_create_pending(ctx)
+    )
 
 
 async def _look_up_by_id(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
@@ -145,8 +154,8 @@ async def _look_up_by_id(ctx: Context, path: str, cloud: CloudPort, deadline: De
     since = fresh_since_by_id(ctx)
     if since is None:
         return Observation(ResourceState.NOT_CHECKED)
-    resource_id, deleting = ctx.previous.resource_id, ctx.previous.delete_accepted
-    if not deleting:
+    resource_id, delete_accepted = ctx.previous.resource_id, ctx.previous.delete_accepted
+    if not delete_accepted:
         reading = await _read_recent(ctx, path, since, cloud, deadline)
         if isinstance(reading, Failure):
             return Observation(ResourceState.UNREACHABLE, failure=reading)
@@ -155,19 +164,21 @@ async def _look_up_by_id(ctx: Context, path: str, cloud: CloudPort, deadline: De
             return _classify_resource(ctx, reading.live)._replace(name_conflicts=conflicts, account=reading.account)
     # An unexpected 404 needs a recent lookup, as recent as that of the project which confirms it.
     since = since if is_deletion_accepted(ctx) else max(since, ctx.now - MaxAge.TO_CONFIRM)
-    proven = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
-    if isinstance(proven, Failure) and proven.status in (400, 403) and deleting:
-        proven = await _confirm_absent_by_listing(ctx, path, since, cloud, deadline) or proven
-    if isinstance(proven, Failure):
-        return Observation(ResourceState.UNREACHABLE, failure=proven)
-    if proven.live is None:
-        failure = await confirm_not_found(ctx, cloud, resource_id, proven.started, deadline)
+    result = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
+    if isinstance(result, Failure) and result.status in (400, 403) and delete_accepted:
+        result = await _confirm_absent_by_listing(ctx, path, since, cloud, deadline) or result
+    if isinstance(result, Failure):
+        return Observation(ResourceState.UNREACHABLE, failure=result)
+    if result.live is None:
+        failure = await confirm_not_found(ctx, cloud, resource_id, result.started, deadline)
         if failure is not None:
             return Observation(ResourceState.UNREACHABLE, failure=failure)
         expected = is_deletion_accepted(ctx)
         return Observation(ResourceState.GONE) if expected else await _confirm_absent_by_tag(ctx, path, cloud, deadline)
-    found = _classify_resource(ctx, proven.live)._replace(account=proven.account)
-    return found._replace(state=ResourceState.DELETING) if deleting and _may_predate_delete(ctx, found) else found
+    found = _classify_resource(ctx, result.live)._replace(account=result.account)
+    return (
+        found._replace(state=ResourceState.DELETING) if delete_accepted and _may_predate_delete(ctx, found) else found
+    )
 
 
 async def _confirm_absent_by_listing(
@@ -219,7 +230,7 @@ async def _fetch_missing_tags(
     ctx: Context, path: str, listing: Listing | Failure, cloud: CloudPort, deadline: Deadline
 ) -> Listing | Failure:
     """Completes untagged rows with a matching name by a GET, because a listing may omit the tags."""
-    if isinstance(listing, Failure) or ctx.mark is CreateMark.INTENT:
+    if isinstance(listing, Failure) or ctx.create_mark is CreateMark.INTENT:
         return listing
     for row in _candidate_rows(ctx, listing):
         if has_matching_name(ctx, row) and not row.tags and is_id(row.id) and state_of(ctx, row) is not StateClass.GONE:
@@ -256,16 +267,16 @@ def _shows_stale_user(ctx: Context, live: Live | None) -> bool:
     """Whether a reading may be too old, because it shows a user that neither the objects nor the status know."""
     if ctx.goal is not Goal.KEEP or ctx.kind.used_by is None or ctx.users or live is None:
         return False
-    field, mark = ctx.kind.used_by
-    return mark.read(live) not in (None, ctx.previous.raw.get(field))
+    field, used_by = ctx.kind.used_by
+    return used_by.read(live) not in (None, ctx.previous.raw.get(field))
 
 
 def _foreign_name_conflicts(ctx: Context, rows: tuple[Live, ...] | None) -> tuple[Live, ...] | None:
     """Returns the resources with the same name that other objects created and that are not being deleted."""
     if rows is None:
         return None
-    created = (row for row in rows if any(map(is_owner_tag, row.tags)) and not ctx.previous.is_replaced(row.id))
-    return tuple(row for row in created if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE))
+    tagged = (row for row in rows if any(map(is_owner_tag, row.tags)) and not ctx.previous.is_replaced(row.id))
+    return tuple(row for row in tagged if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE))
 
 
 def _may_predate_delete(ctx: Context, found: Observation) -> bool:
@@ -285,9 +296,9 @@ async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: D
         return Observation(ResourceState.NOT_CHECKED)
     # Nothing is sent before the backoff ends, so until then any listing is enough: it may show what a refused request
     # created.
-    in_backoff = ctx.mark is CreateMark.REFUSED and ctx.goal is Goal.KEEP and not ctx.retry_due
-    proof = ctx.mark in (CreateMark.INTENT, CreateMark.EXPIRED, CreateMark.REFUSED)
-    tried = ctx.mark in (CreateMark.EXPIRED, CreateMark.REFUSED) and not in_backoff
+    in_backoff = ctx.create_mark is CreateMark.REFUSED and ctx.goal is Goal.KEEP and not ctx.retry_due
+    proof = ctx.create_mark in (CreateMark.INTENT, CreateMark.EXPIRED, CreateMark.REFUSED)
+    tried = ctx.create_mark in (CreateMark.EXPIRED, CreateMark.REFUSED) and not in_backoff
     listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=proof)
     if isinstance(listing, Listing) and not listing.rows and tried:
         since = max(since, ctx.now - MaxAge.TO_CONFIRM)
@@ -296,7 +307,7 @@ async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: D
     if isinstance(listing, Failure) and in_backoff:
         return Observation(ResourceState.NOT_CHECKED)
     if isinstance(listing, Failure):
-        never_sent = ctx.goal is Goal.DELETE and ctx.mark is CreateMark.INTENT
+        never_sent = ctx.goal is Goal.DELETE and ctx.create_mark is CreateMark.INTENT
         return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, listing)
     rows = [row for row in _candidate_rows(ctx, listing) if state_of(ctx, row) is not StateClass.GONE]
     found = _match_by_tag(ctx, rows) or _match_by_name(ctx, rows)
@@ -323,8 +334,8 @@ def _candidate_rows(ctx: Context, listing: Listing) -> Sequence[Live]:
 
 def _match_by_name(ctx: Context, rows: list[Live]) -> Observation | None:
     """Looks for a resource with the same name: before the first attempt, or if the Go operator may have created it."""
-    named = (row for row in rows if row.name in ctx.names or _belongs_to_earlier_object(ctx, row))
-    conflicts = [row for row in named if not ctx.previous.is_replaced(row.id)] or _copies_of_lost_cluster(ctx, rows)
+    matches = (row for row in rows if row.name in ctx.names or _belongs_to_earlier_object(ctx, row))
+    conflicts = [row for row in matches if not ctx.previous.is_replaced(row.id)] or _adoptable_copies(ctx, rows)
     if conflicts and is_from_lost_request(ctx, conflicts[0]):  # the adoption checks that no other object has it
         return Observation(ResourceState.ADOPTABLE, conflicts[0])
     if conflicts and ctx.kind.collection.by_name and ctx.goal is Goal.KEEP:
@@ -339,11 +350,11 @@ def _match_by_name(ctx: Context, rows: list[Live]) -> Observation | None:
 
 def _belongs_to_earlier_object(ctx: Context, row: Live) -> bool:
     """Whether a restored manifest identifies this resource by ID or tag. Only for kinds that the cloud names itself."""
-    created = ctx.parent.metadata.annotations.get(CREATED_ID, "").partition(" ")[0]
-    return ctx.kind.collection.cloud_names and (created == row.id != "" or owner_tag(ctx.earlier_uid) in row.tags)
+    saved_id = ctx.parent.metadata.annotations.get(CREATED_ID, "").partition(" ")[0]
+    return ctx.kind.collection.cloud_names and (saved_id == row.id != "" or owner_tag(ctx.earlier_uid) in row.tags)
 
 
-def _copies_of_lost_cluster(ctx: Context, rows: list[Live]) -> list[Live]:
+def _adoptable_copies(ctx: Context, rows: list[Live]) -> list[Live]:
     """Returns the copies that a restore may adopt: those of the same source that are older than the source's object.
 
     If the cloud chooses the names, a manifest from Git can identify its copy only by the source.

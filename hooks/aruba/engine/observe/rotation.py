@@ -48,7 +48,7 @@ def current_fingerprint(ctx: Context) -> Fingerprint:
         if had_none or rotated_key(ctx.kind, ctx.parent.spec) is None:
             return NO_SECRET
         return present._replace(unsent=True) if present.version else NOT_SEEN
-    if not present.version or recorded == NO_SECRET or _may_be_replaced(ctx, recorded):
+    if not present.version or recorded == NO_SECRET or _may_be_overwritten(ctx, recorded):
         return recorded
     return recorded if _has_new_value(recorded, present) else present._replace(unsent=recorded.unsent)
 
@@ -64,7 +64,7 @@ def _has_new_value(recorded: Fingerprint, present: Fingerprint) -> bool:
     return present.version != recorded.version and (confirmed or not recorded.unsent)
 
 
-def _may_be_replaced(ctx: Context, recorded: Fingerprint) -> bool:
+def _may_be_overwritten(ctx: Context, recorded: Fingerprint) -> bool:
     """Whether a request with another value was sent whose result is unknown. Then the old value must be sent too."""
     return recorded.digest == recorded_value(ctx.parent.metadata, SECRET_REPLACED)
 
@@ -74,7 +74,7 @@ def _needs_rotation(ctx: Context) -> bool:
     current, version = current_fingerprint(ctx), ctx.secret.fingerprint.version
     if current == NO_SECRET:
         return rotated_key(ctx.kind, ctx.parent.spec) is not None
-    return bool(version) and (version != current.version or _may_be_replaced(ctx, current))
+    return bool(version) and (version != current.version or _may_be_overwritten(ctx, current))
 
 
 def secret_status(ctx: Context) -> Raw:

@@ -22,7 +22,7 @@ from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.deadline import Deadline
 
-_SLASHES_OF_A_CHILD = "/projects/ID/providers/Aruba.Network/vpcs/ID".count("/")
+_CHILD_PATH_DEPTH = "/projects/ID/providers/Aruba.Network/vpcs/ID".count("/")
 
 
 class UnmanagedContents(NamedTuple):
@@ -83,7 +83,7 @@ class _UnmanagedFinder:
                 kinds = tuple(kind for kind in kinds if _path_in_project(kind).removeprefix("providers/") in holders)
                 rows = self._direct_contents(inventory.rows, skipped={kind.collection.name.lower() for kind in kinds})
                 found.append(self._without_managed(inventory._replace(rows=tuple(rows))))
-        for kind in filter(_outlasts_or_holds_data, kinds):
+        for kind in filter(_needs_listing, kinds):
             suffix = _path_in_project(kind) if container.kind.inventory else kind.collection.name
             found.append(self._without_managed(await self._list(container, kind, f"{path}/{suffix}")))
         return found
@@ -94,7 +94,7 @@ class _UnmanagedFinder:
             skipped = {*skipped, "elasticips"}
         for row in rows:
             uri = str(row.meta("uri") or "").rstrip("/")
-            if uri.count("/") <= _SLASHES_OF_A_CHILD and last_segment(uri.rpartition("/")[0]) not in skipped:
+            if uri.count("/") <= _CHILD_PATH_DEPTH and last_segment(uri.rpartition("/")[0]) not in skipped:
                 yield row
 
     async def _list(self, container: OtherObject, kind: Kind | None, path: str) -> UnmanagedContents:
@@ -115,7 +115,7 @@ class _UnmanagedFinder:
         return by_name or row.id.lower() in self._ids or not self._tags.isdisjoint(row.tags)
 
 
-def _outlasts_or_holds_data(kind: Kind) -> bool:
+def _needs_listing(kind: Kind) -> bool:
     """Whether this kind must be listed. The cloud deletes users, grants and restore records with their parent."""
     return kind.holds_data or not (kind.collection.by_name or kind.overwrites)
 
@@ -123,8 +123,8 @@ def _outlasts_or_holds_data(kind: Kind) -> bool:
 def _will_remain(row: Live, kind: Kind | None) -> bool:
     """Whether the resource will still be there. A key that is being deleted is not gone yet, and may come back."""
     state = classify_state(States.SHOWN, row.state)
-    leaving = state is StateClass.DELETING and not (kind is not None and kind.collection.flat)
-    return not (state is StateClass.GONE or leaving or row.unremovable or row.is_mirror)
+    deleting = state is StateClass.DELETING and not (kind is not None and kind.collection.flat)
+    return not (state is StateClass.GONE or deleting or row.unremovable or row.is_mirror)
 
 
 def _path_of(ctx: Context, other: OtherObject) -> str:

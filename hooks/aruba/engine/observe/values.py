@@ -29,8 +29,8 @@ def desired_values(kind: Kind, references: ResolvedRefs) -> Values:
 
 def actual_values(kind: Kind, live: Live) -> Values:
     """Returns what the cloud has; None for a value that it does not return."""
-    plain = kind.translated(live)
-    return {f.name: _actual_value(f, plain) for f in kind.fields if f.compared}
+    translated = kind.translated(live)
+    return {f.name: _actual_value(f, translated) for f in kind.fields if f.compared}
 
 
 def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
@@ -41,7 +41,11 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
         if field.source and desired and unstamped(desired) == actual:
             return False  # a copy shows only the name of a database
         return (desired is not None or field.seen is not None) and as_set(desired) != as_set(actual)
-    if desired is None or (field.word and desired == "") or (kind.collection.cloud_names and actual == frozenset()):
+    if (
+        desired is None
+        or (field.ignores_case and desired == "")
+        or (kind.collection.cloud_names and actual == frozenset())
+    ):
         return False
     if field.at_least:
         return field.exceeds(desired, actual)
@@ -79,7 +83,7 @@ def _normalize(field: FieldSpec, value: Any) -> Any:
     """Ignores surrounding blanks, and the case of names that the platform defines."""
     if not isinstance(value, str):
         return value
-    return value.strip().casefold() if field.word else value.strip()
+    return value.strip().casefold() if field.ignores_case else value.strip()
 
 
 def _desired_value(field: FieldSpec, references: ResolvedRefs) -> Any:

@@ -63,10 +63,10 @@ def next_bindings(kind: Kind, references: ResolvedRefs, previous: PreviousStatus
     """Returns the entries for the new `status`. A reference gets its first entry when it is known to be right."""
     if not status.get("resourceID"):
         return []
-    bindings, elsewhere = recorded_bindings(previous), redirected_references(kind, references, previous)
+    bindings, redirected = recorded_bindings(previous), redirected_references(kind, references, previous)
     for reference in references.objects:
         field, new = kind.by_name[reference.field], ReferenceBinding.from_object(reference)
         matched = new.id in ids_in(status, field.id_field) or (field.source and previous.applied_spec)
-        if kind.is_bound(field) and new.id and reference not in elsewhere and (matched or field.name in bindings):
+        if kind.is_bound(field) and new.id and reference not in redirected and (matched or field.name in bindings):
             bindings[field.name] = new
     return sorted(" ".join(binding) for binding in bindings.values())

@@ -84,14 +84,14 @@ class Context:
     settings: EngineSettings
     now: datetime
     goal: Goal
-    goal_failure: KubeFailure | None
+    policy_failure: KubeFailure | None
     """The failure to read the policies of a deletion. If it is set, nothing may be deleted."""
     policies: Policies
     previous: PreviousStatus
     history: History
     origin: Origin
     attempt: CreateAttempt
-    mark: CreateMark
+    create_mark: CreateMark
     references: ResolvedRefs
     relatives: RelativeFilter
     adoptable_projects: frozenset[str]
@@ -123,13 +123,13 @@ class Context:
     move: Move = Move()  # noqa: RUF009 - a tuple cannot change
     ancestors: tuple[Ancestor, ...] = ()
     """The owners of an object that is being deleted, the outermost one first."""
-    affected_users: tuple[OtherObject, ...] = ()
+    conflicting_users: tuple[OtherObject, ...] = ()
     """The users that conflict with the spec, such as the jobs of a server with a powerState."""
     shows_last_reply: bool = False
     """Whether the status is known to be the current one, without a live read."""
-    keeps_changing: bool = False
+    is_flapping: bool = False
     """Whether an Active object has had so many versions that only a live read can tell if this is the last one."""
-    first_poll: float = USUAL_FIRST_POLL
+    first_poll_delay: float = USUAL_FIRST_POLL
     """Seconds after the last progress before which no lookup is due."""
 
     @property
@@ -140,12 +140,12 @@ class Context:
     @property
     def may_create(self) -> bool:
         """Whether the next request may be the create, so that conflicts with other resources matter."""
-        return self.goal is Goal.KEEP and self.mark in NOTHING_PENDING and self.retry_due
+        return self.goal is Goal.KEEP and self.create_mark in NOTHING_PENDING and self.retry_due
 
     @property
     def listing_wait(self) -> float:
         """Seconds until a listing shows whether a refused request created something anyway."""
-        if self.mark is not CreateMark.REFUSED or self.attempt.at is None:
+        if self.create_mark is not CreateMark.REFUSED or self.attempt.at is None:
             return 0.0
         return max(0.0, (self.attempt.at - self.now).total_seconds())
 
@@ -201,11 +201,11 @@ class Context:
             return ()
         if spec is None:
             return recorded
-        same = [f.name for f in self.kind.fields if f.default is not None and value_at(spec, f.name) == f.default]
-        return tuple(name for name in same if name in recorded or not self.previous.applied_spec)
+        at_default = [f.name for f in self.kind.fields if f.default is not None and value_at(spec, f.name) == f.default]
+        return tuple(name for name in at_default if name in recorded or not self.previous.applied_spec)
 
     @property
-    def named_id(self) -> str:
+    def annotated_id(self) -> str:
         """The ID in the annotation resource-id. A manifest in Git may still name a resource that was replaced."""
         named = named_resource_id(self.parent.metadata)
         return "" if self.previous.is_replaced(named) else named
@@ -219,22 +219,22 @@ class Context:
     @property
     def id_to_adopt(self) -> str:
         """The ID to adopt; empty once the object has a resource."""
-        return "" if self.previous.resource_id else self.named_id
+        return "" if self.previous.resource_id else self.annotated_id
 
     @property
     def name(self) -> str:
         """The name of the resource. Without an ID, that is what the last request had, whatever the spec says by now."""
         if self.kind.collection.by_name is None:
             return resource_name(self.parent.metadata)
-        sent = recorded_value(self.parent.metadata, REQUESTED) if self.mark not in NOTHING_PENDING else ""
+        sent = recorded_value(self.parent.metadata, REQUESTED) if self.create_mark not in NOTHING_PENDING else ""
         return unstamped(self.previous.resource_id) or sent or self.references.resource_name(self.kind)
 
     @property
     def names(self) -> tuple[str, ...]:
         """The names under which the resource may exist already. A rename does not change the name in the cloud."""
         meta, collection = self.parent.metadata, self.kind.collection
-        earlier = None if collection.by_name or meta.annotations.get(RESOURCE_NAME) else moved_from(meta)
-        return (self.name, earlier.name) if earlier else (self.name,)
+        old = None if collection.by_name or meta.annotations.get(RESOURCE_NAME) else moved_from(meta)
+        return (self.name, old.name) if old else (self.name,)
 
     @property
     def as_object(self) -> OtherObject:
@@ -261,13 +261,13 @@ def build_context(
     parent = in_long_form(kind, catalog, call.parent, _visible_objects(kind, call.parent, call.related, live))
     meta = parent.metadata
     previous, attempt = read_status(parent), create_attempt(meta)
-    new_secret = live.secret.fingerprint.version not in ("", previous.id_of("seenSecret"))
-    requested = is_reconcile_requested(parent) or new_secret
+    new_secret = live.secret.fingerprint.version not in ("", previous.text_of("seenSecret"))
+    forced = is_reconcile_requested(parent) or new_secret
     policies = read_policies(meta, namespace_annotations(_own_namespace(call, live)), settings.default_policies)
     origin = origin_of(previous, meta, attempt, kind.names.singular)
     visible = _visible_objects(kind, parent, call.related, live)
     references = resolve_references(kind, catalog, parent, visible, live.installation)
-    history = history_of(previous, meta, now, requested or references.awaits_new_resource)
+    history = history_of(previous, meta, now, forced or references.awaits_new_resource)
     mark = mark_of(previous, origin, attempt, now, settings.create_window)
     if policies.observing and history is History.NEW and mark is CreateMark.MISSING:
         # This mode writes no intent. Continuing as if it were recorded shows what would be created.
@@ -277,11 +277,11 @@ def build_context(
     obj = OtherObject(kind, meta.namespace or "", meta.name, raw)
     relatives = RelativeFilter(obj, tenant, settings, tenancy.Grants(_own_namespace(call, live)).grants)
     users = cached_users(relatives, catalog, call.related)
-    checked = tenancy.check_tenancy(kind, parent, references, tenant, settings, live.namespaces)
-    named = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
-    exists = previous.resource_id or named or live.move.offered_id
+    tenancy_check = tenancy.check_tenancy(kind, parent, references, tenant, settings, live.namespaces)
+    has_named_id = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
+    exists = previous.resource_id or has_named_id or live.move.offered_id
     # With the policy same-tenant, `check_tenancy` already reports a reference to another tenant.
-    shared = [name for name in MUST_MATCH_FIELDS if name != "tenant" or settings.references != tenancy.SAME_TENANT]
+    must_match = [name for name in MUST_MATCH_FIELDS if name != "tenant" or settings.references != tenancy.SAME_TENANT]
     return Context(
         kind=kind,
         catalog=catalog,
@@ -289,13 +289,13 @@ def build_context(
         settings=settings,
         now=now,
         goal=decide_goal(call, policies, origin, live.crd_deleting, live.move.handed_over),
-        goal_failure=live.failure,
+        policy_failure=live.failure,
         policies=policies,
         previous=previous,
         history=history,
         origin=origin,
         attempt=attempt,
-        mark=mark,
+        create_mark=mark,
         references=references,
         relatives=relatives,
         adoptable_projects=tenancy.adoptable_projects(meta, settings, live.namespaces),
@@ -307,14 +307,18 @@ def build_context(
         ),
         tenant=tenant,
         path=collection_path(kind, parent, previous, mark, references),
-        violations=(*checked.for_calls, *checked.for_changes, *validate(kind, parent, references, shared)),
-        tenant_violations=checked.for_calls,
+        violations=(
+            *tenancy_check.for_calls,
+            *tenancy_check.for_changes,
+            *validate(kind, parent, references, must_match),
+        ),
+        tenant_violations=tenancy_check.for_calls,
         create_violations=()
         if exists
         else check_create(kind, parent, references) + check_expiry(kind, references, now),
-        reconcile_requested=requested,
+        reconcile_requested=forced,
         secret=live.secret,
-        affected_users=affected_users(relatives, catalog, parent.spec, call.related),
+        conflicting_users=affected_users(relatives, catalog, parent.spec, call.related),
         move=live.move,
         ancestors=live.owners,
         timeout=policies.timeout or settings.phase_timeout,

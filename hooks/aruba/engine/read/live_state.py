@@ -112,11 +112,11 @@ async def _read_references(
     if isinstance(inherited, KubeFailure):
         return inherited
     permitted = _permitted_references(kind, catalog, parent, inherited, state)
-    others = [other for other in permitted if kind.by_name[other.field] in fields]
-    more = await follow_references(others, status, kube, deadline)
-    if isinstance(more, KubeFailure):
-        return more
-    state = state._replace(inherited=inherited, successors=merge_related(renamed, more))
+    candidates = [other for other in permitted if kind.by_name[other.field] in fields]
+    also_renamed = await follow_references(candidates, status, kube, deadline)
+    if isinstance(also_renamed, KubeFailure):
+        return also_renamed
+    state = state._replace(inherited=inherited, successors=merge_related(renamed, also_renamed))
     if not (inherited and settings.requires_grants):
         return state
     # Inherited references may lead to yet another Namespace.

@@ -12,10 +12,10 @@ def _may_exist(previous: PreviousStatus, mark: CreateMark) -> bool:
     return bool(previous.resource_id) or mark in (CreateMark.RECENT, CreateMark.EXPIRED, CreateMark.REFUSED)
 
 
-def resource_tenant(parent: Parent, previous: PreviousStatus, mark: CreateMark, named: str) -> str:
+def resource_tenant(parent: Parent, previous: PreviousStatus, mark: CreateMark, in_spec: str) -> str:
     """Returns the tenant under which the resource was created, else the one that the object names (protocol §11)."""
     recorded = recorded_value(parent.metadata, RESOURCE_TENANT)
-    return recorded if recorded and _may_exist(previous, mark) else named
+    return recorded if recorded and _may_exist(previous, mark) else in_spec
 
 
 def collection_path(
@@ -26,8 +26,8 @@ def collection_path(
     if recorded and _may_exist(previous, mark):
         return recorded
     before, desired = recorded_parents(kind, previous), references.parent_ids(kind)
-    lost = mark is CreateMark.MISSING and previous.intent_recorded
-    ids = (before or desired) if previous.resource_id or lost else (desired or before)
+    mark_lost = mark is CreateMark.MISSING and previous.intent_recorded
+    ids = (before or desired) if previous.resource_id or mark_lost else (desired or before)
     try:
         return None if ids is None else kind.collection.at(ids)
     except ValueError:

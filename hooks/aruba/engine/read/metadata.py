@@ -93,8 +93,8 @@ def ownership_patch(
 
 
 def _move_label(parent: Parent) -> dict[str, str | None]:
-    earlier = moved_from(parent.metadata) if MOVED_FROM in parent.metadata.annotations else None
-    digest = move_digest(earlier) if earlier else None
+    old_name = moved_from(parent.metadata) if MOVED_FROM in parent.metadata.annotations else None
+    digest = move_digest(old_name) if old_name else None
     return {} if parent.metadata.labels.get(MOVE_LABEL) == digest else {MOVE_LABEL: digest}
 
 
@@ -105,16 +105,16 @@ def _user_labels(kind: Kind, parent: Parent, refs: ResolvedRefs, previous: Previ
     that resource's own DELETE waits until it is detached.
     """
     owner = kind.owner.name if kind.owner is not None else ""
-    used = {user_label(r.uid) for r in refs.objects if r.field != owner and r.uid}
+    wanted = {user_label(r.uid) for r in refs.objects if r.field != owner and r.uid}
     present = {key for key, value in parent.metadata.labels.items() if key.startswith(USER_LABEL) and value == USED}
-    changed: dict[str, str | None] = dict.fromkeys(sorted(used - present), USED)
-    if present <= used:
-        return changed
-    named = {reference.id.lower() for reference in refs.objects}
-    detached = all(previous.ids_of(field.id_field) <= named for field in kind.references)
-    if detached and previous.attaching <= named and all(reference.uid for reference in refs.objects):
-        changed.update(dict.fromkeys(sorted(present - used)))
-    return changed
+    changes: dict[str, str | None] = dict.fromkeys(sorted(wanted - present), USED)
+    if present <= wanted:
+        return changes
+    spec_ids = {reference.id.lower() for reference in refs.objects}
+    detached = all(previous.ids_of(field.id_field) <= spec_ids for field in kind.references)
+    if detached and previous.attaching <= spec_ids and all(reference.uid for reference in refs.objects):
+        changes.update(dict.fromkeys(sorted(present - wanted)))
+    return changes
 
 
 def _owner_reference(owner: OtherObject) -> str:

@@ -51,17 +51,17 @@ async def read_move(
         move = await _read_successor(kind, parent, kube, deadline)
         if isinstance(move, KubeFailure) or move.handed_over:
             return move
-    named = moved_from(meta) if MOVED_FROM in meta.annotations and not meta.deleting else None
-    if named is None or (previous := read_status(parent)).id_of("resourceID") or previous.was_active:
+    old_name = moved_from(meta) if MOVED_FROM in meta.annotations and not meta.deleting else None
+    if old_name is None or (previous := read_status(parent)).text_of("resourceID") or previous.was_active:
         return Move()
     if (attempt := create_attempt(meta)).at is not None and not attempt.refused:
         return Move()  # it has asked for a resource of its own before it got the annotation
-    raw = await kube.get_object(kind.names.plural, *named, deadline)
+    raw = await kube.get_object(kind.names.plural, *old_name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
-    predecessor = OtherObject(kind, *named, raw)
-    new = ReferencedName(meta.namespace or "", meta.name)
-    consented = await _has_consented(predecessor, new, settings, kube, deadline)
+    predecessor = OtherObject(kind, *old_name, raw)
+    new_name = ReferencedName(meta.namespace or "", meta.name)
+    consented = await _has_consented(predecessor, new_name, settings, kube, deadline)
     return consented if isinstance(consented, KubeFailure) else Move(predecessor, consented)
 
 
@@ -89,38 +89,38 @@ async def _read_successor(kind: Kind, parent: Parent, kube: KubePort, deadline: 
     record = recorded_value(meta, HANDED_OVER)
     holders = (other for other in others if other.id and other.id == resource_id and not other.handed_over)
     name = meta.annotations.get(HANDED_OVER, "").partition(" ")[0]
-    named = (other for other in others if str(other.key) == name and other.moved_from == (meta.namespace, meta.name))
-    taking = (other for other in named if not (other.deleting or (other.id and resource_id)))
-    successor = next(holders, None) or next(taking, None)
+    matches = (other for other in others if str(other.key) == name and other.moved_from == (meta.namespace, meta.name))
+    pending = (other for other in matches if not (other.deleting or (other.id and resource_id)))
+    successor = next(holders, None) or next(pending, None)
     return Move(handed_over=record is not None or successor is not None, successor=successor)
 
 
 async def follow_rename(
-    named: OtherObject, recorded_ids: Collection[str], kube: KubePort, deadline: Deadline
+    current: OtherObject, recorded_ids: Collection[str], kube: KubePort, deadline: Deadline
 ) -> OtherObject | KubeFailure:
     """Returns the object that a name stands for: its successor if it was renamed, else the named object.
 
     Anybody can write `moved-from`. So an object in another Namespace counts only if it has one of the `recorded_ids`.
     """
     for _ in range(MAX_RENAME_CHAIN):
-        if named.raw is not None and not named.handed_over:
+        if current.raw is not None and not current.handed_over:
             break
-        selector = f"{MOVE_LABEL}={move_digest(named.key)}"
-        listed = await kube.list_objects(named.kind.names.plural, selector, deadline)
+        selector = f"{MOVE_LABEL}={move_digest(current.key)}"
+        listed = await kube.list_objects(current.kind.names.plural, selector, deadline)
         if isinstance(listed, KubeFailure):
             return listed
-        found = (wrap_object(named.kind, raw) for raw in listed)
-        successor = next((other for other in found if _is_successor(other, named, recorded_ids)), None)
+        found = (wrap_object(current.kind, raw) for raw in listed)
+        successor = next((other for other in found if _is_successor(other, current, recorded_ids)), None)
         if successor is None:
             break
         # A list has only summaries, and the name may be in use again without the webhook call showing it yet.
-        before, after = await kube.gather(_read_again(other, kube, deadline) for other in (named, successor))
+        before, after = await kube.gather(_read_again(other, kube, deadline) for other in (current, successor))
         if isinstance(before, KubeFailure) or (before.raw is not None and not before.handed_over):
             return before
         if isinstance(after, KubeFailure):
             return after
-        named = after
-    return named
+        current = after
+    return current
 
 
 def _is_successor(other: OtherObject, old: OtherObject, recorded_ids: Collection[str]) -> bool:
@@ -141,10 +141,10 @@ async def follow_references(
 
     The first pass of an object does not look, because most of what it lacks is just being applied too.
     """
-    found: Related = {}
+    successors: Related = {}
     gone = [other for other in references if other.raw is None or other.handed_over] if status.get("phase") else []
     if not gone:
-        return found
+        return successors
     by_kind = [[other for other in gone if str(other.kind) == kind] for kind in sorted({str(o.kind) for o in gone})]
     recorded_ids = {value for name in status if name.endswith(("ID", "IDs")) for value in ids_in(status, name)}
     for renamed in await kube.gather(_find_renamed(of_kind, kube, deadline) for of_kind in by_kind):
@@ -155,8 +155,8 @@ async def follow_references(
             if isinstance(successor, KubeFailure):
                 return successor
             if successor.key != other.key and successor.raw is not None:
-                found.setdefault(f"{other.kind}.{API_VERSION}", {})[str(other.key)] = successor.raw
-    return found
+                successors.setdefault(f"{other.kind}.{API_VERSION}", {})[str(other.key)] = successor.raw
+    return successors
 
 
 async def _find_renamed(
@@ -173,8 +173,8 @@ async def _find_renamed(
 
 def merge_related(*parts: Mapping[str, Mapping[str, Raw]]) -> Related:
     """Merges these sets of related objects. If two objects have the same name, the later set wins."""
-    found: Related = {}
+    merged: Related = {}
     for part in parts:
         for group, objects in part.items():
-            found[group] = {**found.get(group, {}), **objects}
-    return found
+            merged[group] = {**merged.get(group, {}), **objects}
+    return merged

@@ -55,7 +55,7 @@ class OtherObject:
     def last_transition(self) -> datetime | None:
         """When one of its conditions last changed."""
         conditions = conditions_by_type(self.status.get("conditions")).values()
-        times = (parse_time(found.get("lastTransitionTime")) for found in conditions)
+        times = (parse_time(entry.get("lastTransitionTime")) for entry in conditions)
         return max(filter(None, times), default=None)
 
     @property
@@ -107,8 +107,8 @@ class OtherObject:
 
     def recorded_value(self, name: str) -> str | None:
         """The value of an annotation that ends in the object's own UID; None if it is missing or was copied."""
-        value, found, uid = self.annotation(name).rpartition(" ")
-        return value if found and uid == self.uid else None
+        value, space, uid = self.annotation(name).rpartition(" ")
+        return value if space and uid == self.uid else None
 
     @property
     def key(self) -> ReferencedName:
@@ -122,8 +122,8 @@ class OtherObject:
     @property
     def moved_from(self) -> ReferencedName | None:
         """The earlier object that its annotation moved-from names."""
-        named = parse_name(self.annotation(MOVED_FROM), self.namespace)
-        return None if named == self.key else named
+        old_name = parse_name(self.annotation(MOVED_FROM), self.namespace)
+        return None if old_name == self.key else old_name
 
     @property
     def handed_over(self) -> bool:

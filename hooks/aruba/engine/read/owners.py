@@ -56,9 +56,9 @@ async def read_ancestors(
         field = kind.parent_field(segment)
         assert field.to is not None, "a placeholder is filled by a reference"
         inner = owners[-1].object if owners else None
-        named = references.get(field.name) or _bound_reference(previous, field.name)
-        named = named or _inherited_reference(inner, field.name)
-        other = OtherObject(catalog[field.to.kind], *(named or ("", "")), None)
+        ref = references.get(field.name) or _bound_reference(previous, field.name)
+        ref = ref or _inherited_reference(inner, field.name)
+        other = OtherObject(catalog[field.to.kind], *(ref or ("", "")), None)
         owner = await _read_ancestor(other, ids.get(segment, ""), meta.namespace or "", own_namespace, kube, deadline)
         if isinstance(owner, KubeFailure):
             return owner
@@ -76,27 +76,27 @@ def _bound_reference(previous: PreviousStatus, name: str) -> tuple[str, str] | N
 def _inherited_reference(inner: OtherObject | None, name: str) -> tuple[str, str] | None:
     """Returns an inherited reference that the status has not recorded, from the owner below."""
     references = named_references(inner.kind, inner.spec, inner.namespace) if inner is not None else ()
-    return next((named for field, named in references if field.name == name), None)
+    return next((ref for field, ref in references if field.name == name), None)
 
 
 async def _read_ancestor(
-    named: OtherObject, resource_id: str, own_name: str, own_namespace: Raw | None, kube: KubePort, deadline: Deadline
+    stub: OtherObject, resource_id: str, own_ns_name: str, own_namespace: Raw | None, kube: KubePort, deadline: Deadline
 ) -> Ancestor | KubeFailure:
-    if not named.name:
-        return Ancestor(named)
-    raw = await kube.get_shared(named.kind.names.plural, named.namespace, named.name, deadline)
+    if not stub.name:
+        return Ancestor(stub)
+    raw = await kube.get_shared(stub.kind.names.plural, stub.namespace, stub.name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
-    other = await follow_rename(OtherObject(named.kind, *named.key, raw), {resource_id.lower()}, kube, deadline)
+    other = await follow_rename(OtherObject(stub.kind, *stub.key, raw), {resource_id.lower()}, kube, deadline)
     if isinstance(other, KubeFailure):
         return other
     verified = bool(other.id) and resource_id.lower() in ("", other.id.lower())
-    if other.raw is None or not (verified or other.namespace == own_name):
-        return Ancestor(named)
-    namespace = own_namespace if other.namespace == own_name else await kube.get_namespace(other.namespace, deadline)
+    if other.raw is None or not (verified or other.namespace == own_ns_name):
+        return Ancestor(stub)
+    namespace = own_namespace if other.namespace == own_ns_name else await kube.get_namespace(other.namespace, deadline)
     if isinstance(namespace, KubeFailure):
         return namespace
-    defaults = NO_ANNOTATIONS if other.namespace == own_name else namespace_annotations(namespace)
+    defaults = NO_ANNOTATIONS if other.namespace == own_ns_name else namespace_annotations(namespace)
     times = (parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace))
     policies = read_policies(other.meta, defaults, NO_ANNOTATIONS)
     return Ancestor(other, verified, policies, min(filter(None, times), default=None))

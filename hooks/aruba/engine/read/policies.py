@@ -111,22 +111,22 @@ class Policies(NamedTuple):
 
 def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapping[str, str]) -> Policies:
     """Combines the annotations of the object and of its Namespace with the defaults of the settings."""
-    found = dict.fromkeys(ALLOWED_VALUES, "")
-    for key in found.keys() & {*meta.annotations, *namespace, *defaults}:
-        found[key] = _first_value(key, meta.annotations, namespace, defaults)
+    values = dict.fromkeys(ALLOWED_VALUES, "")
+    for key in values.keys() & {*meta.annotations, *namespace, *defaults}:
+        values[key] = _first_value(key, meta.annotations, namespace, defaults)
     if ADOPTION_POLICY in meta.annotations and is_copy(meta):  # copied too, so nobody has asked for it here
-        found[ADOPTION_POLICY] = _first_value(ADOPTION_POLICY, namespace, defaults)
+        values[ADOPTION_POLICY] = _first_value(ADOPTION_POLICY, namespace, defaults)
     timeout = meta.annotations.get(TIMEOUT) or namespace.get(TIMEOUT) or ""
     return Policies(
-        adoption="always" if found[ADOPTION_POLICY] == "restore" else found[ADOPTION_POLICY],
-        restoring=found[ADOPTION_POLICY] == "restore",
-        deletion=found[DELETE_POLICY],
+        adoption="always" if values[ADOPTION_POLICY] == "restore" else values[ADOPTION_POLICY],
+        restoring=values[ADOPTION_POLICY] == "restore",
+        deletion=values[DELETE_POLICY],
         own_deletion=own_deletion_policy(meta),
-        external_delete=found[ON_EXTERNAL_DELETE],
-        drift=found[DRIFT_POLICY],
-        observing=found[MODE] == "observe",
-        suspended=found[SUSPEND] == "true",
-        protected=found[PROTECTION] == "true",
+        external_delete=values[ON_EXTERNAL_DELETE],
+        drift=values[DRIFT_POLICY],
+        observing=values[MODE] == "observe",
+        suspended=values[SUSPEND] == "true",
+        protected=values[PROTECTION] == "true",
         timeout=read_duration(timeout),
         invalid=(
             *_invalid_values(meta.annotations, "the annotation"),

@@ -84,10 +84,10 @@ class ResolvedRefs(NamedTuple):
 
     def ids(self, field: FieldSpec) -> frozenset[str] | str | None:
         """Returns the desired IDs of a field: a set for a list of references, else one ID or None."""
-        found = [reference.id.lower() for reference in self.for_field(field.name) if reference.id]
+        ids = [reference.id.lower() for reference in self.for_field(field.name) if reference.id]
         if field.many:
-            return frozenset(found)
-        return found[0] if found else None
+            return frozenset(ids)
+        return ids[0] if ids else None
 
     def resource_name(self, kind: Kind) -> str:
         """Returns the name that the spec gives a resource of a kind without IDs; empty while it is unknown."""
@@ -130,7 +130,9 @@ def resolve_references(
     spec, error = _parse_spec(kind, _with_supplied_values(kind, parent.spec, objects))
     waiting = [reference for reference in objects if reference.problem]
     without_id = [reference for reference in waiting if not reference.id and reference.field in kind.mutable]
-    needed = [reference for reference in waiting if reference.raw is None or not kind.by_name[reference.field].late]
+    needed = [
+        reference for reference in waiting if reference.raw is None or not kind.by_name[reference.field].attached_later
+    ]
     unsupplied = tuple(_missing_supplied_values(kind, spec, objects))
     waits = tuple(dict.fromkeys((*_problems(needed), *unsupplied)))
     return ResolvedRefs(spec, error, objects, waits=waits, update_waits=_problems(without_id) + unsupplied)
@@ -187,8 +189,8 @@ def _find_object(
 def other_namespaces(kind: Kind, parent: Parent) -> list[str]:
     """Returns the other Namespaces that a spec refers to."""
     references = named_references(kind, parent.spec, parent.metadata.namespace)
-    named = {ref.namespace for field, ref in references if field.to is not None}
-    return sorted(named - {parent.metadata.namespace or ""})
+    names = {ref.namespace for field, ref in references if field.to is not None}
+    return sorted(names - {parent.metadata.namespace or ""})
 
 
 def spec_tenant(spec: BaseSpec | None, raw: Raw) -> str:

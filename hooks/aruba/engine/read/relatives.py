@@ -52,11 +52,11 @@ class RelativeFilter(NamedTuple):
         if field.inherited is not None and not other.spec.get(field.name):
             return self._is_permitted(other)  # until the status records it, the object's label is the claim
         names = filter(None, (self.target.key, self.target.moved_from))
-        named = any(other.refers_to(field.name, *name) for name in names)
+        by_name = any(other.refers_to(field.name, *name) for name in names)
         if other.id and self.target.id.lower() in other.recorded_ids(field):
             # The IDs of parents in a status follow the annotation resource-path, so they prove nothing alone.
-            return named or field not in map(other.kind.parent_field, other.kind.collection.placeholders)
-        return named and self._is_permitted(other)
+            return by_name or field not in map(other.kind.parent_field, other.kind.collection.placeholders)
+        return by_name and self._is_permitted(other)
 
     def _is_permitted(self, other: OtherObject) -> bool:
         if other.namespace == self.target.namespace:

@@ -52,9 +52,9 @@ async def read_secret(
         return SecretRead(error=f"{prefix}, which the operator may not read: {advice}")
     if not found.value.strip():  # a server would start without its user data, which cannot be added later
         return SecretRead(error=f"{prefix}, whose key is empty: fill it")
-    version, invalid = found.version and f"{found.version}/{key.key}", _validate_value(field.confidential, found.value)
+    version, problem = found.version and f"{found.version}/{key.key}", _validate_value(field.confidential, found.value)
     fingerprint = Fingerprint(version, confirmation=short_digest(found.annotations.get(CONFIRMED, "")))
-    return SecretRead(found.value, fingerprint, invalid and f"{prefix}, whose key {invalid}")
+    return SecretRead(found.value, fingerprint, problem and f"{prefix}, whose key {problem}")
 
 
 def _validate_value(mark: Confidential, value: bytes) -> str:

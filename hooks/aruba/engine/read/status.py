@@ -142,8 +142,8 @@ class PreviousStatus(NamedTuple):
     def condition(self, name: str) -> Mapping[str, Any]:
         return self.conditions.get(name, {})
 
-    def id_of(self, field: str) -> str:
-        """Returns the recorded ID of a referenced resource, or an empty string."""
+    def text_of(self, field: str) -> str:
+        """Returns a string field of the status, such as an ID, or an empty string."""
         value = self.raw.get(field)
         return value if isinstance(value, str) else ""
 
@@ -154,7 +154,7 @@ class PreviousStatus(NamedTuple):
     @property
     def attaching(self) -> frozenset[str]:
         """The IDs that the running update asked to attach. They are ours, even if the spec has dropped them since."""
-        return frozenset(self.id_of("lastChange").split()[1:-1])
+        return frozenset(self.text_of("lastChange").split()[1:-1])
 
 
 def read_status(parent: Parent) -> PreviousStatus:
@@ -164,11 +164,11 @@ def read_status(parent: Parent) -> PreviousStatus:
     if replaced and any(item.id == str(raw.get("resourceID")).lower() for item in replaced):
         raw = _forget_replaced_resource(raw)
     text = {key: str(raw.get(key) or "") for key in _TEXT_FIELDS}
-    created = created_id(parent.metadata)
+    marked_id = created_id(parent.metadata)
     return PreviousStatus(
         raw=raw,
         phase=text["phase"],
-        resource_id=text["resourceID"] if created in ("", unstamped(text["resourceID"])) else created,
+        resource_id=text["resourceID"] if marked_id in ("", unstamped(text["resourceID"])) else marked_id,
         origin=text["origin"],
         phase_start=last_progress(raw),
         next_attempt=parse_time(raw.get("nextAttemptTime")),
@@ -206,8 +206,8 @@ def _is_from_backup(parent: Parent) -> bool:
 def _forget_replaced_resource(raw: Raw) -> Raw:
     """Removes the replaced resource from a status whose update was lost, so that the intent is recorded again first."""
     conditions = [item for name, item in conditions_by_type(raw.get("conditions")).items() if name != Phase.CREATING]
-    forgotten = ("resourceID", "origin", "cloudState", "appliedSpec", "lastChange")
-    return {name: value for name, value in raw.items() if name not in forgotten} | {"conditions": conditions}
+    obsolete = ("resourceID", "origin", "cloudState", "appliedSpec", "lastChange")
+    return {name: value for name, value in raw.items() if name not in obsolete} | {"conditions": conditions}
 
 
 def is_reconcile_requested(parent: Parent) -> bool:
@@ -223,7 +223,7 @@ CREATED, TAKEN_OVER, ADOPTED = "Created", "TakenOver", "Adopted"
 """The values of `status.origin`."""
 
 
-def origin_of(previous: PreviousStatus, meta: ObjectMeta, pending: CreateAttempt, singular: str) -> Origin:
+def origin_of(previous: PreviousStatus, meta: ObjectMeta, attempt: CreateAttempt, singular: str) -> Origin:
     """Returns where the resource comes from, as far as the object proves it without a request to the cloud.
 
     A recorded attempt proves that we created it, and the finalizer of the Go operator that the Go operator did. The
@@ -235,10 +235,10 @@ def origin_of(previous: PreviousStatus, meta: ObjectMeta, pending: CreateAttempt
         return Origin.CREATED
     if previous.origin == ADOPTED and previous.resource_id:
         return Origin.ADOPTED
-    named = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
-    if pending.at is not None or not (previous.resource_id or named):
+    has_named_id = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
+    if attempt.at is not None or not (previous.resource_id or has_named_id):
         return Origin.CREATED
-    if named and previous.origin != CREATED:
+    if has_named_id and previous.origin != CREATED:
         return Origin.ADOPTED
     return Origin.UNPROVEN
 
@@ -288,11 +288,11 @@ def _was_rejected_as_invalid(previous: PreviousStatus, generation: int, now: dat
     failed = previous.condition(Phase.FAILED)
     if failed.get("status") != "True" or failed.get("reason") != Reason.VALIDATION_FAILED:
         return False
-    since = parse_time(previous.raw.get("nextAttemptTime")) or now
-    return failed.get("observedGeneration") == generation and now < since
+    retry_at = parse_time(previous.raw.get("nextAttemptTime")) or now
+    return failed.get("observedGeneration") == generation and now < retry_at
 
 
 def recorded_parents(kind: Kind, previous: PreviousStatus) -> dict[str, str] | None:
     """Returns the recorded IDs of the parents in the kind's cloud path, or None if one is missing."""
-    ids = {name: previous.id_of(kind.parent_field(name).id_field) for name in kind.collection.placeholders}
+    ids = {name: previous.text_of(kind.parent_field(name).id_field) for name in kind.collection.placeholders}
     return ids if all(ids.values()) else None

@@ -149,20 +149,24 @@ def check_tenancy(
     kind: Kind,
     parent: Parent,
     references: ResolvedRefs,
-    used: str,
+    call_tenant: str,
     settings: EngineSettings,
     namespaces: Mapping[str, Grants],
 ) -> TenancyCheck:
-    """Checks the tenant that the object names and the one `used` for calls, which may be an earlier one."""
-    named, meta = named_tenant(parent, references), parent.metadata
+    """Checks the tenant that the object names, and `call_tenant`, which may be an earlier one."""
+    in_spec, meta = named_tenant(parent, references), parent.metadata
     own_namespace = namespaces.get(meta.namespace or "") if settings.restricts_tenants else None
     project = _project_reference(references)
-    unknown = not named and (project.raw is None if project is not None else bool(omitted(kind, parent.spec)))
-    own = () if named == used or unknown else _check_tenant(named, meta, own_namespace)
-    for_changes = [*own, *_check_tenant_required(kind, named, settings), *_check_grants(kind, parent, namespaces)]
+    unknown = not in_spec and (project.raw is None if project is not None else bool(omitted(kind, parent.spec)))
+    spec_errors = () if in_spec == call_tenant or unknown else _check_tenant(in_spec, meta, own_namespace)
+    for_changes = [
+        *spec_errors,
+        *_check_tenant_required(kind, in_spec, settings),
+        *_check_grants(kind, parent, namespaces),
+    ]
     if settings.references == SAME_TENANT and not (unknown and project is None):
-        for_changes += _check_same_tenant(parent, references, named)
-    for_calls = () if unknown and not used else _check_tenant(used, meta, own_namespace)
+        for_changes += _check_same_tenant(parent, references, in_spec)
+    for_calls = () if unknown and not call_tenant else _check_tenant(call_tenant, meta, own_namespace)
     return TenancyCheck(for_calls, tuple(for_changes))
 
 
@@ -220,13 +224,13 @@ def _check_grants(kind: Kind, parent: Parent, namespaces: Mapping[str, Grants]) 
 
 
 def _check_same_tenant(parent: Parent, references: ResolvedRefs, tenant: str) -> list[Violation]:
-    found = []
+    violations = []
     for ref in references.objects:
         other = _tenant_of(ref, parent, tenant)
         if ref.raw is not None and other != tenant:
             text = f"the reference to {ref} is not permitted: its tenant is {other!r}, but this one's is {tenant!r}"
-            found.append(Violation("ReferenceMustStayInTenant", text, NOT_PERMITTED))
-    return found
+            violations.append(Violation("ReferenceMustStayInTenant", text, NOT_PERMITTED))
+    return violations
 
 
 def _tenant_of(reference: OtherObject, parent: Parent, tenant: str) -> str:
@@ -234,12 +238,12 @@ def _tenant_of(reference: OtherObject, parent: Parent, tenant: str) -> str:
 
     Without either, an object in the same Project has the same tenant.
     """
-    named = str(reference.spec.get("tenant") or "")
-    if named or reference.kind.owner is None:
-        return named
+    in_spec = str(reference.spec.get("tenant") or "")
+    if in_spec or reference.kind.owner is None:
+        return in_spec
     recorded = reference.recorded_value(RESOURCE_TENANT)
     if recorded is not None:
         return recorded
-    same = reference.spec.get("projectReference") == parent.spec.get("projectReference")
+    same_project = reference.spec.get("projectReference") == parent.spec.get("projectReference")
     undecided = not reference.id and omitted(reference.kind, reference.spec)
-    return tenant if same or undecided else ""
+    return tenant if same_project or undecided else ""

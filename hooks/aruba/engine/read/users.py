@@ -37,9 +37,9 @@ def affected_users(relatives: RelativeFilter, catalog: Catalog, spec: Raw, relat
     return tuple(sorted((other for other in cached if other.id and relatives.is_user(other)), key=str))
 
 
-def has_attached(kind: Kind, user_kind: Kind, used: Raw, user: Raw) -> bool:
+def has_attached(kind: Kind, user_kind: Kind, target: Raw, user: Raw) -> bool:
     """Whether the user's status shows the resource as attached. Unlike a label, its author cannot write that."""
-    return is_attached(kind, OtherObject(user_kind, "", "", user), OtherObject(kind, "", "", used).id)
+    return is_attached(kind, OtherObject(user_kind, "", "", user), OtherObject(kind, "", "", target).id)
 
 
 def cached_users(relatives: RelativeFilter, catalog: Catalog, related: Related) -> tuple[OtherObject, ...]:

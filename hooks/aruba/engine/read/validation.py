@@ -35,17 +35,19 @@ def validation_message(violations: tuple[Violation, ...]) -> str:
     return "validation failed: " + "; ".join(f"[{v.rule}] {v.text}" for v in violations)
 
 
-def validate(kind: Kind, parent: Parent, references: ResolvedRefs, shared: Collection[str]) -> tuple[Violation, ...]:
+def validate(
+    kind: Kind, parent: Parent, references: ResolvedRefs, must_match: Collection[str]
+) -> tuple[Violation, ...]:
     """Returns the broken rules among those that hold for every object, whether its resource exists or not.
 
-    `shared`: the fields that must have the same value in this object and in its references.
+    `must_match`: the fields that must have the same value in this object and in its references.
     """
     if references.spec is None:
         return (Violation("SpecUnreadable", references.error),)
     return (
         *_check_moved_from(parent),
         *_check_reference_names(kind, parent.spec, references),
-        *_check_consistency(kind, parent.spec, references, shared),
+        *_check_consistency(kind, parent.spec, references, must_match),
         *_check_within(kind, references),
     )
 
@@ -83,7 +85,9 @@ def _check_reference_names(kind: Kind, spec: Raw, references: ResolvedRefs) -> I
             yield Violation(f"{_rule_stem(field)}ReferenceRequired", f"spec.{field.name} needs a name")
 
 
-def _check_consistency(kind: Kind, spec: Raw, references: ResolvedRefs, shared: Collection[str]) -> Iterator[Violation]:
+def _check_consistency(
+    kind: Kind, spec: Raw, references: ResolvedRefs, must_match: Collection[str]
+) -> Iterator[Violation]:
     """Compares the parents and values that this object shares with its references. One mistake is reported once.
 
     A reference to an object with another parent is wrong, so that object's other values are not compared.
@@ -93,14 +97,14 @@ def _check_consistency(kind: Kind, spec: Raw, references: ResolvedRefs, shared: 
         own = spec.get(field.name)
         if field.many or field.overwrites or not isinstance(own, dict):  # a backup fits another volume too
             continue
-        near = (o for o in others if not (kind.by_name[o.field].remote or kind.by_name[o.field].within))
-        wrong = [o for o in near if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
+        comparable = (o for o in others if not (kind.by_name[o.field].remote or kind.by_name[o.field].within))
+        wrong = [o for o in comparable if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
         wrong = [o for o in wrong if not any(_leads_to(o, field, ref) for ref in references.for_field(field.name))]
         if wrong:
             text = _describe_mismatch(field.name, _ref_key(own), wrong)
             yield Violation(_mismatch_rule(kind, _rule_stem(field), wrong), text)
             others = [other for other in others if other not in wrong]
-    for name in shared:
+    for name in must_match:
         own = spec.get(name)
         wrong = [o for o in others if own and o.spec.get(name) and o.spec[name] != own]
         if name == "tenant" and any(o.kind.owner is None and o.spec.get(name) == own for o in others):
@@ -110,10 +114,10 @@ def _check_consistency(kind: Kind, spec: Raw, references: ResolvedRefs, shared: 
             yield Violation(_mismatch_rule(kind, name, wrong), _describe_mismatch(name, str(own), wrong), *reason)
 
 
-def _leads_to(other: OtherObject, field: FieldSpec, named: OtherObject) -> bool:
-    """Whether the same field of another object leads to the `named` one, under the name before or after a rename."""
-    names = filter(None, (named.key, named.moved_from))
-    return named.id.lower() in other.recorded_ids(field) or any(other.refers_to(field.name, *name) for name in names)
+def _leads_to(other: OtherObject, field: FieldSpec, target: OtherObject) -> bool:
+    """Whether the same field of another object leads to `target`, under its name before or after a rename."""
+    names = filter(None, (target.key, target.moved_from))
+    return target.id.lower() in other.recorded_ids(field) or any(other.refers_to(field.name, *name) for name in names)
 
 
 def _check_within(kind: Kind, references: ResolvedRefs) -> Iterator[Violation]:
@@ -142,10 +146,10 @@ def _describe_mismatch(name: str, own: str, differing: list[OtherObject]) -> str
     first = differing[0].spec[name]
     other = _ref_key(first) if isinstance(first, dict) else str(first)
     same = [item for item in differing if item.spec[name] == first]
-    named = [str(item) for item in same[:2]]
-    if len(same) > len(named):
-        named[1] = f"{len(same) - 1} others"
-    return f"spec.{name} is {own!r}, but {' and '.join(named)} {'has' if len(named) == 1 else 'have'} {other!r}"
+    names = [str(item) for item in same[:2]]
+    if len(same) > len(names):
+        names[1] = f"{len(same) - 1} others"
+    return f"spec.{name} is {own!r}, but {' and '.join(names)} {'has' if len(names) == 1 else 'have'} {other!r}"
 
 
 def _leads_elsewhere(own: Raw, other: Any) -> bool:
@@ -161,15 +165,15 @@ def check_create(kind: Kind, parent: Parent, references: ResolvedRefs) -> tuple[
     """Returns the rules that only a creation would break. They never make an existing resource fail."""
     if references.spec is None:
         return ()
-    named = () if kind.collection.by_name else _check_name(parent)
-    return (*named, *check_values(kind, references, [field.name for field in kind.fields]))
+    name_errors = () if kind.collection.by_name else _check_name(parent)
+    return (*name_errors, *check_values(kind, references, [field.name for field in kind.fields]))
 
 
 def check_expiry(kind: Kind, references: ResolvedRefs, now: datetime) -> tuple[Violation, ...]:
     """Returns a violation for each end time in the past, after which the resource would do nothing."""
     times = {name: parse_time(references.spec and value_at(references.spec, name)) for name in kind.ends}
-    over = (name for name, time in times.items() if time and time <= now)
-    return tuple(Violation("TimeAhead", f"spec.{name} has passed: set a later time") for name in over)
+    expired = (name for name, time in times.items() if time and time <= now)
+    return tuple(Violation("TimeAhead", f"spec.{name} has passed: set a later time") for name in expired)
 
 
 def check_values(kind: Kind, references: ResolvedRefs, fields: Collection[str]) -> tuple[Violation, ...]:
@@ -205,8 +209,8 @@ def _check_tags(tags: Collection[str]) -> Iterator[tuple[str, Violation]]:
 
 def _check_duplicates(kind: Kind, references: ResolvedRefs) -> Iterator[tuple[str, Violation]]:
     for field in kind.references:
-        named = value_at(references.spec, field.name) if references.spec is not None and field.many else ()
-        texts = list(map(str, named or ()))
+        refs = value_at(references.spec, field.name) if references.spec is not None and field.many else ()
+        texts = list(map(str, refs or ()))
         repeated = [text for index, text in enumerate(texts) if text in texts[:index]]
         if repeated:
             yield field.name, Violation("NoDuplicates", f"spec.{field.name} names {repeated[0]} more than once")

@@ -128,8 +128,8 @@ def _immutable_advice(assessment: Assessment) -> str:
 
 def _label_wanted(assessment: Assessment, field: ImmutableField) -> Any:
     """Returns the desired value. An ID is followed by the name of its object, which may have been recreated."""
-    named = ", ".join(map(str, assessment.references.for_field(field.field)))
-    return f"{format_value(field.wanted)} ({named})" if named else field.wanted
+    names = ", ".join(map(str, assessment.references.for_field(field.field)))
+    return f"{format_value(field.wanted)} ({names})" if names else field.wanted
 
 
 def _describe_drift(assessment: Assessment) -> str:
@@ -163,7 +163,7 @@ def _kind_notes(assessment: Assessment) -> Iterator[str]:
     for check in (item for item in kind.reference_checks if item.lasting and not assessment.expiry_violations):
         refs = assessment.references.for_field(check.reference)
         yield from (f"{ref} {text}" for ref in refs if (text := check.test(ref.spec)))
-    for user in assessment.affected_users:
+    for user in assessment.conflicting_users:
         conflicts = user_conflicts(user.kind, kind, assessment.parent.spec)
         yield from (f"{user} is affected: this {kind} {text}" for text in conflicts)
     yield from (EXPIRED_NOTE for _ in assessment.expiry_violations)
@@ -173,7 +173,7 @@ def _recovery_notes(assessment: Assessment) -> Iterator[str]:
     if (
         assessment.kind.collection.by_name
         and assessment.origin is Origin.ADOPTED
-        and assessment.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+        and assessment.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED)
         and assessment.attempt.at
     ):
         yield (
@@ -195,10 +195,12 @@ def _unmanaged_notes(assessment: Assessment) -> Iterator[str]:
     """Reports what somebody else attached. It is left alone, but not hidden."""
     for link in assessment.diff.unmanaged:
         ids = ", ".join(sorted(link.ids))
-        add, remove = ("make", "delete") if assessment.kind.by_name[link.field].keyed else ("attach", "detach")
+        add_verb, remove_verb = (
+            ("make", "delete") if assessment.kind.by_name[link.field].keyed else ("attach", "detach")
+        )
         yield (
-            f"the cloud also has {ids} at spec.{link.field}, which the operator did not {add}: "
-            f"add it to the spec, or {remove} it in the cloud"
+            f"the cloud also has {ids} at spec.{link.field}, which the operator did not {add_verb}: "
+            f"add it to the spec, or {remove_verb} it in the cloud"
         )
 
 
@@ -215,9 +217,9 @@ def _assumption_notes(assessment: Assessment) -> Iterator[str]:
 def _annotation_notes(assessment: Assessment) -> Iterator[str]:
     """Reports annotations that name another resource, or another name, than the resource has."""
     meta, resource_id, live = assessment.parent.metadata, assessment.previous.resource_id, assessment.observation.live
-    named, name = assessment.named_id, meta.annotations.get(RESOURCE_NAME, "")
-    if named and named.lower() not in (resource_id.lower(), unstamped(resource_id).lower()):
-        yield f"the annotation {RESOURCE_ID} is {named[:64]}, but the resource is {resource_id}: correct or remove it"
+    named_id, name = assessment.annotated_id, meta.annotations.get(RESOURCE_NAME, "")
+    if named_id and named_id.lower() not in (resource_id.lower(), unstamped(resource_id).lower()):
+        yield f"the annotation {RESOURCE_ID} is {named_id[:64]}, but the resource is {resource_id}: correct or remove it"
     if name and live is not None and live.name and name != live.name:
         yield f"the annotation {RESOURCE_NAME} is {name[:64]!r}, but a name cannot change: it stays {live.name!r}"
 
@@ -225,17 +227,17 @@ def _annotation_notes(assessment: Assessment) -> Iterator[str]:
 def _rename_notes(assessment: Assessment) -> Iterator[str]:
     """Reports references that follow a rename only as long as the new object has the annotation moved-from."""
     references = named_references(assessment.kind, assessment.parent.spec, assessment.parent.metadata.namespace)
-    written = {(field.name, named) for field, named in references}
+    in_spec = {(field.name, ref) for field, ref in references}
     for other in (other for other in assessment.references.objects if other.moved_from is not None):
-        if (other.field, other.moved_from) in written and (other.field, other.key) not in written:
+        if (other.field, other.moved_from) in in_spec and (other.field, other.key) not in in_spec:
             yield f"spec.{other.field} has the old name of {other}: set it to {other.name}"
 
 
 def _name_conflict_notes(assessment: Assessment) -> Iterator[str]:
     """Reports resources of the same name. Two objects that start at the same time may each create one."""
     if assessment.name_conflicts:
-        named = one_line(", ".join(assessment.name_conflicts), 400)
-        yield f"the cloud also has {named} with the same name: delete the object that is not needed"
+        names = one_line(", ".join(assessment.name_conflicts), 400)
+        yield f"the cloud also has {names} with the same name: delete the object that is not needed"
 
 
 def _active_report(assessment: Assessment, text: str, reason: str, ready: str, stalled: bool = False) -> PassReport:

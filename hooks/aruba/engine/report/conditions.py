@@ -18,25 +18,27 @@ CONDITION_ORDER = (*map(str, Phase), "Ready", "Stalled", "ChangeRefused", "Suspe
 def build_conditions(assessment: Assessment, report: PassReport, ended: datetime, observed: bool) -> list[Raw]:
     """Returns all conditions. `observed` means that this pass saw the resource in the cloud."""
     previous, generation = assessment.previous, assessment.parent.metadata.generation
-    earlier = [name for name in previous.conditions if name in _PHASES and name != report.phase]
-    found = {name: _past_phase_condition(report, previous, name, observed) for name in earlier}
+    past_phases = [name for name in previous.conditions if name in _PHASES and name != report.phase]
+    by_type = {name: _past_phase_condition(report, previous, name, observed) for name in past_phases}
     error = report.error if report.reason is Reason.FAILED and report.error else condition_message(report)
-    found[report.phase] = Condition(report.phase, "True", report.reason, error, generation)
+    by_type[report.phase] = Condition(report.phase, "True", report.reason, error, generation)
     message = report.message or condition_message(report)
-    found["Ready"] = Condition("Ready", report.ready, report.ready_reason, message, generation)
-    found["Stalled"] = (
+    by_type["Ready"] = Condition("Ready", report.ready, report.ready_reason, message, generation)
+    by_type["Stalled"] = (
         Condition("Stalled", "True", report.ready_reason, report.message, generation)
         if report.stalled
         else Condition("Stalled", "False", "NotStalled", "", generation)
     )
     if report.ready_reason == "ChangeRefused" or "ChangeRefused" in previous.conditions:
-        found["ChangeRefused"] = _change_refused_condition(report, generation)
+        by_type["ChangeRefused"] = _change_refused_condition(report, generation)
     if report.ready_reason == "Suspended" or "Suspended" in previous.conditions:
-        found["Suspended"] = _build_suspended(report.message if report.ready_reason == "Suspended" else "", generation)
-    others = [dict(item) for name, item in previous.conditions.items() if name not in found]
+        by_type["Suspended"] = _build_suspended(
+            report.message if report.ready_reason == "Suspended" else "", generation
+        )
+    others = [dict(item) for name, item in previous.conditions.items() if name not in by_type]
     now = format_time(ended)
-    names = [name for name in CONDITION_ORDER if name in found]
-    return [with_transition_time(found[name], previous.conditions.get(name), now) for name in names] + others
+    names = [name for name in CONDITION_ORDER if name in by_type]
+    return [with_transition_time(by_type[name], previous.conditions.get(name), now) for name in names] + others
 
 
 def _past_phase_condition(report: PassReport, previous: PreviousStatus, name: str, observed: bool) -> Condition:

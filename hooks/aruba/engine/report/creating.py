@@ -48,8 +48,8 @@ def _covers_same_wait(earlier: str, text: str) -> bool:
 
 
 def report_intent(assessment: Assessment, outcome: Outcome) -> PassReport:
-    lost = assessment.previous.resource_id
-    text = f"The resource {lost} was deleted in the cloud; the operator creates a new one" if lost else "Creating"
+    lost_id = assessment.previous.resource_id
+    text = f"The resource {lost_id} was deleted in the cloud; the operator creates a new one" if lost_id else "Creating"
     live = assessment.observation.live
     if old := (
         live.id if live and assessment.diff.replaced else next((item.id for item in assessment.pending_replaced), "")
@@ -91,14 +91,14 @@ def report_outcome_unknown(assessment: Assessment) -> PassReport | RetryLater:
 def previous_create_error(assessment: Assessment) -> str:
     """Returns why the result of the last create request is unknown, as the status has it; empty if it does not."""
     before, *rest = re.split(rf"\. (?:{LOOKUP_NOTICE}|{NO_RECORD})", str(assessment.previous.raw.get("message") or ""))
-    _, failed, cause = before.partition(CREATE_FAILED)
-    return f"{failed}{cause}" if rest and failed else ""
+    _, prefix, cause = before.partition(CREATE_FAILED)
+    return f"{prefix}{cause}" if rest and prefix else ""
 
 
-def describe_retry(assessment: Assessment, sent: datetime) -> str:
+def describe_retry(assessment: Assessment, sent_at: datetime) -> str:
     """Says when a create request whose result is unknown is repeated."""
     then = "gives up" if assessment.kind.overwrites else "sends another request"
-    return f"{LOOKUP_NOTICE} {then} at {format_time(sent + assessment.settings.create_window)}"
+    return f"{LOOKUP_NOTICE} {then} at {format_time(sent_at + assessment.settings.create_window)}"
 
 
 def report_listing_incomplete(assessment: Assessment) -> PassReport:
@@ -135,7 +135,7 @@ def _rival_advice(assessment: Assessment, outcome: Done) -> str:
     if outcome.rival_unknown:
         return f"If nobody manages it any more, set the annotation {ADOPTION_POLICY}: always"
     prefix = f"{move_advice(assessment, outcome.rival)}Only for a new, empty resource,"
-    if not assessment.named_id:
+    if not assessment.annotated_id:
         return f"{prefix} set the annotation {RESOURCE_NAME} to another name, or {ADOPTION_POLICY}: never"
     advice = f"{prefix} remove the annotation {RESOURCE_ID} from one of the two"
     if assessment.policies.adoption in ("if-unowned", "always"):  # it would be found by its name again
@@ -147,8 +147,8 @@ def report_not_ready(assessment: Assessment) -> PassReport:
     """Reports a resource that is not ready, or a resource with the same name that is being deleted."""
     live = assessment.observation.live
     if live is None:
-        named = f"The resource {assessment.id_to_adopt[:64]} (annotation {RESOURCE_ID})"
-        subject = named if assessment.id_to_adopt else "A resource with this name"
+        by_id = f"The resource {assessment.id_to_adopt[:64]} (annotation {RESOURCE_ID})"
+        subject = by_id if assessment.id_to_adopt else "A resource with this name"
         text = f"{subject} is being deleted in the cloud; waiting until it is gone"
         return PassReport(
             Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "NameTaken", requeue_after=requeue.POLL_INTERVAL

@@ -34,7 +34,7 @@ from hooks.common.webhook_api.replies import RetryLater
 
 ORPHAN_ADVICE = f". To remove the object and keep the resource, set the annotation {DELETE_POLICY}: orphan"
 """The advice if the cloud is unreachable: orphaning needs neither credentials nor a response."""
-UNREACHABLE_CAUSES = frozenset({Cause.TECHNICAL, Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.BLIND})
+UNREACHABLE_CAUSES = frozenset({Cause.TECHNICAL, Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.NOT_VISIBLE})
 DELETING_MESSAGE = "Waiting until the cloud has deleted the resource"
 ONE_USER_ADVICE = "it first, or remove the reference from its spec"
 COPIES_ADVICE = "these first, if you no longer need their data"
@@ -49,7 +49,7 @@ def report_deleting(step: Step, assessment: Assessment, outcome: Outcome) -> Pas
         return _report_request_failed(assessment, outcome)
     if step is Step.ADOPT:
         return _report_adopted(assessment, outcome)
-    if step is Step.RETIRE:
+    if step is Step.DELETE_REPLACED:
         text = f"Waiting until the cloud has deleted the replaced resource {assessment.pending_replaced[0].id}"
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting", after=requeue.USUAL_FIRST_POLL)
     if step is Step.DONE or (isinstance(outcome, Done) and outcome.gone):
@@ -92,19 +92,19 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
         return _report_objections(assessment)
     if assessment.situation.dependents is DependentState.IN_USE:
         users = assessment.dependents.outside_users or assessment.dependents.users
-        used = _report_blocked(assessment, "Still used by ", users, "InUse")
+        report = _report_blocked(assessment, "Still used by ", users, "InUse")
         if all(user.deleting for user in users):
-            return used
+            return report
         advice = "them first, or remove the references from their specs" if len(users) > 1 else ONE_USER_ADVICE
         if all(user.kind.source is not None for user in users):
             advice = COPIES_ADVICE
-        return used._replace(message=f"{used.message}. Delete {advice}")
+        return report._replace(message=f"{report.message}. Delete {advice}")
     if assessment.observation.failure is not None:
         return _report_unreachable(assessment, assessment.observation.failure)
     if assessment.situation.resource is ResourceState.AMBIGUOUS and assessment.observation.live is not None:
         text = f"The deletion waits. {describe_ambiguity(assessment, assessment.observation.live)}{ORPHAN_ADVICE}"
-        progress = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Ambiguous", after=requeue.MAX_WAIT)
-        return progress._replace(stalled=True)
+        ambiguous = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Ambiguous", after=requeue.MAX_WAIT)
+        return ambiguous._replace(stalled=True)
     return _report_waiting_for_cloud(assessment)
 
 
@@ -137,8 +137,8 @@ def _report_cloud_failure(assessment: Assessment) -> PassReport:
     backoff = requeue.backoff(elapsed, assessment.parent.metadata.uid, MAX_RESEND_BACKOFF)
     wait = max(requeue.CHANGE_VISIBLE_AFTER, backoff)
     text = f"{_describe_cloud_failure(assessment)}. Repair the resource in the cloud{ORPHAN_ADVICE}"
-    failed = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "CloudFailed", after=requeue.MAX_WAIT)
-    return failed._replace(stalled=True, backoff=wait, show_retry_time=True)
+    report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "CloudFailed", after=requeue.MAX_WAIT)
+    return report._replace(stalled=True, backoff=wait, show_retry_time=True)
 
 
 def _report_accepted(assessment: Assessment) -> PassReport:
@@ -199,8 +199,8 @@ def _report_objections(assessment: Assessment) -> PassReport:
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=delay)
     advice = f"To remove the object and keep the resources, set {DELETE_POLICY}: orphan on it"
     text = f"The deletion waits: {causes}. {advice}"
-    progress = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=status_retry_delay(assessment))
-    return progress._replace(stalled=True)
+    report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=status_retry_delay(assessment))
+    return report._replace(stalled=True)
 
 
 def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherObject, ...], reason: str) -> PassReport:
@@ -251,7 +251,7 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
     rule = failures.rule_for(failure, deleting=True)
     began = assessment.previous.phase_start if _has_started(assessment) else None
     elapsed = (assessment.now - (began or assessment.now)).total_seconds()
-    wait = failures.backoff(failure, rule, elapsed, assessment.parent.metadata.uid, flat=False)
+    wait = failures.backoff(failure, rule, elapsed, assessment.parent.metadata.uid, max_if_invalid=False)
     return PassReport(
         Phase.DELETING,
         Reason.SYNCHRONIZING if failure.sent else Reason.SHALL_SYNCHRONIZE,

@@ -59,7 +59,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
         rule = rule._replace(max_backoff=failures.MINUTE)
     began = None if assessment.edited else assessment.previous.phase_start  # an edit starts backoff and timeout again
     elapsed = (assessment.now - (began or assessment.now)).total_seconds()
-    wait = failures.backoff(failure, rule, elapsed, assessment.parent.metadata.uid, flat=True)
+    wait = failures.backoff(failure, rule, elapsed, assessment.parent.metadata.uid, max_if_invalid=True)
     creating = not assessment.previous.resource_id
     if creating and failure.cause is Cause.SEMANTIC and _TAGS_ERROR.search(failure.text):
         rule = rule._replace(advice=_tag_advice(assessment))
@@ -112,8 +112,8 @@ def _explain_refusal(assessment: Assessment, failure: Failure) -> tuple[Failure,
 
 def _dependency_is_new(assessment: Assessment, age: timedelta) -> bool:
     """Whether the source of a copy, or else the owner, has been Active for less than `age`."""
-    needed = assessment.kind.source or assessment.kind.owner
-    since = next((item.active_since for item in assessment.references.for_field(needed.name)), None) if needed else None
+    field = assessment.kind.source or assessment.kind.owner
+    since = next((item.active_since for item in assessment.references.for_field(field.name)), None) if field else None
     return since is not None and assessment.now < since + age
 
 
@@ -150,7 +150,10 @@ def report_unreachable(assessment: Assessment, failure: Failure) -> PassReport |
     text = describe_lookup_failure(assessment, failure, rule)
     after = min(requeue.MAX_WAIT, failure.retry_after or requeue.POLL_INTERVAL)
     if phase is not Phase.ACTIVE:
-        unknown = not assessment.previous.resource_id and assessment.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+        unknown = not assessment.previous.resource_id and assessment.create_mark in (
+            CreateMark.RECENT,
+            CreateMark.EXPIRED,
+        )
         ready_reason = "CreateOutcomeUnknown" if unknown else rule.reason
         return PassReport(phase, reason, text, ready_reason, failure=failure, requeue_after=after)
     ready = assessment.previous.condition("Ready")
@@ -175,7 +178,7 @@ def _asks_for_correction(assessment: Assessment) -> bool:
 
 def describe_lookup_failure(assessment: Assessment, failure: Failure, rule: failures.FailureRule) -> str:
     """Returns the message of a failed lookup. It includes the time, because it is kept while later lookups fail."""
-    text = failure.text if failure.cause is Cause.BLIND else f"cannot read the cloud: {failure.text}"
+    text = failure.text if failure.cause is Cause.NOT_VISIBLE else f"cannot read the cloud: {failure.text}"
     retry = f"The operator retries within {failures.describe_duration(rule.max_backoff)}"
     return f"{rule.append_advice(capitalize(text) + seen_at_suffix(assessment.now))}. {retry}"
 
@@ -224,9 +227,9 @@ def report_blocked(assessment: Assessment) -> PassReport:
         error = validation_message(assessment.diff.wrong_parents)
         text = f"{error}. Nothing was sent to the cloud. Check the resource there, and the references in the spec"
         return PassReport(Phase.FAILED, Reason.POST_FAILED, text, "PostValidationFailed", stalled=True, error=error)
-    if (lost := assessment.observation.violation) is not None and lost.reason in _NON_SPEC_REASONS:
-        wait, text = requeue.MAX_WAIT, ". ".join(filter(None, (previous_create_error(assessment), lost.text)))
-        return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, lost.reason, stalled=True, requeue_after=wait)
+    if (obstacle := assessment.observation.violation) is not None and obstacle.reason in _NON_SPEC_REASONS:
+        wait, text = requeue.MAX_WAIT, ". ".join(filter(None, (previous_create_error(assessment), obstacle.text)))
+        return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, obstacle.reason, stalled=True, requeue_after=wait)
     if assessment.observation.violation is not None:
         violation = assessment.observation.violation
         return _report_invalid(assessment, validation_message((violation,)), violation.reason)
@@ -234,7 +237,7 @@ def report_blocked(assessment: Assessment) -> PassReport:
     if conflict and assessment.observation.live is not None:
         return _report_not_ours(assessment, assessment.observation.live)
     if assessment.situation.history is History.INVALID:
-        if assessment.mark is CreateMark.RECENT:  # the refused request may have created something
+        if assessment.create_mark is CreateMark.RECENT:  # the refused request may have created something
             return report_unchanged(assessment, requeue.POLL_INTERVAL)
         due = assessment.previous.next_attempt
         return report_unchanged(assessment, None if due is None else max(1.0, (due - assessment.now).total_seconds()))
@@ -301,7 +304,9 @@ def _report_not_ours(assessment: Assessment, live: Live) -> PassReport:
             advice = f"set {DELETE_POLICY}: orphan and create this object anew"
         text = f"{describe_ambiguity(assessment, live)}. If not, {advice}"
     elif assessment.previous.resource_id:
-        ownership = f"belongs to {assessment.owner}" if assessment.owner else "has the tag of another object"
+        ownership = (
+            f"belongs to {assessment.conflict_owner}" if assessment.conflict_owner else "has the tag of another object"
+        )
         text = (
             f"The recorded resource {live.id} {ownership}, so the operator does not change it. "
             "Delete this object, which keeps the resource"
@@ -332,24 +337,24 @@ def describe_ambiguity(assessment: Assessment, live: Live) -> str:
 
 def _describe_name_conflict(assessment: Assessment, live: Live) -> str:
     """Describes who has the name. Advice that keeps the resource comes first: another name gives an empty resource."""
-    exists = f"{live.name!r} already exists in the cloud with ID {live.id}"
+    intro = f"{live.name!r} already exists in the cloud with ID {live.id}"
     rename = f"choose another metadata.name, or set the annotation {RESOURCE_NAME}"
     rename = f"change spec.{by_name.field}" if (by_name := assessment.kind.collection.by_name) else rename
     otherwise = f"Only for a new, empty resource, {rename}"
-    if assessment.owner:
-        advice = move_advice(assessment, assessment.owner)
-        return f"{exists} and belongs to {assessment.owner}. Nothing was changed. {advice}{otherwise}"
+    if assessment.conflict_owner:
+        advice = move_advice(assessment, assessment.conflict_owner)
+        return f"{intro} and belongs to {assessment.conflict_owner}. Nothing was changed. {advice}{otherwise}"
     if has_other_source(assessment, live):
         return (
-            f"{exists}, but is not known to be a copy of this {source_noun(assessment)}. Nothing was changed. To keep "
+            f"{intro}, but is not known to be a copy of this {source_noun(assessment)}. Nothing was changed. To keep "
             f"that copy, refer to its {source_noun(assessment)}. For a new copy, {rename}"
         )
     if is_copy(assessment.parent.metadata):
-        return f"{exists}. Nothing was changed. This manifest comes from another object. {RESTORE_ADVICE}. {otherwise}"
+        return f"{intro}. Nothing was changed. This manifest comes from another object. {RESTORE_ADVICE}. {otherwise}"
     adopt, new = f"set {RESOURCE_ID}: {live.id}", f"only for a new, empty resource, {rename}"
     if any(map(is_owner_tag, live.tags)):
         return (
-            f"{exists} and has the tag of an object outside this cluster. Nothing was changed. {RESTORE_ADVICE}. "
+            f"{intro} and has the tag of an object outside this cluster. Nothing was changed. {RESTORE_ADVICE}. "
             f"To adopt only this resource, {adopt} and {ADOPTION_POLICY}: always; {new}"
         )
-    return f"{exists} and was not created for this object. Nothing was changed. To adopt it, {adopt}; {new}"
+    return f"{intro} and was not created for this object. Nothing was changed. To adopt it, {adopt}; {new}"

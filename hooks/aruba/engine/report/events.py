@@ -70,20 +70,20 @@ def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iter
     if not isinstance(outcome, Done):
         return
     if step is Step.CREATE:
-        new = outcome.live.id if outcome.live is not None else ""
+        new_id = outcome.live.id if outcome.live is not None else ""
         yield PassEvent(
-            False, "Created", f"Sent the request to create this {assessment.kind}{f': {new}' if new else ''}"
+            False, "Created", f"Sent the request to create this {assessment.kind}{f': {new_id}' if new_id else ''}"
         )
     elif step is Step.ADOPT and not outcome.rival and assessment.observation.live is not None:
         yield _adoption_event(assessment, assessment.observation.live.id)
     elif step is Step.UPDATE and assessment.observation.live is not None:
         change = assessment.diff.changes[0]
-        sent = describe_change(assessment, change, assessment.observation.live)
+        action = describe_change(assessment, change, assessment.observation.live)
         if assessment.diff.drifted:
             fields = ", ".join(f"spec.{name}" for name in change.fields)
-            yield PassEvent(True, "DriftCorrected", f"Somebody changed {fields} in the cloud; correcting it: {sent}")
+            yield PassEvent(True, "DriftCorrected", f"Somebody changed {fields} in the cloud; correcting it: {action}")
         else:
-            yield PassEvent(False, "Changing", f"Sent the request to {sent}")
+            yield PassEvent(False, "Changing", f"Sent the request to {action}")
     else:
         yield from _deletion_events(step, assessment, outcome)
 
@@ -98,7 +98,7 @@ def _adoption_event(assessment: Assessment, resource_id: str) -> PassEvent:
 def _deletion_events(step: Step, assessment: Assessment, outcome: Done) -> Iterator[PassEvent]:
     if step is Step.ORPHAN:
         yield PassEvent(True, "Orphaned", f"{ORPHANED_PREFIX}{assessment.objections[0].text}")
-    elif step is Step.RETIRE and outcome.live is not None:
+    elif step is Step.DELETE_REPLACED and outcome.live is not None:
         yield PassEvent(False, "Replaced", f"Sent the request to delete the replaced resource {outcome.live.id}")
     elif step is Step.DELETE:
         yield PassEvent(False, "Deleting", f"Sent the request to delete {assessment.resource_path.rsplit('/', 1)[-1]}")
@@ -127,8 +127,8 @@ def _status_events(assessment: Assessment, status: Raw) -> Iterator[PassEvent]:
 
 def _phase_events(before: str, after: str, resource_id: str) -> Iterator[PassEvent]:
     if after == Phase.DELETED:
-        gone = f"The resource {resource_id} is deleted" if resource_id else "There was no resource to delete"
-        yield PassEvent(False, "Deleted", gone)
+        message = f"The resource {resource_id} is deleted" if resource_id else "There was no resource to delete"
+        yield PassEvent(False, "Deleted", message)
     elif before == Phase.FAILED:
         yield PassEvent(False, "Recovered", f"Recovered: the phase is now {after}")
     elif after == Phase.ACTIVE:

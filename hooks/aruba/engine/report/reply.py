@@ -55,7 +55,7 @@ SECRET_POLL_INTERVAL = 20.0
 METADATA_PATCHED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
 _BLOCKING_STATES = (DependentState.PROTECTED, DependentState.IN_USE)
 """States in which a deletion has no timeout: a policy forbids it, or another object uses the resource."""
-_INACTIVE_REPORTERS = MappingProxyType(
+_PASSIVE_STEP_REPORTERS = MappingProxyType(
     {Step.HAND_OVER: report_moved, Step.SUSPEND: report_suspended, Step.DRY_RUN: report_dry_run}
 )
 
@@ -70,9 +70,9 @@ def build_reply(
     result = _report_step(step, assessment, outcome)
     if isinstance(result, RetryLater):
         return result
-    result = _apply_timeout(step, assessment, _with_retry_time(with_secret_result(result, secret), ended))
+    result = _apply_timeout(step, assessment, _with_retry_time(with_secret_readiness(result, secret), ended))
     result = _sanitize_messages(_with_invalid_policies(assessment, result))
-    status = with_secret_record(_build_status(step, assessment, outcome, result, ended), secret)
+    status = with_connection_status(_build_status(step, assessment, outcome, result, ended), secret)
     if assessment.observation.failure is not None:
         status = keep_failure_message(status, assessment.previous.raw, assessment.now)
     elif assessment.reconcile_requested and step is not Step.SUSPEND and not assessment.listing_wait:
@@ -88,7 +88,7 @@ def build_reply(
 
 
 def _requeue_after(assessment: Assessment, report: PassReport) -> float:
-    """Returns the seconds until the next pass. After a refused request it is due as soon as a lookup counts."""
+    """Returns the seconds until the next pass; no later than a listing can check a refused create."""
     wait = MAX_WAIT if report.requeue_after is None else report.requeue_after
     if assessment.kind.rotation or "connectionSecret" in assessment.parent.spec:
         wait = min(wait, SECRET_POLL_INTERVAL)
@@ -102,22 +102,27 @@ def _report_step(step: Step, assessment: Assessment, outcome: Outcome) -> PassRe
         if outcome.permanent:
             return report_kubernetes_refusal(assessment, outcome)
         return retry_kubernetes(assessment.parent, outcome, assessment.now)
-    if step in _INACTIVE_REPORTERS:
-        return _INACTIVE_REPORTERS[step](assessment)
+    if step in _PASSIVE_STEP_REPORTERS:
+        return _PASSIVE_STEP_REPORTERS[step](assessment)
     if step is Step.RESTORE_MARK:
         return RetryLater(2, "the annotation create-pending was lost: an earlier create request may still succeed")
-    if step is Step.WAIT and _has_just_started(assessment):
+    if step is Step.WAIT and _is_job_just_started(assessment):
         return report_unchanged(assessment)
-    reporter = _report_kept if assessment.goal is Goal.KEEP else report_deleting
+    reporter = _report_not_deleting if assessment.goal is Goal.KEEP else report_deleting
     return reporter(step, assessment, outcome)
 
 
-def _has_just_started(assessment: Assessment) -> bool:
+def _is_job_just_started(assessment: Assessment) -> bool:
     """Whether an early lookup found the requested job running. The status already says that the cloud has it."""
     running = ResourceState.IN_PROGRESS if assessment.goal is Goal.KEEP else ResourceState.DELETING
     early = (assessment.now - (assessment.previous.phase_start or assessment.now)).total_seconds() < USUAL_FIRST_POLL
-    reported = bool(assessment.previous.id_of("resourceID")) and not assessment.edited
-    return early and reported and assessment.first_poll < USUAL_FIRST_POLL and assessment.situation.resource is running
+    reported = bool(assessment.previous.text_of("resourceID")) and not assessment.edited
+    return (
+        early
+        and reported
+        and assessment.first_poll_delay < USUAL_FIRST_POLL
+        and assessment.situation.resource is running
+    )
 
 
 def _build_status(step: Step, assessment: Assessment, outcome: Outcome, report: PassReport, ended: datetime) -> Raw:
@@ -128,7 +133,7 @@ def _build_status(step: Step, assessment: Assessment, outcome: Outcome, report: 
     return compose_status(step, assessment, outcome, report, ended)
 
 
-def _report_kept(step: Step, assessment: Assessment, outcome: Outcome) -> PassReport | RetryLater:
+def _report_not_deleting(step: Step, assessment: Assessment, outcome: Outcome) -> PassReport | RetryLater:
     """Reports on an object whose resource should exist."""
     if isinstance(outcome, Failure):
         return report_request_failed(assessment, outcome)
@@ -143,7 +148,7 @@ def _report_kept(step: Step, assessment: Assessment, outcome: Outcome) -> PassRe
         Step.CREATE: report_created,
         Step.ADOPT: report_adopted,
         Step.UPDATE: report_updating,
-        Step.RETIRE: report_deleting_replaced,
+        Step.DELETE_REPLACED: report_deleting_replaced,
         Step.DONE: report_up_to_date,
     }
     return reports[step](assessment, outcome)
@@ -202,21 +207,23 @@ def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> Pa
     """
     start = assessment.previous.phase_start
     phase = report.phase if report.unchanged_status is None else assessment.previous.phase
-    held = step in _INACTIVE_REPORTERS or assessment.situation.dependents in _BLOCKING_STATES
+    blocked = step in _PASSIVE_STEP_REPORTERS or assessment.situation.dependents in _BLOCKING_STATES
     waits_for_person = (
-        held if assessment.goal is not Goal.KEEP else not assessment.previous.resource_id and secret_error(assessment)
+        blocked
+        if assessment.goal is not Goal.KEEP
+        else not assessment.previous.resource_id and secret_error(assessment)
     )
     if phase not in TIMED or report.restart_clock or waits_for_person or has_progressed(assessment) or start is None:
         return report
     if assessment.now - start <= assessment.timeout:
         return report
     timeout = format_duration(assessment.timeout)
-    waiting = report.message or str(assessment.previous.raw.get("message") or "")
+    detail = report.message or str(assessment.previous.raw.get("message") or "")
     was_stalled = assessment.previous.condition("Stalled").get("status") == "True"
     return report._replace(
         phase=Phase.FAILED,
         reason=Reason.FAILED,
-        message=f"{phase} took longer than {timeout} without progress. {waiting}".strip(),
+        message=f"{phase} took longer than {timeout} without progress. {detail}".strip(),
         ready_reason="Timeout",
         ready="False",
         stalled=report.stalled if report.unchanged_status is None else was_stalled,
@@ -226,7 +233,7 @@ def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> Pa
     )
 
 
-def with_secret_result(report: PassReport, secret: SecretState | None) -> PassReport:
+def with_secret_readiness(report: PassReport, secret: SecretState | None) -> PassReport:
     """Makes `Ready` depend on the Secret. A problem of the resource itself takes precedence."""
     if secret is None or not secret.text or report.ready != "True":
         return report
@@ -238,7 +245,7 @@ def with_secret_result(report: PassReport, secret: SecretState | None) -> PassRe
     )
 
 
-def with_secret_record(status: Raw, secret: SecretState | None) -> Raw:
+def with_connection_status(status: Raw, secret: SecretState | None) -> Raw:
     if secret is None:
         return status
     others = {name: value for name, value in status.items() if name != "connection"}

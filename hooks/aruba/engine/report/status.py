@@ -77,8 +77,8 @@ def keep_failure_message(status: Raw, before: Raw, now: datetime) -> Raw:
     if status_outline(before) != status_outline(status) or not is_same_failure(text, earlier, now):
         return status
     pairs = zip(status["conditions"], before["conditions"], strict=True)
-    kept = [{**new, "message": old.get("message", "")} for new, old in pairs]
-    return {**status, "message": before.get("message", ""), "conditions": kept}
+    conditions = [{**new, "message": old.get("message", "")} for new, old in pairs]
+    return {**status, "message": before.get("message", ""), "conditions": conditions}
 
 
 def status_outline(status: Raw) -> tuple[Any, ...]:
@@ -129,10 +129,10 @@ def _applied_spec(step: Step, assessment: Assessment) -> str:
     What the Go operator left different counts as applied, so that only later differences are drift. A copy of
     another source does not, because a source that matched once is not compared again.
     """
-    first = assessment.origin is Origin.GO_OPERATOR and not assessment.previous.applied_spec
+    first_after_takeover = assessment.origin is Origin.GO_OPERATOR and not assessment.previous.applied_spec
     wrong_source = any(assessment.kind.by_name[item.field].source for item in assessment.diff.immutable)
     diff = assessment.diff
-    unapplied = wrong_source or diff.irreplaceable or diff.protected or (diff.drift and not first)
+    unapplied = wrong_source or diff.irreplaceable or diff.protected or (diff.drift and not first_after_takeover)
     if step is not Step.DONE or assessment.goal is not Goal.KEEP or unapplied:
         return ""
     differs = assessment.diff.immutable or assessment.diff.drift
@@ -163,8 +163,8 @@ def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: 
         if step is Step.CREATE:  # the response showed the owner tag, which may be gone at the first lookup
             fields |= {"origin": CREATED, "account": account}
         elif assessment.situation.resource is ResourceState.ADOPTABLE:
-            existed = TAKEN_OVER if assessment.origin is Origin.GO_OPERATOR else ADOPTED
-            fields["origin"] = CREATED if isinstance(outcome, Done) and outcome.created else existed
+            adopted_origin = TAKEN_OVER if assessment.origin is Origin.GO_OPERATOR else ADOPTED
+            fields["origin"] = CREATED if isinstance(outcome, Done) and outcome.created else adopted_origin
     return fields
 
 
@@ -198,7 +198,7 @@ def _parent_id_fields(assessment: Assessment, report: PassReport) -> Raw:
         return {}
     ids = assessment.kind.collection.ids(assessment.path or "")
     creating = report.phase is Phase.CREATING and report.restart_clock
-    if valid and (creating or assessment.mark in NOTHING_PENDING or assessment.history is History.NEW):
+    if valid and (creating or assessment.create_mark in NOTHING_PENDING or assessment.history is History.NEW):
         ids = assessment.references.parent_ids(assessment.kind) or ids
     return {assessment.kind.parent_field(name).id_field: value for name, value in ids.items()}
 
@@ -219,19 +219,19 @@ def _inherited_fields(assessment: Assessment) -> Raw:
 def _kind_fields(assessment: Assessment, live: Live) -> Raw:
     """Returns the status fields that the kind reads from the resource, such as an address."""
     fields: Raw = {}
-    for name, mark in assessment.kind.status_marks:
-        if isinstance(mark, Seen):
-            fields[name] = _scalar(mark.read(live))
-        elif isinstance(mark, At):
-            fields[name] = _scalar(live.get(mark.path))
-        elif isinstance(mark, Of):
-            fields[name] = _scalar(_from_reference(assessment, live, mark))
-        elif isinstance(mark, UsedBy):
+    for name, marker in assessment.kind.status_marks:
+        if isinstance(marker, Seen):
+            fields[name] = _scalar(marker.read(live))
+        elif isinstance(marker, At):
+            fields[name] = _scalar(live.get(marker.path))
+        elif isinstance(marker, Of):
+            fields[name] = _scalar(_from_reference(assessment, live, marker))
+        elif isinstance(marker, UsedBy):
             attached = [user for user in assessment.users if is_attached(assessment.kind, user, live.id)]
             users = list_first([f"{user.namespace}/{user.name}" for user in attached])
-            fields[name] = _scalar(users or mark.read(live))
-        is_missing = isinstance(mark, (Seen, At)) and fields[name] in (None, "")
-        if is_missing and live.id == assessment.previous.id_of("resourceID"):
+            fields[name] = _scalar(users or marker.read(live))
+        is_missing = isinstance(marker, (Seen, At)) and fields[name] in (None, "")
+        if is_missing and live.id == assessment.previous.text_of("resourceID"):
             del fields[name]  # a list may show less than a GET did
     return fields
 
@@ -239,7 +239,11 @@ def _kind_fields(assessment: Assessment, live: Live) -> Raw:
 def _owned_item_fields(assessment: Assessment) -> Raw:
     live = assessment.observation.ready
     keyed = assessment.kind.keyed
-    return {f.made_field: [" ".join(item) for item in item_records(assessment, f, live)] for f in keyed} if live else {}
+    return (
+        {f.owned_items_field: [" ".join(item) for item in item_records(assessment, f, live)] for f in keyed}
+        if live
+        else {}
+    )
 
 
 def _scalar(value: Any) -> str | int | None:
@@ -264,9 +268,11 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
     fields: Raw = {}
     live = assessment.kind.translated(live)
     in_path = {assessment.kind.parent_field(name).name for name in assessment.kind.collection.placeholders}
-    refused = {ref.field for ref in redirected_references(assessment.kind, assessment.references, assessment.previous)}
+    redirected = {
+        ref.field for ref in redirected_references(assessment.kind, assessment.references, assessment.previous)
+    }
     for field in assessment.kind.references:
-        if field.name in in_path or field.seed or (field.name in refused and field.read(live) is None):
+        if field.name in in_path or field.seed or (field.name in redirected and field.read(live) is None):
             continue
         desired, actual = assessment.references.ids(field), field.read(live) if field.at or field.seen else None
         recorded = assessment.previous.ids_of(field.id_field)
@@ -300,20 +306,24 @@ def _time_fields(assessment: Assessment, report: PassReport, ended: datetime, ch
     A request counts as progress from the time of its response, so that earlier readings of the cloud are not used.
     """
     before = assessment.previous.raw
-    began = before.get("phaseStartTime") if report.phase in (*TIMED, Phase.FAILED) else None
-    start = began and (before.get("lastProgressTime") or began)
+    phase_start = before.get("phaseStartTime") if report.phase in (*TIMED, Phase.FAILED) else None
+    last_progress = phase_start and (before.get("lastProgressTime") or phase_start)
     if report.phase in TIMED:
         restart = report.restart_clock or assessment.previous.phase_start is None or has_progressed(assessment)
-        start = format_precise(ended + TICK) if restart else start
-        began = start if began is None or (restart and report.phase != assessment.previous.phase) else began
+        last_progress = format_precise(ended + TICK) if restart else last_progress
+        phase_start = (
+            last_progress
+            if phase_start is None or (restart and report.phase != assessment.previous.phase)
+            else phase_start
+        )
     due = next_attempt(report, ended)
     lookup_failed = report.failure is not None and not assessment.retry_due
     change_waits = assessment.previous.last_change and report.phase in _CHANGING_PHASES and not changed
     if due is None and (lookup_failed or change_waits or report.reason is Reason.FAILED):
         due = before.get("nextAttemptTime")
     return {
-        "phaseStartTime": began,
-        "lastProgressTime": None if start == began else start,
+        "phaseStartTime": phase_start,
+        "lastProgressTime": None if last_progress == phase_start else last_progress,
         "nextAttemptTime": due,
         "missingSince": _missing_since(assessment, report, ended),
     }
@@ -323,6 +333,6 @@ def _missing_since(assessment: Assessment, report: PassReport, ended: datetime) 
     """Returns when a deletion first missed the whole project; it is confirmed some create windows later."""
     failures = (report.failure, assessment.observation.failure)
     before = assessment.previous.raw.get("missingSince")
-    if assessment.goal is Goal.DELETE and any(f is not None and f.cause is Cause.BLIND for f in failures):
+    if assessment.goal is Goal.DELETE and any(f is not None and f.cause is Cause.NOT_VISIBLE for f in failures):
         return before or format_precise(ended)
     return None if assessment.observation.live is not None else before

@@ -51,7 +51,7 @@ def report_dry_run(assessment: Assessment) -> PassReport:
     if assessment.goal is not Goal.KEEP:
         return _report_deletion_waits(assessment, text, "Observing")
     exists = bool(assessment.previous.resource_id) and (
-        assessment.decided_step in (Step.UPDATE, Step.RETIRE, Step.DONE) or bool(assessment.diff.replaced)
+        assessment.decided_step in (Step.UPDATE, Step.DELETE_REPLACED, Step.DONE) or bool(assessment.diff.replaced)
     )
     phase = Phase.ACTIVE if exists else Phase.PENDING
     return PassReport(phase, Reason.SYNCHRONIZED, text, "Observing", requeue_after=requeue.MAX_WAIT)
@@ -83,7 +83,7 @@ def describe_step(assessment: Assessment) -> str:
     if step is Step.ADOPT and live is not None:
         source = f"which {assessment.move.predecessor} has" if assessment.move.offered_id else "which has the same name"
         return f"Would adopt {live.id}, {source}"
-    if step in (Step.RECORD_INTENT, Step.RETIRE):
+    if step in (Step.RECORD_INTENT, Step.DELETE_REPLACED):
         return _describe_replacement(assessment)
     if step is Step.DELETE_CHILDREN:
         children = ", ".join(map(str, assessment.dependents.deletable_children()[:MAX_LISTED]))
@@ -92,7 +92,7 @@ def describe_step(assessment: Assessment) -> str:
 
 
 def _describe_replacement(assessment: Assessment) -> str:
-    if assessment.decided_step is Step.RETIRE:
+    if assessment.decided_step is Step.DELETE_REPLACED:
         return f"Would delete the replaced resource {assessment.pending_replaced[0].id}"
     if assessment.diff.replaced:
         return f"Would replace the resource to change {', '.join(f'spec.{name}' for name in assessment.diff.replaced)}"

@@ -29,12 +29,12 @@ BANNER = banner("hooks/aruba/manifests/chart")
 
 def chart_files(catalog: Catalog) -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
-    always = catalog.only(())
-    names = operator_names(always)
+    core_kinds = catalog.only(())
+    names = operator_names(core_kinds)
     return {
         **shared_chart_files(KINDS_BANNER, CHART, "aruba", names, map(crd, catalog), _rbac_rules(names), VALUES),
-        f"{FOLDER}/kinds.yaml": manifest([_kinds_data(always)]),
-        f"{FOLDER}/kube-state-metrics.yaml": manifest([kube_state_metrics(always)]),
+        f"{FOLDER}/kinds.yaml": manifest([_kinds_data(core_kinds)]),
+        f"{FOLDER}/kube-state-metrics.yaml": manifest([kube_state_metrics(core_kinds)]),
         f"{FOLDER}/groups.yaml": manifest([_groups_data(catalog)]),
         f"{CHART}/values.yaml": render_values(BANNER, VALUES),
         f"{CHART}/values.schema.json": render_schema(BANNER, VALUES),

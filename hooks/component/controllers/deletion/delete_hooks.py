@@ -32,11 +32,11 @@ async def run_delete_hooks(
     component: Component, operation: Operation, rollout: Rollout, ports: Ports
 ) -> Plan | Fault | KubeFailure:
     """Runs the Helm hooks of the operation's stage. Even without any, it cleans up the runs of earlier operations."""
-    name = operation.hook_event("pre" if operation.stage is OperationStage.PRE_HOOKS else "post")
-    hooks = await _load_hooks(component, operation, name, rollout, ports) if has_hooks_to_run(component) else ()
+    event_name = operation.hook_event("pre" if operation.stage is OperationStage.PRE_HOOKS else "post")
+    hooks = await _load_hooks(component, operation, event_name, rollout, ports) if has_hooks_to_run(component) else ()
     if isinstance(hooks, Fault | KubeFailure):
         return hooks
-    event = HookEvent(name, operation.revision, hooks, component.uid, component.timeout)
+    event = HookEvent(event_name, operation.revision, hooks, component.uid, component.timeout)
     plan = await rollout.run_hooks(component, event)
     return refused(plan.text) if isinstance(plan, KubeFailure) and plan.permanent and hooks else plan
 
@@ -66,10 +66,10 @@ async def _validate_hooks(
 ) -> tuple[Dependent, ...] | Fault | KubeFailure:
     if component.spec is None:
         return refused(component.fault)
-    defaults = read_defaults(component.spec, component.namespace, rollout.version)
+    defaults = read_defaults(component.spec, component.namespace, rollout.attempt_id)
     if isinstance(defaults, Fault):
         return defaults
-    resources = await rollout.objects.resources(rollout.deadline, fresh=True)
+    resources = await rollout.client.resources(rollout.deadline, fresh=True)
     if isinstance(resources, KubeFailure):
         return resources
     hooks = read_hooks(SplitManifests([], stored), (event,), defaults, resources)
@@ -86,7 +86,7 @@ def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) 
 async def _find_terminating(namespaces: Iterable[str], rollout: Rollout) -> str | KubeFailure | None:
     """Returns a Namespace that is terminating or deleted. A Namespace that may not be read counts as active."""
     for name in filter(None, namespaces):
-        found = await rollout.objects.get(NAMESPACES, "", name, rollout.deadline)
+        found = await rollout.client.get(NAMESPACES, "", name, rollout.deadline)
         if isinstance(found, KubeFailure):
             if not found.permanent:
                 return found

@@ -76,12 +76,12 @@ async def _delete_inventory(component: Component, propagation: Propagation, port
     operation = component.status.operation
     started = any(condition.reason == Reason.DELETION_PROCESSING for condition in component.status.conditions)
     started |= operation is not None and operation.type is OperationType.DELETE
-    if not started and (waiting := await ports.dependencies.check_deletion(component, deadline)):
-        if isinstance(waiting, KubeFailure):
-            return waiting
-        # So the records settle during this wait, and a chain of Components waits for that only once.
+    if not started and (wait_result := await ports.dependencies.check_deletion(component, deadline)):
+        if isinstance(wait_result, KubeFailure):
+            return wait_result
+        # Marked now, so that `SETTLE_TIME` passes during this wait, not once for each Component of a chain.
         now = ports.kube.now()
-        return waiting._replace(inventory=tuple(mark_unneeded(item, now) for item in component.status.inventory))
+        return wait_result._replace(inventory=tuple(mark_unneeded(item, now) for item in component.status.inventory))
     if component.foreign_finalizers:
         finalizers = list_first(component.foreign_finalizers)
         return deletion_blocked(f"the Component has the finalizers {finalizers} of somebody else")
@@ -137,9 +137,9 @@ async def _run_stages(
     `maybe_orphan` says that the Component may have been deleted with `--cascade=orphan`.
     """
     listener = ports.recorder.listener(component, target)
-    rollout = Rollout(target.objects, ports.kube, deadline, component_digest(component.raw, {}), listener)
-    if maybe_orphan and (waiting := await _await_confirmation(component, rollout, ports)):
-        return waiting
+    rollout = Rollout(target.client, ports.kube, deadline, component_digest(component.raw, {}), listener)
+    if maybe_orphan and (blocked := await _await_confirmation(component, rollout, ports)):
+        return blocked
     operation = _delete_operation(component.status.operation)
     if operation.stage is OperationStage.PRE_HOOKS:
         plan = await run_delete_hooks(component, operation, rollout, ports)
@@ -169,10 +169,10 @@ async def _await_confirmation(component: Component, rollout: Rollout, ports: Por
     is_safe = not can_lose_data(component) or confirmation.is_given(component)
     if is_safe or await namespace_is_terminating(component, ports, rollout.deadline):
         return None
-    data = await rollout.find_data(component)
-    if isinstance(data, KubeFailure):
-        return data
-    effects = [f"delete {list_first(list(map(str, data)))} with the data"] * bool(data)
+    data_keys = await rollout.find_data(component)
+    if isinstance(data_keys, KubeFailure):
+        return data_keys
+    effects = [f"delete {list_first(list(map(str, data_keys)))} with the data"] * bool(data_keys)
     effects += ["run the delete hooks"] * has_hooks_to_run(component)
     if not effects:
         return None
@@ -183,9 +183,9 @@ async def _await_confirmation(component: Component, rollout: Rollout, ports: Por
 
 
 async def _delete_objects(component: Component, rollout: Rollout) -> Result:
-    foreign = await find_foreign_instance(component, rollout.objects, rollout.kube, rollout.deadline)
-    if foreign is not None:
-        return foreign if isinstance(foreign, KubeFailure) else deletion_blocked(foreign)
+    obstacle = await find_foreign_instance(component, rollout.client, rollout.kube, rollout.deadline)
+    if obstacle is not None:
+        return obstacle if isinstance(obstacle, KubeFailure) else deletion_blocked(obstacle)
     plan = await rollout.apply_waves(component, {})
     return plan if isinstance(plan, KubeFailure) else deletion_outcome(plan)
 
@@ -197,7 +197,7 @@ def _delete_operation(last: Operation | None) -> Operation:
 
 
 def _has_started(outcome: Outcome, component: Component) -> bool:
-    """False if the deletion is blocked before its first step: it can still wait for a new depending Component."""
+    """Says whether the deletion has begun. Until then, a new depending Component can still block it."""
     return outcome.reason is not Reason.DELETION_BLOCKED or has_hooks_to_run(component)
 
 
@@ -208,9 +208,9 @@ def _protect_hook_crds(component: Component) -> Component:
     """
     inventory = component.status.inventory
     types, keys = [managed for item in inventory for managed in item.managedTypes], {item.key for item in inventory}
-    instances = [hook for hook in component.hooks if covers_kind(types, hook.group, hook.version, hook.kind)]
-    added = (hook.model_copy(update={"hook": None}) for hook in instances if hook.key not in keys)
-    hooks = tuple(hook for hook in component.hooks if hook not in instances)
+    custom_resources = [hook for hook in component.hooks if covers_kind(types, hook.group, hook.version, hook.kind)]
+    added = (hook.model_copy(update={"hook": None}) for hook in custom_resources if hook.key not in keys)
+    hooks = tuple(hook for hook in component.hooks if hook not in custom_resources)
     return component.with_inventory((*inventory, *added))._replace(hooks=hooks)
 
 

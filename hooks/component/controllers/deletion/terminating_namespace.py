@@ -19,22 +19,22 @@ async def release_finalizers(component: Component, ports: Ports, deadline: Deadl
     runs = [item for item in (*component.status.inventory, *component.hooks) if item.key[:2] in RUN_KINDS]
     if not runs:
         return None
-    cluster, resources = await ports.kube.cluster_id(deadline), await ports.objects.resources(deadline)
-    if isinstance(cluster, KubeFailure):
-        return cluster
+    cluster_id, resources = await ports.kube.cluster_id(deadline), await ports.client.resources(deadline)
+    if isinstance(cluster_id, KubeFailure):
+        return cluster_id
     if isinstance(resources, KubeFailure):
         return resources
-    owner = owner_id(cluster, component.namespace, component.name)
+    owner = owner_id(cluster_id, component.namespace, component.name)
     for item in runs:
         resource = resources.find(item.group, item.kind)
-        live = resource and await ports.objects.get(resource, component.namespace, item.name, deadline)
+        live = resource and await ports.client.get(resource, component.namespace, item.name, deadline)
         if isinstance(live, KubeFailure):
             return live
         finalizers = live["metadata"].get("finalizers", ()) if live else ()
         if resource and live and is_owned_by(live, owner) and RESULT_FINALIZER in finalizers:
-            others = [name for name in live["metadata"]["finalizers"] if name != RESULT_FINALIZER]
-            change = {"metadata": {"finalizers": others, "resourceVersion": live["metadata"]["resourceVersion"]}}
-            result = await ports.objects.patch(resource, live, change, deadline)
+            remaining = [name for name in live["metadata"]["finalizers"] if name != RESULT_FINALIZER]
+            change = {"metadata": {"finalizers": remaining, "resourceVersion": live["metadata"]["resourceVersion"]}}
+            result = await ports.client.patch(resource, live, change, deadline)
             if not isinstance(result, dict):
                 return KubeFailure(result.text) if isinstance(result, Stale) else result
     return None

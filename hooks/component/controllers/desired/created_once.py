@@ -18,8 +18,7 @@ from hooks.component.render.process import RenderResult
 
 
 def find_created_once(component: Component, rendered: RenderResult) -> set[Key]:
-    """Returns the inventory objects that the render may lack only because a lookup found one of the Component's
-    objects.
+    """Returns the inventory objects that the render may lack only because a lookup found an own object.
 
     An object without data counts only if a lookup can have found that very object. Otherwise it is pruned as usual.
     """
@@ -33,23 +32,23 @@ def find_created_once(component: Component, rendered: RenderResult) -> set[Key]:
 
 
 def with_created_once(
-    component: Component, rendered: RenderResult, fresh_render: RenderResult | Fault, found: Container[Key]
+    component: Component, rendered: RenderResult, fresh_render: RenderResult | Fault, once_keys: Container[Key]
 ) -> RenderResult:
-    """Adds the `found` objects from `fresh_render`, whose lookups missed them. As with Helm, they are never updated."""
+    """Adds the `once_keys` from `fresh_render`, whose lookups missed them. As with Helm, they are never updated."""
     if isinstance(fresh_render, Fault):
         return rendered
     added = [
         manifest | {"metadata": manifest["metadata"] | {"annotations": annotations_of(manifest) | CREATE_ONLY}}
         for manifest in fresh_render.objects
-        if HOOK not in annotations_of(manifest) and any(key in found for key in _possible_keys(manifest, component))
+        if HOOK not in annotations_of(manifest) and any(key in once_keys for key in _possible_keys(manifest, component))
     ]
     return rendered._replace(objects=[*rendered.objects, *added])
 
 
 def _can_find(lookup: tuple[str, ...], key: Key) -> bool:
-    subject, api_version, kind, namespace, name, _ = lookup
+    query_type, api_version, kind, namespace, name, _ = lookup
     in_scope = not namespace or key.namespace in (namespace, "")
-    return key[:2] == (api_version.rpartition("/")[0], kind) and in_scope and (subject == "list" or name == key.name)
+    return key[:2] == (api_version.rpartition("/")[0], kind) and in_scope and (query_type == "list" or name == key.name)
 
 
 def _possible_keys(manifest: Raw, component: Component) -> Iterator[Key]:

@@ -15,8 +15,6 @@ from hooks.component.sources.source import FetchedSource
 
 
 class Inputs(NamedTuple):
-    """What a Component refers to."""
-
     source: FetchedSource
     secrets: ReferencedData
     digest: str
@@ -30,13 +28,13 @@ async def fetch_inputs(
 ) -> Inputs | Fault | KubeFailure:
     """Reads the source and the Secrets with the operator's own permissions."""
     assert component.spec is not None, "the caller has checked the spec"
-    kept = component.sticky_source(ports.clock.now())
+    sticky = component.sticky_source(ports.clock.now())
     last = component.status.sourceRef
-    source = await ports.sources.resolve(component.namespace, component.spec, deadline, kept, last)
+    source = await ports.sources.resolve(component.namespace, component.spec, deadline, sticky, last)
     if not isinstance(source, FetchedSource):
         return source
     component.redactor.learn_texts(source.sensitive)
-    secrets = await learn_secrets(component, ports, deadline)
+    secrets = await load_secrets(component, ports, deadline)
     if not isinstance(secrets, ReferencedData):
         return secrets
     if component.spec.sourceRef.httpRepository:
@@ -48,11 +46,11 @@ async def fetch_inputs(
     return Inputs(source, secrets, digest, is_only_resumed(component.raw, references))
 
 
-async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) -> ReferencedData | Fault | KubeFailure:
+async def load_secrets(component: Component, ports: Ports, deadline: Deadline) -> ReferencedData | Fault | KubeFailure:
     """Reads the Secrets that the spec names, and registers their values with the redactor."""
     if component.spec is None:
         return invalid(component.fault)
-    secrets = await read_secrets(component.namespace, component.spec, ports.objects, deadline)
+    secrets = await read_secrets(component.namespace, component.spec, ports.client, deadline)
     if isinstance(secrets, ReferencedData):
         component.redactor.learn_texts(secrets.sensitive)
     return secrets

@@ -31,7 +31,7 @@ class QueryResolver(NamedTuple):
     target: TargetCluster
     ports: Ports
     deadline: Deadline
-    seed: ReadSeed
+    read_seed: ReadSeed
     redactor: Redactor
     hidden_owner: OwnerId | None = None
     """If set, the templates do not find the objects of this Component."""
@@ -50,7 +50,7 @@ class QueryResolver(NamedTuple):
         return value, ""
 
     async def _resolve(self, query: Query) -> Any:
-        objects = self.target.objects
+        client = self.target.client
         match query:
             case ("files", path):
                 return select_path(self.files, path)
@@ -59,11 +59,11 @@ class QueryResolver(NamedTuple):
             case ("component",):
                 return self.component
             case ("seed",):
-                return await self.seed()
+                return await self.read_seed()
             case ("version",):
-                return await objects.version(self.deadline)
+                return await client.version(self.deadline)
             case ("resources",):
-                served = await objects.resources(self.deadline, fresh=True)  # so that all replicas render the same
+                served = await client.resources(self.deadline, fresh=True)  # so that all replicas render the same
                 if isinstance(served, KubeFailure):
                     return served
                 return api_resources(served.all_versions(), served.unavailable)
@@ -79,7 +79,7 @@ class QueryResolver(NamedTuple):
     async def _query_cluster(self, *query: str) -> Any:
         *lookup, kubeconfig = query
         if kubeconfig in ("", LOCAL_CLUSTER):
-            return await self._look_up(self.target.local if kubeconfig else self.target.objects, *lookup)
+            return await self._look_up(self.target.local_client if kubeconfig else self.target.client, *lookup)
         self.redactor.learn_kubeconfig(kubeconfig)
         clusters, namespace = self.ports.clusters, self.component["metadata"]["namespace"]
         remote = await clusters.connect(kubeconfig, namespace)
@@ -90,33 +90,33 @@ class QueryResolver(NamedTuple):
             check = await remote.cluster_id()
             found: Any = check
             if not isinstance(check, KubeFailure):
-                found = await catch_malformed(self._look_up(remote.objects(), *lookup))
+                found = await catch_malformed(self._look_up(remote.new_client(), *lookup))
         # The status must show that the remote cluster is unreachable, because the user can repair that.
         return found._replace(permanent=not found.throttled) if isinstance(found, KubeFailure) else found
 
     async def _look_up(
-        self, objects: DynamicClient, subject: str, api_version: str, kind: str, namespace: str, selector: str
+        self, client: DynamicClient, query_type: str, api_version: str, kind: str, namespace: str, selector: str
     ) -> Raw | list[Raw] | KubeFailure | None:
         """Reads an `object` or a `list`. `selector` is the object's name, or the label selector of the list."""
-        resource = await self._find_resource(objects, api_version, kind)
+        resource = await self._find_resource(client, api_version, kind)
         if isinstance(resource, KubeFailure):
             return resource
         namespace = namespace if resource.namespaced else ""
-        if subject == "object":
+        if query_type == "object":
             lacks_namespace = resource.namespaced and not namespace
-            return None if lacks_namespace else await objects.get(resource, namespace, selector, self.deadline)
+            return None if lacks_namespace else await client.get(resource, namespace, selector, self.deadline)
         limit = MAX_LIST_ITEMS + 1
-        found = await objects.list(resource, self.deadline, selector=selector, namespace=namespace, limit=limit)
+        found = await client.list(resource, self.deadline, selector=selector, namespace=namespace, limit=limit)
         if isinstance(found, list) and len(found) > MAX_LIST_ITEMS:
             raise BadInput(
                 f"there are more than {MAX_LIST_ITEMS} objects of the kind {kind}: name a Namespace or a selector"
             )
         return found
 
-    async def _find_resource(self, objects: DynamicClient, api_version: str, kind: str) -> ApiResource | KubeFailure:
+    async def _find_resource(self, client: DynamicClient, api_version: str, kind: str) -> ApiResource | KubeFailure:
         group, _, version = api_version.rpartition("/")
         for fresh in (False, True):
-            served = await objects.resources(self.deadline, fresh)
+            served = await client.resources(self.deadline, fresh)
             if isinstance(served, KubeFailure):
                 return served
             if group not in served.unavailable and (found := served.find(group, kind, version)):

@@ -35,32 +35,32 @@ class RandomSeed:
         self._deadline = deadline
         self._secret_label = f"the Secret {ports.namespace}/{KEY_SECRET}"
         tokens = (token for token in confirmed_tokens(component) if token.startswith(RESTORED_PREFIX))
-        self._restored = [token.removeprefix(RESTORED_PREFIX) for token in tokens]
-        self.expected = component.status.keyFingerprint or next(iter(self._restored), None)
+        self._from_backup = [token.removeprefix(RESTORED_PREFIX) for token in tokens]
+        self.expected_fingerprint = component.status.keyFingerprint or next(iter(self._from_backup), None)
         """The fingerprint of the seed that made the current values, if it is known."""
         self.fingerprint: str | None = None
 
     async def read(self) -> bytes | KubeFailure:
         """Returns the seed. Raises BadInput if it is not the expected one, unless the user has confirmed that."""
-        confirmation = Confirmation(NEW_KEY, self.expected)
-        must_match = self.expected is not None and not confirmation.is_given(self._component)
+        confirmation = Confirmation(NEW_KEY, self.expected_fingerprint)
+        must_match = self.expected_fingerprint is not None and not confirmation.is_given(self._component)
         advice = f"Or, to replace all generated passwords and keys, {confirmation.advice}"
-        found = await self._ports.objects.get(SECRET, self._ports.namespace, KEY_SECRET, self._deadline)
-        if found is None and must_match:  # a new key would be in the way of the backup
+        secret = await self._ports.client.get(SECRET, self._ports.namespace, KEY_SECRET, self._deadline)
+        if secret is None and must_match:  # a new key would be in the way of the backup
             raise BadInput(f"{self._secret_label} with the random key is missing: restore it from a backup. {advice}")
-        found = found or await self._create_key()
-        if isinstance(found, KubeFailure):
-            return found
-        key = b64decode((found.get("data") or {}).get("key", ""))
+        secret = secret or await self._create_key()
+        if isinstance(secret, KubeFailure):
+            return secret
+        key = b64decode((secret.get("data") or {}).get("key", ""))
         if len(key) < KEY_BYTES:
             raise BadInput(f"{self._secret_label} needs {KEY_BYTES} random bytes in its key `key`: restore it")
         # A backup wins over a seed that the Component got before it was annotated.
-        candidates = (*self._restored, self.expected)
+        candidates = (*self._from_backup, self.expected_fingerprint)
         verified = next((value for value in candidates if value and value == self._sign(key, _uid_of(value))), None)
-        if must_match and not verified and self._ports.knows_key():
+        if must_match and not verified and self._ports.has_random_key():
             raise BadInput(
                 f"{self._secret_label} has another random key than the one that made the passwords of this Component "
-                f"(fingerprint {self.expected}): delete that Secret and restore it from a backup. {advice}"
+                f"(fingerprint {self.expected_fingerprint}): delete that Secret and restore it from a backup. {advice}"
             )
         uid = _uid_of(verified) if verified else self._component.uid
         self.fingerprint = self._sign(key, uid)
@@ -73,12 +73,12 @@ class RandomSeed:
 
     async def _create_key(self) -> Raw | KubeFailure:
         """Creates the key. The first replica that needs it wins."""
-        objects, namespace = self._ports.objects, self._ports.namespace
+        client, namespace = self._ports.client, self._ports.namespace
         # Webhooks outside the cluster have no Namespace yet. If this fails, the next request says why.
-        await objects.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self._deadline)
+        await client.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self._deadline)
         content = {"immutable": True, "data": {"key": b64encode(token_bytes(KEY_BYTES)).decode()}}
         secret = _manifest(SECRET, name=KEY_SECRET, namespace=namespace) | content
-        result = await objects.create(SECRET, secret, self._deadline)
+        result = await client.create(SECRET, secret, self._deadline)
         return KubeFailure(result.text) if isinstance(result, Stale) else result
 
 

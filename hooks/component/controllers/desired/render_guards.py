@@ -25,32 +25,35 @@ from hooks.kube.dynamic import DynamicClient
 
 
 def check_complete(
-    component: Component, rendered: RenderResult, desired: Mapping[Key, Dependent], hooks: Container[tuple[str, str]]
+    component: Component,
+    rendered: RenderResult,
+    desired: Mapping[Key, Dependent],
+    hook_names: Container[tuple[str, str]],
 ) -> Fault | None:
     """Refuses a source without manifests, and changes that may be caused by an unavailable API group."""
-    needed = [item for item in component.status.inventory if item.since is None]
-    lost = [item for item in needed if item.key not in desired and (item.kind, item.name) not in hooks]
+    needed = [item for item in component.status.inventory if item.is_needed]
+    dropped = [item for item in needed if item.key not in desired and (item.kind, item.name) not in hook_names]
     # A chart without templates still has its folder crds.
-    if rendered.blank and any(not desired or item.key[:2] != CRD for item in lost):
-        written = sorted((item.key, str(item.lastAppliedAt)) for item in lost)
+    if rendered.blank and any(not desired or item.key[:2] != CRD for item in dropped):
+        written = sorted((item.key, str(item.lastAppliedAt)) for item in dropped)
         confirmation = Confirmation("empty", [component.uid, component.status.lastAppliedRevision, written])
         if not confirmation.is_given(component):
             path = component.spec.path if component.spec else None
             subject = f'spec.path "{path}" of the source' if path else "the source"
             return refused(
-                f"{subject} has no manifest, so {_format_keys(lost)} would be removed: restore the files, or correct "
+                f"{subject} has no manifest, so {_format_keys(dropped)} would be removed: restore the files, or correct "
                 f"spec.path. If this is intended, {confirmation.advice}"
             )
     changed = [item for item in needed if item.key in desired and desired[item.key].digest != item.digest]
-    if rendered.unavailable and (lost or changed):
+    if rendered.unavailable and (dropped or changed):
         return refused(
             f"the templates read the list of all APIs, which is incomplete while {list_first(rendered.unavailable)} is "
-            f"down, and would remove or change {_format_keys([*lost, *changed])}: repair or delete the APIService"
+            f"down, and would remove or change {_format_keys([*dropped, *changed])}: repair or delete the APIService"
         )
     return None
 
 
-def with_unknown_seed(component: Component, desired: Mapping[Key, Dependent]) -> list[Dependent]:
+def find_unknown_seed_objects(component: Component, desired: Mapping[Key, Dependent]) -> list[Dependent]:
     """Returns the dependents that may hold values from another seed, given that the status has no fingerprint.
 
     The fingerprint is missing after a restore, and if the key was lost before the status had this field.
@@ -61,43 +64,43 @@ def with_unknown_seed(component: Component, desired: Mapping[Key, Dependent]) ->
     applied = status.appliedGeneration, status.lastAppliedDigest
     edited = applied != (meta.get("generation"), status.lastAttemptedDigest)
 
-    def is_explained(dependent: Dependent, item: Item | None) -> bool:
+    def is_expected_change(dependent: Dependent, item: Item | None) -> bool:
         """True if the object is unchanged or was edited, or if SAP's operator regenerated its values in each pass."""
         if item is None:
             return False
         restored = created and item.lastAppliedAt and item.lastAppliedAt < created
         return item.digest == dependent.digest or bool(status.releaseService) or (edited and not restored)
 
-    return [dependent for key, dependent in desired.items() if not is_explained(dependent, records.get(key))]
+    return [dependent for key, dependent in desired.items() if not is_expected_change(dependent, records.get(key))]
 
 
 async def check_overwrites(
     component: Component,
     dependents: Sequence[Dependent],
     reseeded: Mapping[Key, Dependent],
-    objects: DynamicClient,
+    client: DynamicClient,
     deadline: Deadline,
 ) -> Fault | KubeFailure | None:
     """Refuses to replace a live value with a generated one. `reseeded` are the objects rendered with another seed."""
-    resources = await objects.resources(deadline)
+    resources = await client.resources(deadline)
     if isinstance(resources, KubeFailure):
         return resources
-    found: dict[Key, Raw] = {}
+    at_risk: dict[Key, Raw] = {}
     for dependent in dependents:
         key, body = dependent.key, _with_string_data_encoded(dependent.body)
-        other = _with_string_data_encoded(twin.body) if (twin := reseeded.get(key)) else None
-        if body != other and (resource := resources.find(key.group, key.kind, dependent.version)):
-            live = await objects.get(resource, key.namespace, key.name, deadline)
+        other_body = _with_string_data_encoded(variant.body) if (variant := reseeded.get(key)) else None
+        if body != other_body and (resource := resources.find(key.group, key.kind, dependent.version)):
+            live = await client.get(resource, key.namespace, key.name, deadline)
             if isinstance(live, KubeFailure):
                 return live
-            if live and _would_overwrite(body, other, live):
-                found[key] = live["metadata"]
-    versions = sorted((meta["uid"], (meta.get("annotations") or {}).get(DIGEST, "")) for meta in found.values())
+            if live and _would_overwrite(body, other_body, live):
+                at_risk[key] = live["metadata"]
+    versions = sorted((meta["uid"], (meta.get("annotations") or {}).get(DIGEST, "")) for meta in at_risk.values())
     confirmation = Confirmation(NEW_KEY, versions)
-    if not found or confirmation.is_given(component):
+    if not at_risk or confirmation.is_given(component):
         return None
     return refused(
-        f"newly generated values would overwrite those in {list_first([str(key) for key in found])}. To keep those of "
+        f"newly generated values would overwrite those in {list_first([str(key) for key in at_risk])}. To keep those of "
         "a Helm release, pass them to the chart in spec.valuesFrom. To keep them after a "
         f"restore, restore the Secret {KEY_SECRET} too, and set the annotation {CONFIRM} of the Component to "
         f"{RESTORED_PREFIX}<status.keyFingerprint in the backup>. Or, to replace them, {confirmation.advice}"
@@ -111,13 +114,13 @@ def _with_string_data_encoded(body: Raw) -> Raw:
     return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}
 
 
-def _would_overwrite(wanted: Any, other: Any, live: Any) -> bool:
+def _would_overwrite(wanted: Any, reseeded: Any, live: Any) -> bool:
     """Says whether a value that depends on the seed differs from the value in the live object."""
-    if wanted == other or live is None:
+    if wanted == reseeded or live is None:
         return False
     if not isinstance(wanted, dict | list):
         return bool(wanted != live)
-    other_fields, live_fields = _children(other), _children(live)
+    other_fields, live_fields = _children(reseeded), _children(live)
     fields = _children(wanted).items()
     return any(_would_overwrite(value, other_fields.get(name), live_fields.get(name)) for name, value in fields)
 

@@ -60,28 +60,28 @@ class Desired(NamedTuple):
     """The Helm hooks that can still run in this operation or in a deletion."""
     hook_names: frozenset[tuple[str, str]]
     """The kind and the name of each hook in the chart."""
-    from_store: bool
+    hooks_from_store: bool
     """The Helm hooks come from the hook store, not from this render."""
-    fingerprint: str | None = None
+    seed_fingerprint: str | None = None
     """The fingerprint of the random seed, if the templates use it."""
 
 
 async def render_and_validate(
-    component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline, seed: ReadSeed
+    component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline, read_seed: ReadSeed
 ) -> Desired | Fault | KubeFailure:
     assert component.spec is not None, "the caller has checked the spec"
-    rendered = await render_source(component, inputs, target, ports, deadline, seed)
+    rendered = await render_source(component, inputs, target, ports, deadline, read_seed)
     if not isinstance(rendered, RenderResult):
         return rendered
-    if found := find_created_once(component, rendered):
-        cluster = await ports.kube.cluster_id(deadline)
-        if isinstance(cluster, KubeFailure):
-            return cluster
-        owner = owner_id(cluster, component.namespace, component.name)
-        fresh_render = await render_source(component, inputs, target, ports, deadline, seed, owner)
+    if once_keys := find_created_once(component, rendered):
+        cluster_id = await ports.kube.cluster_id(deadline)
+        if isinstance(cluster_id, KubeFailure):
+            return cluster_id
+        owner = owner_id(cluster_id, component.namespace, component.name)
+        fresh_render = await render_source(component, inputs, target, ports, deadline, read_seed, owner)
         if isinstance(fresh_render, KubeFailure):
             return fresh_render
-        rendered = with_created_once(component, rendered, fresh_render, found)
+        rendered = with_created_once(component, rendered, fresh_render, once_keys)
     operation = current_operation(_status_without_inventory(component.raw["status"]), rendered.inputs)
     parts = split_hooks(rendered.objects, chart=rendered.crds is not None)
     stored = await _read_stored_hooks(component, operation, ports, deadline)
@@ -99,7 +99,7 @@ async def render_and_validate(
     validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target, deadline)
     if isinstance(validated, Fault | KubeFailure):
         return validated
-    return Desired(rendered, operation, *validated, _kinds_and_names(parts.hooks), from_store=stored is not None)
+    return Desired(rendered, operation, *validated, _kinds_and_names(parts.hooks), hooks_from_store=stored is not None)
 
 
 async def validate_stored(
@@ -115,12 +115,12 @@ async def validate_stored(
     defaults = defaults._replace(namespace=stored.namespace)
     done = operation.stage is OperationStage.DONE
     events = () if done else (operation.hook_event("pre"), operation.hook_event("post"))
-    active = parts._replace(hooks=[]) if component.spec.skipHooks else parts
-    validated = await _validate(component, active, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
+    enabled = parts._replace(hooks=[]) if component.spec.skipHooks else parts
+    validated = await _validate(component, enabled, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
     if isinstance(validated, Fault | KubeFailure):
         return validated
     objects = {key: ignore_irreversible(dependent) for key, dependent in validated[0].items()}
-    return Desired(rendered, operation, objects, validated[1], _kinds_and_names(parts.hooks), from_store=False)
+    return Desired(rendered, operation, objects, validated[1], _kinds_and_names(parts.hooks), hooks_from_store=False)
 
 
 def _kinds_and_names(hooks: Sequence[Raw]) -> frozenset[tuple[str, str]]:
@@ -154,19 +154,19 @@ async def render_source(
     target: TargetCluster,
     ports: Ports,
     deadline: Deadline,
-    seed: ReadSeed,
+    read_seed: ReadSeed,
     hidden_owner: OwnerId | None = None,
 ) -> RenderResult | Fault | KubeFailure:
     """Renders the source in a worker. The lookups of its templates do not find the objects of `hidden_owner`."""
     source, secrets = inputs.source, inputs.secrets
     raw, now = component.raw, ports.clock.now()
-    resolver = QueryResolver(raw, source.files, target, ports, deadline, seed, component.redactor, hidden_owner)
+    resolver = QueryResolver(raw, source.files, target, ports, deadline, read_seed, component.redactor, hidden_owner)
     # The other renders must not displace the real one from the cache.
-    key = component.uid + "/other" * (seed is probe_seed) + "/hidden" * (hidden_owner is not None)
+    cache_key = component.uid + "/other" * (read_seed is probe_seed) + "/hidden" * (hidden_owner is not None)
     try:
         job = build_job(raw, source.files, secrets, now)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
-            result = await ports.renderer.render(key, job, resolver.answer)
+            result = await ports.renderer.render(cache_key, job, resolver.answer)
     except BadInput as fault:
         return invalid(str(fault))
     except NamespaceBusyError:
@@ -195,7 +195,7 @@ async def _validate(
     assert component.spec is not None, "the caller has checked the spec"
     fault, inventory = invalid(), component.status.inventory
     for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
-        resources = await target.objects.resources(deadline, fresh)
+        resources = await target.client.resources(deadline, fresh)
         if isinstance(resources, KubeFailure):
             return resources
         read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
@@ -205,9 +205,9 @@ async def _validate(
             fault = hooks if isinstance(hooks, Fault) else fault
             continue
         hook_names = _kinds_and_names(parts.hooks)
-        others = [item for item in inventory if not (is_legacy_hook(item) and (item.kind, item.name) in hook_names)]
+        prunable = [item for item in inventory if not (is_legacy_hook(item) and (item.kind, item.name) in hook_names)]
         hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
-        problem = check_pruning(others, objects, component.namespace)
+        problem = check_pruning(prunable, objects, component.namespace)
         problem = problem or check_argo_hooks(inventory, objects, chart=rendered.crds is not None)
         records = (*inventory, *component.hooks)
         problem = problem or check_status_size(component.raw, records, (*objects, *hook_objects.values()))

@@ -11,7 +11,11 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import ReadSeed
 from hooks.component.controllers.desired.random_seed import RandomSeed
-from hooks.component.controllers.desired.render_guards import check_complete, check_overwrites, with_unknown_seed
+from hooks.component.controllers.desired.render_guards import (
+    check_complete,
+    check_overwrites,
+    find_unknown_seed_objects,
+)
 from hooks.component.controllers.desired.rendering import Desired, probe_seed, render_and_validate
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.takeover.helm_release import (
@@ -37,19 +41,25 @@ async def render_desired(
 ) -> Desired | Fault | KubeFailure:
     """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords."""
     # Templates see the status with the version that they are rendered for, also in the first pass.
-    before, seed = component.raw["status"], RandomSeed(component, ports, deadline)
-    status = before | attempt_fields(before, Attempt(inputs.digest, inputs.source.status), ports.clock.now())
+    stored_status, seed = component.raw["status"], RandomSeed(component, ports, deadline)
+    status = stored_status | attempt_fields(
+        stored_status, Attempt(inputs.digest, inputs.source.status), ports.clock.now()
+    )
 
-    async def render(kept: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
-        """Renders once. `kept` is an operation that continues even if the values or files have changed."""
-        extra = {"operation": kept.model_dump(mode="json") | {"processingDigest": inputs.digest}} if kept else {}
-        visible = component._replace(raw=component.raw | {"status": status | extra})
-        return await render_and_validate(visible, inputs, target, ports, deadline, seed)
+    async def render(continued: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
+        """Renders once. `continued` is an operation that continues even if the values or files have changed."""
+        extra = (
+            {"operation": continued.model_dump(mode="json") | {"processingDigest": inputs.digest}} if continued else {}
+        )
+        for_templates = component._replace(raw=component.raw | {"status": status | extra})
+        return await render_and_validate(for_templates, inputs, target, ports, deadline, seed)
 
     last = last_operation(component.status)
     if last is None:
-        seeded = partial(render, seed=seed.read)
-        desired = await _render_first_operation(component, status["revision"], seeded, inputs, target, ports, deadline)
+        render_seeded = partial(render, seed=seed.read)
+        desired = await _render_first_operation(
+            component, status["revision"], render_seeded, inputs, target, ports, deadline
+        )
     else:
         desired = await render(last if inputs.only_resumed else None, seed.read)
     if not isinstance(desired, Desired):
@@ -58,9 +68,13 @@ async def render_desired(
         return fault
     if not uses_seed(desired.rendered):
         return desired
-    if seed.expected is None and ports.knows_key() and with_unknown_seed(component, _password_holders(desired)):
+    if (
+        seed.expected_fingerprint is None
+        and ports.has_random_key()
+        and find_unknown_seed_objects(component, _password_holders(desired))
+    ):
         desired = await _preserve_passwords(component, desired, render, seed, target, deadline)
-    return desired._replace(fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
+    return desired._replace(seed_fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
 
 
 async def _render_first_operation(
@@ -79,7 +93,7 @@ async def _render_first_operation(
     if "Chart.yaml" not in files:
         return await render(None)
     name, namespaces = spec.name or component.name, (spec.namespace or component.namespace, component.namespace)
-    release = await find_release(name, namespaces, files, target.objects, deadline)
+    release = await find_release(name, namespaces, files, target.client, deadline)
     if isinstance(release, KubeFailure):
         return release
     if release and release.installed:
@@ -91,11 +105,11 @@ async def _render_first_operation(
     desired = await render(None)
     if release or not isinstance(desired, Desired):
         return desired
-    cluster = await ports.kube.cluster_id(deadline)
-    if isinstance(cluster, KubeFailure):
-        return cluster
-    owner = owner_id(cluster, component.namespace, component.name)
-    installed = await is_installed(desired.objects.values(), name, owner, target.objects, deadline)
+    cluster_id = await ports.kube.cluster_id(deadline)
+    if isinstance(cluster_id, KubeFailure):
+        return cluster_id
+    owner = owner_id(cluster_id, component.namespace, component.name)
+    installed = await is_installed(desired.objects.values(), name, owner, target.client, deadline)
     if isinstance(installed, KubeFailure):
         return installed
     return await render(takeover_operation(None, revision, unchanged=False)) if installed else desired
@@ -116,10 +130,12 @@ async def _preserve_passwords(
         return probe
     reseeded = _password_holders(probe) if isinstance(probe, Desired) else {}
     if operation.takeover and not operation.takeover.values:
-        key = await seed.read()
-        if isinstance(key, KubeFailure):
-            return key
-        values = await find_helm_passwords(_password_holders(desired).values(), reseeded, key, target.objects, deadline)
+        seed_bytes = await seed.read()
+        if isinstance(seed_bytes, KubeFailure):
+            return seed_bytes
+        values = await find_helm_passwords(
+            _password_holders(desired).values(), reseeded, seed_bytes, target.client, deadline
+        )
         if isinstance(values, KubeFailure):
             return values
         takeover = operation.takeover.model_copy(update={"values": values})
@@ -127,8 +143,8 @@ async def _preserve_passwords(
         if not isinstance(rerendered, Desired):
             return rerendered
         desired = rerendered
-    at_risk = with_unknown_seed(component, _password_holders(desired))
-    return await check_overwrites(component, at_risk, reseeded, target.objects, deadline) or desired
+    at_risk = find_unknown_seed_objects(component, _password_holders(desired))
+    return await check_overwrites(component, at_risk, reseeded, target.client, deadline) or desired
 
 
 def _password_holders(desired: Desired) -> dict[Key, Dependent]:

@@ -16,7 +16,12 @@ _MAX_TEXT_LENGTH = 200
 
 
 async def record_revision(
-    component: Component, desired: Desired, source: str | None, outcome: Outcome, ports: Ports, deadline: Deadline
+    component: Component,
+    desired: Desired,
+    source_revision: str | None,
+    outcome: Outcome,
+    ports: Ports,
+    deadline: Deadline,
 ) -> Outcome:
     """Adds the revision to the history as soon as its objects are ready, because pruning starts then.
 
@@ -29,11 +34,11 @@ async def record_revision(
     if was_done and outcome.state is not State.READY:
         return outcome
     history, store, rendered = component.status.history, ports.history, desired.rendered
-    digests = [dependent.digest for dependent in desired.objects.values() if not dependent.moved]
-    manifests = combined_digest(digests)
+    digests = [dependent.digest for dependent in desired.objects.values() if not dependent.given_up]
+    manifests_digest = combined_digest(digests)
     existing = find_revision(history, operation.revision)
     # A lookup can change the objects within one revision.
-    if existing and existing.manifests == manifests:
+    if existing and existing.manifests == manifests_digest:
         found = await store.read_packed(component, existing, deadline)
         if not isinstance(found, Fault):
             return outcome
@@ -42,22 +47,24 @@ async def record_revision(
     entry = Revision(
         revision=operation.revision,
         readyAt=existing.readyAt if existing else ports.clock.now().replace(microsecond=0),
-        sourceRevision=existing.sourceRevision if existing else source and one_line(source, _MAX_TEXT_LENGTH),
+        sourceRevision=existing.sourceRevision
+        if existing
+        else source_revision and one_line(source_revision, _MAX_TEXT_LENGTH),
         objects=len(digests),
-        manifests=manifests,
+        manifests=manifests_digest,
     )
     if isinstance(stored, Fault | KubeFailure):
         entry = entry.model_copy(update={"message": one_line(stored.text, _MAX_TEXT_LENGTH)})
-        after = outcome.requeue_after
+        delay = outcome.requeue_after
         if isinstance(stored, KubeFailure):
-            after = min(after or RETRY_DELAY, RETRY_DELAY)
+            delay = min(delay or RETRY_DELAY, RETRY_DELAY)
         text = f"{outcome.message}. No rollback to this revision is possible: {entry.message}"
-        outcome = outcome._replace(message=text, requeue_after=after)
+        outcome = outcome._replace(message=text, requeue_after=delay)
     else:
         entry = entry.model_copy(update={"secret": stored[0], "digest": stored[1]})
     # An entry with a Secret is kept until `trim_history` has deleted that Secret.
-    others = (old for old in history if old.secret or old.revision != entry.revision)
-    return outcome._replace(history=(*others, entry))
+    remaining = (old for old in history if old.secret or old.revision != entry.revision)
+    return outcome._replace(history=(*remaining, entry))
 
 
 async def trim_history(component: Component, result: Result, ports: Ports, deadline: Deadline) -> Result:
@@ -65,15 +72,18 @@ async def trim_history(component: Component, result: Result, ports: Ports, deadl
     if isinstance(result, KubeFailure) or component.spec is None:
         return result
     rollback = result.operation.rollback if result.operation else None
-    needed = rollback and find_revision(component.status.history, rollback.to)
+    rollback_target = rollback and find_revision(component.status.history, rollback.to)
     deleted = [
         entry
         for entry in surplus_revisions(component)
-        if entry is not needed and not (entry.secret and await ports.history.remove(component, entry.secret, deadline))
+        if entry is not rollback_target
+        and not (entry.secret and await ports.history.remove(component, entry.secret, deadline))
     ]
     history = component.status.history if result.history is None else result.history
-    kept = tuple(entry for entry in history if not any(entry is old for old in deleted))
-    grown = any(entry.secret and entry not in component.status.history for entry in kept)
-    if grown and surplus_revisions(component._replace(status=component.status.model_copy(update={"history": kept}))):
+    remaining = tuple(entry for entry in history if not any(entry is old for old in deleted))
+    has_grown = any(entry.secret and entry not in component.status.history for entry in remaining)
+    if has_grown and surplus_revisions(
+        component._replace(status=component.status.model_copy(update={"history": remaining}))
+    ):
         result = result._replace(requeue_after=REQUEUE_NOW)
-    return result._replace(history=kept) if deleted else result
+    return result._replace(history=remaining) if deleted else result

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from hooks.common.deadline import Deadline
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.history import is_untouched, is_upgrading, keeps_failing, rollback_operation
+from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading, keeps_failing, rollback_operation
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome
 from hooks.component.model.status import Item, Operation, Phase, Reason, State
@@ -19,8 +19,8 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
     timed_out = since is not None and now >= since + component.timeout
     if timed_out and _has_advanced(component, outcome):  # after downtime of the operator, a new step gets its full time
         return outcome._replace(resets_timeout=True)
-    fails = outcome.state is State.ERROR or (timed_out and outcome.waits_for_objects)
-    if not fails or not keeps_failing(component, now) or is_untouched(component, operation):
+    has_failed = outcome.state is State.ERROR or (timed_out and outcome.waits_for_objects)
+    if not has_failed or not keeps_failing(component, now) or has_nothing_to_undo(component, operation):
         return outcome
     processing = outcome._replace(
         state=State.PROCESSING, requeue_after=REQUEUE_NOW, waits_for_objects=False, resets_timeout=True

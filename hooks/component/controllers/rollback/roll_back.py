@@ -27,7 +27,7 @@ from hooks.component.model.status import HookResult, Operation, Reason, Rollback
 FetchResult = Inputs | Fault | KubeFailure
 
 
-def should_roll_back(component: Component) -> bool:
+def wants_rollback(component: Component) -> bool:
     operation = component.status.operation
     return bool((operation and operation.rollback) or pending_rollback(component))
 
@@ -38,14 +38,14 @@ async def roll_back(
     """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
     operation, request = component.status.operation, pending_rollback(component)
     assert operation is not None, "`should_roll_back` has checked that"
-    current: Desired | Fault | KubeFailure | None = None if isinstance(inputs, Inputs) else inputs
+    new_render: Desired | Fault | KubeFailure | None = None if isinstance(inputs, Inputs) else inputs
     if isinstance(inputs, Inputs) and operation.processingDigest != inputs.digest:
-        current = await render_desired(component, inputs, target, ports, deadline)
+        new_render = await render_desired(component, inputs, target, ports, deadline)
     if request:
-        return await _start_rollback(component, operation, request, current, ports, deadline)
+        return await _start_rollback(component, operation, request, new_render, ports, deadline)
     operation = with_skipped_hooks(operation, component)
-    if isinstance(current, Desired):
-        if is_superseded(operation, component, current.rendered.inputs):
+    if isinstance(new_render, Desired):
+        if is_superseded(operation, component, new_render.rendered.inputs):
             return None
         operation = operation.model_copy(update={"processingDigest": component.status.processingDigest})
     assert operation.rollback is not None, "without a request, `should_roll_back` has checked that"
@@ -53,8 +53,8 @@ async def roll_back(
     if isinstance(outcome, KubeFailure):
         return outcome
     outcome = _with_rollback_status(outcome, operation.rollback, component)
-    if isinstance(current, Fault | KubeFailure):
-        text = f"{outcome.message}. The present version cannot be applied: {current.text}"
+    if isinstance(new_render, Fault | KubeFailure):
+        text = f"{outcome.message}. The present version cannot be applied: {new_render.text}"
         finished = outcome.reason is Reason.ROLLED_BACK
         return outcome._replace(
             message=text,
@@ -67,12 +67,11 @@ async def _start_rollback(
     component: Component,
     last: Operation,
     request: str,
-    current: Desired | Fault | KubeFailure | None,
+    new_render: Desired | Fault | KubeFailure | None,
     ports: Ports,
     deadline: Deadline,
 ) -> Result:
-    """Starts a requested rollback. It records the digest of the abandoned values and files, to notice their next
-    change.
+    """Starts a requested rollback, and records the digest of the values and files to notice their next change.
 
     If the current source cannot be rendered, the digest of the last operation is kept.
     """
@@ -85,8 +84,8 @@ async def _start_rollback(
         return failed(f"{stored.text}. Or remove the annotation {ROLLBACK}")
     if isinstance(stored, KubeFailure):
         return stored
-    if isinstance(current, Desired):
-        digests = {"digest": current.rendered.inputs, "processingDigest": component.status.processingDigest}
+    if isinstance(new_render, Desired):
+        digests = {"digest": new_render.rendered.inputs, "processingDigest": component.status.processingDigest}
         last = last.model_copy(update=digests)
     return Outcome(
         State.PROCESSING,
@@ -95,7 +94,7 @@ async def _start_rollback(
         REQUEUE_NOW,
         operation=rollback_operation(entry, last, component, automatic=False),
         history=(*(other for other in history if other is not entry), entry),  # where a failed upgrade goes back to
-        rollback_request=request,
+        handled_rollback=request,
     )
 
 
@@ -120,16 +119,14 @@ async def _apply_revision(
 
 
 def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:
-    """Rewrites state and message for a rollback. The Component is never Ready, because its objects differ from the
-    spec.
-    """
+    """Rewrites state and message for a rollback. It is never Ready, because the objects differ from the spec."""
     cause = "as requested" if rollback.failure is None else "because the upgrade has failed"
     failure = f"The failure: {rollback.failure}" if rollback.failure else ""
     if outcome.state is not State.READY:
         reason = Reason.ROLLING_BACK if outcome.state is State.PROCESSING else outcome.reason
         failed_runs = (item.hook for item in outcome.hooks or () if item.hook and item.hook.result is HookResult.FAILED)
-        stuck = any(run.event in ROLLBACK_EVENTS for run in failed_runs)
-        advice = "To go back without hooks, set spec.skipHooks to true" if stuck else ""
+        hook_failed = any(run.event in ROLLBACK_EVENTS for run in failed_runs)
+        advice = "To go back without hooks, set spec.skipHooks to true" if hook_failed else ""
         text = _join_sentences(f"Rolling back to revision {rollback.to}, {cause}", outcome.message, advice, failure)
         return outcome._replace(reason=reason, message=text)
     command = "rollback --undo" if rollback.failure is None else "reconcile"
@@ -138,7 +135,7 @@ def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Compo
         state=State.PENDING if rollback.failure is None else State.ERROR,
         reason=Reason.ROLLED_BACK,
         message=_join_sentences(
-            f"Rolled back to revision {rollback.to}, {cause}", advice, failure, outcome.unconfirmed
+            f"Rolled back to revision {rollback.to}, {cause}", advice, failure, outcome.consent_message
         ),
         requeue_after=component.requeue_interval.total_seconds(),
         resets_timeout=True,

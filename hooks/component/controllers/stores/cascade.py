@@ -33,50 +33,50 @@ class Propagation(Enum):
 
 
 class CascadeDetector:
-    def __init__(self, objects: DynamicClient) -> None:
-        self._objects = objects
+    def __init__(self, client: DynamicClient) -> None:
+        self._client = client
 
-    async def ensure_markers(self, component: Component, deadline: Deadline) -> str | None:
+    async def ensure_orphan_markers(self, component: Component, deadline: Deadline) -> str | None:
         """Creates the Lease and the `managedFields` entry if missing. Returns a warning if the Lease is refused."""
         if component.deleting:
             return None
-        if can_lose_data(component) and not _has_entry(component):
-            await self._add_entry(component, deadline)
+        if can_lose_data(component) and not _has_marker_entry(component):
+            await self._add_marker_entry(component, deadline)
         if component.status.state is State.PROCESSING:  # these passes are frequent, and another one follows
             return None
-        observed = component.status.observedGeneration > 0
+        has_status = component.status.observedGeneration > 0
         name = _lease_name(component)
-        found = await self._objects.get(LEASES, component.namespace, name, deadline) if observed else None
-        result = found or await self._objects.create(LEASES, _lease_manifest(component), deadline)
+        found = await self._client.get(LEASES, component.namespace, name, deadline) if has_status else None
+        result = found or await self._client.create(LEASES, _lease_manifest(component), deadline)
         if isinstance(result, KubeFailure) and result.permanent:
             advice = "--cascade=orphan may delete objects without data until the operator can create a Lease"
             return f"{advice}: {result.text}"
         return None
 
-    async def _add_entry(self, component: Component, deadline: Deadline) -> None:
+    async def _add_marker_entry(self, component: Component, deadline: Deadline) -> None:
         """Adds the `managedFields` entry. A failure is ignored, because the next pass tries again."""
         meta = component.raw["metadata"]
         entry: Raw = {"manager": _MANAGER, "operation": "Apply", "apiVersion": COMPONENT.api_version}
         entry |= {"fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:finalizers": {'v:"orphan"': {}}}}}
         entries = [*(meta.get("managedFields") or ()), entry]
         change = {"metadata": {"managedFields": entries, "resourceVersion": meta["resourceVersion"]}}
-        await self._objects.patch(COMPONENT, component.raw, change, deadline)
+        await self._client.patch(COMPONENT, component.raw, change, deadline)
 
     async def read_propagation(self, component: Component, deadline: Deadline) -> Propagation | KubeFailure:
         if "orphan" in component.foreign_finalizers:
             return Propagation.ORPHAN
-        lease = await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline)
+        lease = await self._client.get(LEASES, component.namespace, _lease_name(component), deadline)
         if isinstance(lease, KubeFailure):
             return lease._replace(text=f"cannot check for --cascade=orphan: {lease.text}")
         if lease is None:
-            return Propagation.DELETE if _has_entry(component) else Propagation.UNKNOWN
+            return Propagation.DELETE if _has_marker_entry(component) else Propagation.UNKNOWN
         return Propagation.DELETE if lease["metadata"].get("ownerReferences") else Propagation.ORPHAN
 
     async def delete_lease(self, component: Component, deadline: Deadline) -> None:
         """Deletes the Lease if it has no owner, because the garbage collector would then leave it behind."""
-        lease = await self._objects.get(LEASES, component.namespace, _lease_name(component), deadline)
+        lease = await self._client.get(LEASES, component.namespace, _lease_name(component), deadline)
         if isinstance(lease, dict) and not lease["metadata"].get("ownerReferences"):
-            await self._objects.delete(LEASES, lease, deadline)
+            await self._client.delete(LEASES, lease, deadline)
 
 
 def can_lose_data(component: Component) -> bool:
@@ -86,7 +86,7 @@ def can_lose_data(component: Component) -> bool:
     return has_hooks or any(may_hold_data(item.key) for item in status.inventory)
 
 
-def _has_entry(component: Component) -> bool:
+def _has_marker_entry(component: Component) -> bool:
     return any(entry.get("manager") == _MANAGER for entry in component.raw["metadata"].get("managedFields") or ())
 
 

@@ -17,11 +17,11 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, invalid
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.sources.secrets import SECRET
 from hooks.kube.dynamic import DynamicClient, WriteResult
 
-SECRET_TYPE = f"{NAME}/hooks"
+SECRET_TYPE = f"{SAP_OPERATOR_NAME}/hooks"
 MAX_PACKED_BYTES = 500 * 2**10
 """The limit for one version of the manifests. A Secret has room for two versions."""
 
@@ -43,8 +43,8 @@ def pack_hooks(hooks: Sequence[Raw]) -> bytes | Fault:
 class HookStore:
     """Stores each version under the digest of its content. The status names the digest, so nobody can alter a hook."""
 
-    def __init__(self, objects: DynamicClient) -> None:
-        self._objects = objects
+    def __init__(self, client: DynamicClient) -> None:
+        self._client = client
 
     async def read(self, component: Component, digest: str, deadline: Deadline) -> list[Raw] | KubeFailure | None:
         """Returns the manifests with this digest, or None if they are missing or were changed."""
@@ -63,10 +63,10 @@ class HookStore:
         if isinstance(found, KubeFailure):
             return found
         digest, last = sha256(packed).hexdigest(), component.status.operation
-        before = (found or {}).get("data") or {}
-        data = {name: text for name, text in before.items() if last and name == last.storedHooks}
+        old_data = (found or {}).get("data") or {}
+        data = {name: text for name, text in old_data.items() if last and name == last.storedHooks}
         data[digest] = b64encode(packed).decode()
-        if data == before:
+        if data == old_data:
             return digest
         result = await self._put(component, found, data, deadline)
         if isinstance(result, dict):
@@ -79,22 +79,22 @@ class HookStore:
         found = await self._get(component, deadline)
         if isinstance(found, dict) and not found["metadata"].get("ownerReferences"):
             meta = found["metadata"] | {"ownerReferences": [component.owner_reference]}
-            await self._objects.replace(SECRET, found | {"metadata": meta}, deadline)
+            await self._client.replace(SECRET, found | {"metadata": meta}, deadline)
 
     async def clear(self, component: Component, deadline: Deadline) -> KubeFailure | None:
         found = await self._get(component, deadline)
-        result = await self._objects.delete(SECRET, found, deadline) if isinstance(found, dict) else found
+        result = await self._client.delete(SECRET, found, deadline) if isinstance(found, dict) else found
         if isinstance(result, Stale):
             return KubeFailure(result.text)
         return result if isinstance(result, KubeFailure) else None
 
     async def _get(self, component: Component, deadline: Deadline) -> Raw | KubeFailure | None:
-        return await self._objects.get(SECRET, component.namespace, hooks_secret_name(component), deadline)
+        return await self._client.get(SECRET, component.namespace, hooks_secret_name(component), deadline)
 
     async def _put(self, component: Component, found: Raw | None, data: Raw, deadline: Deadline) -> WriteResult:
         if found:
-            return await self._objects.replace(SECRET, found | {"data": data}, deadline)
+            return await self._client.replace(SECRET, found | {"data": data}, deadline)
         meta = {"name": hooks_secret_name(component), "namespace": component.namespace}
         secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
         secret |= {"type": SECRET_TYPE, "data": data}
-        return await self._objects.create(SECRET, secret, deadline)
+        return await self._client.create(SECRET, secret, deadline)

@@ -18,13 +18,13 @@ from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.kinds import CRD
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.status import Revision
 from hooks.component.sources.secrets import SECRET
 from hooks.kube.dynamic import DynamicClient
 
-SECRET_TYPE = f"{NAME}/revision"
+SECRET_TYPE = f"{SAP_OPERATOR_NAME}/revision"
 MAX_PACKED_BYTES = 1000 * 2**10
 _DATA_KEY = "manifests"
 
@@ -38,8 +38,8 @@ class StoredManifests(NamedTuple):
 
 
 class HistoryStore:
-    def __init__(self, objects: DynamicClient) -> None:
-        self._objects = objects
+    def __init__(self, client: DynamicClient) -> None:
+        self._client = client
 
     async def read(
         self, component: Component, entry: Revision, deadline: Deadline
@@ -59,7 +59,7 @@ class HistoryStore:
         """Returns the compressed manifests, if the Secret still matches the digest in the status."""
         if not entry.secret:
             return refused(f"revision {entry.revision} was not stored: {entry.message}")
-        found = await self._objects.get(SECRET, component.namespace, entry.secret, deadline)
+        found = await self._client.get(SECRET, component.namespace, entry.secret, deadline)
         if isinstance(found, KubeFailure):
             return found
         packed = b64decode(((found or {}).get("data") or {}).get(_DATA_KEY) or "")
@@ -81,23 +81,23 @@ class HistoryStore:
         meta = {"name": name, "namespace": component.namespace, "ownerReferences": [component.owner_reference]}
         secret: Raw = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
         secret |= {"type": SECRET_TYPE, "data": data}
-        found = await self._objects.get(SECRET, component.namespace, name, deadline)
+        found = await self._client.get(SECRET, component.namespace, name, deadline)
         if isinstance(found, KubeFailure):
             return found
         if found:
-            result = await self._objects.replace(SECRET, found | {"data": data}, deadline)
+            result = await self._client.replace(SECRET, found | {"data": data}, deadline)
         else:
-            result = await self._objects.create(SECRET, secret, deadline)
+            result = await self._client.create(SECRET, secret, deadline)
         if isinstance(result, dict):
             return name, sha256(packed).hexdigest()
         return KubeFailure(result.text) if isinstance(result, Stale) else result
 
     async def remove(self, component: Component, name: str, deadline: Deadline) -> KubeFailure | None:
         """Deletes a revision's Secret. A Secret of another type is kept, even if the status names it."""
-        found = await self._objects.get(SECRET, component.namespace, name, deadline)
+        found = await self._client.get(SECRET, component.namespace, name, deadline)
         if not isinstance(found, dict):
             return found
-        result = await self._objects.delete(SECRET, found, deadline) if found.get("type") == SECRET_TYPE else None
+        result = await self._client.delete(SECRET, found, deadline) if found.get("type") == SECRET_TYPE else None
         if isinstance(result, Stale):
             return KubeFailure(result.text)
         return result if isinstance(result, KubeFailure) else None
@@ -119,9 +119,9 @@ def _pack(manifests: StoredManifests, redactor: Redactor) -> bytes:
     During a rollback, an API error can quote a password whose Secret has changed since, and it must still be redacted.
     """
     packed = zlib.compress(json.dumps(manifests._asdict()).encode())
-    others = [obj for obj in manifests.objects if not is_secret(obj) and obj["kind"] != CRD[1]]
+    searchable = [obj for obj in manifests.objects if not is_secret(obj) and obj["kind"] != CRD[1]]
     # The search is skipped for manifests that are too large, because each pass would repeat it.
-    if len(packed) <= MAX_PACKED_BYTES and (secrets := redactor.secrets_in(others)):
+    if len(packed) <= MAX_PACKED_BYTES and (secrets := redactor.secrets_in(searchable)):
         return zlib.compress(json.dumps(manifests._asdict() | {"secrets": secrets}).encode())
     return packed
 

@@ -49,15 +49,15 @@ async def check_takeover(
     component: Component, operation: Operation, rendered: RenderResult, existing: NewDependents, rollout: Rollout
 ) -> Component | Result:
     """Returns the Component with which the pass continues, or the result that ends the pass."""
-    first = not component.status.inventory
-    managed = {key: live for key, live in existing.live.items() if is_managed_by_other_tool(live)}
-    if not managed or (first and operation.takeover and operation.takeover.otherChart):
+    first_apply = not component.status.inventory
+    tool_managed = {key: live for key, live in existing.live.items() if is_managed_by_other_tool(live)}
+    if not tool_managed or (first_apply and operation.takeover and operation.takeover.otherChart):
         return component
     # In the first operation, all objects belong to the takeover. Helm does not mark those in `crds`, for example.
-    compared = existing.live if first else managed
+    compared = existing.live if first_apply else tool_managed
     # A release that has failed to install, or was uninstalled, has left only some objects.
-    complete = first and (operation.takeover is not None or rendered.crds is None)
-    missing = [dependent for key, dependent in existing.new.items() if complete and key not in existing.live]
+    expects_all = first_apply and (operation.takeover is not None or rendered.crds is None)
+    missing = [dependent for key, dependent in existing.new.items() if expects_all and key not in existing.live]
     updates = (_diff_update(existing.new[key], live, existing, rollout) for key, live in compared.items())
     differences = await gather_or_fail(updates)
     if isinstance(differences, KubeFailure):
@@ -68,7 +68,7 @@ async def check_takeover(
     confirmation = Confirmation("takeover", [rendered.inputs, _confirmation_facts(compared)])
     if not confirmation.is_given(component):
         return _blocked_outcome([text for text in differences if text], confirmation)
-    if operation.takeover and first and operation.stage is OperationStage.DONE:
+    if operation.takeover and first_apply and operation.stage is OperationStage.DONE:
         # The release changes after all, so its upgrade hooks must run. The next pass renders for that upgrade.
         takeover = Takeover(offset=operation.takeover.offset + 1)
         upgrade = {"stage": OperationStage.PRE_HOOKS, "startedAt": None, "takeover": takeover}
@@ -80,8 +80,10 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
     """Describes how the update would change the object, without field values. Returns an empty text for no change."""
     key, owner = dependent.key, existing.owner
     resource = existing.resources.find(key.group, key.kind, dependent.version)
-    untouched = dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)
-    if untouched or check_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
+    is_skipped = (
+        dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)
+    )
+    if is_skipped or check_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
         return ""
     if resource is None or live["apiVersion"] != resource.api_version:
         return f"move {key} to the API version {dependent.version}"
@@ -90,7 +92,7 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
     meta = update.body["metadata"]
     labels = meta["labels"] | {OWNER_ID: owner.label}
     update = update._replace(body=update.body | {"metadata": meta | {"labels": labels}})
-    after = await try_update(update, live, resource, rollout.objects, rollout.deadline)
+    after = await try_update(update, live, resource, rollout.client, rollout.deadline)
     if isinstance(after, Stale):
         return KubeFailure(f"{key} has changed during the check of the take-over")
     if isinstance(after, KubeFailure):
@@ -112,13 +114,13 @@ def _without_tool_metadata(obj: Raw) -> Raw:
 
 def _confirmation_facts(objects: Mapping[Key, Raw]) -> list[object]:
     """Returns the content that a confirmation is bound to, without the fields that controllers change all the time."""
-    versions: list[object] = []
+    facts: list[object] = []
     for _, live in sorted(objects.items()):
         spec = live.get("spec")
         unscaled = spec | {"replicas": None} if isinstance(spec, dict) else spec
         stable = {"metadata": live["metadata"]["uid"], "spec": unscaled}
-        versions.append(comparable_content(live) | stable)
-    return versions
+        facts.append(comparable_content(live) | stable)
+    return facts
 
 
 def _is_unchanged(operation: Operation) -> bool:
@@ -137,4 +139,4 @@ def _blocked_outcome(differences: list[str], confirmation: Confirmation) -> Outc
         "Run `aruba-hooks plan` to see the values. Correct the source, the values or spec.postBuild (Flux's rules need "
         f"syntax: Flux). Or, to apply the differences, {confirmation.advice}"
     )
-    return Outcome(State.ERROR, Reason.TAKEOVER_BLOCKED, message, consent=confirmation.token)
+    return Outcome(State.ERROR, Reason.TAKEOVER_BLOCKED, message, takeover_token=confirmation.token)

@@ -52,19 +52,19 @@ class HelmRelease(NamedTuple):
 
 
 async def find_release(
-    name: str, namespaces: tuple[str, str], files: Mapping[str, str | bytes], objects: DynamicClient, deadline: Deadline
+    name: str, namespaces: tuple[str, str], files: Mapping[str, str | bytes], client: DynamicClient, deadline: Deadline
 ) -> HelmRelease | KubeFailure | None:
     """Reads the release's last record. `namespaces` are the release's and the Component's, where Flux may store it."""
     for namespace in dict.fromkeys(namespaces):
         selector = f"owner=helm,name={name}"
-        found = await objects.list(SECRET, deadline, selector=selector, namespace=namespace, metadata_only=True)
+        found = await client.list(SECRET, deadline, selector=selector, namespace=namespace, metadata_only=True)
         if isinstance(found, KubeFailure) and not found.permanent:
             return found
         records = {} if isinstance(found, KubeFailure) else _by_revision(found)
         if not records:
             continue
         revision, states = max(records), {number: meta["labels"].get("status") for number, meta in records.items()}
-        secret = await objects.get(SECRET, namespace, records[revision]["name"], deadline)
+        secret = await client.get(SECRET, namespace, records[revision]["name"], deadline)
         if isinstance(secret, KubeFailure) and not secret.permanent:
             return secret
         record = await asyncio.to_thread(_unpack_record, secret) if isinstance(secret, dict) else {}
@@ -72,9 +72,9 @@ async def find_release(
             continue
         installed = states[revision] != "uninstalled" and any(state in _SUCCEEDED for state in states.values())
         release = HelmRelease(revision, installed)
-        same = await asyncio.to_thread(is_same_chart, record.get("chart"), files)
-        if states[revision] != "deployed" or not same:
-            return release._replace(other_chart=same is False)
+        same_chart = await asyncio.to_thread(is_same_chart, record.get("chart"), files)
+        if states[revision] != "deployed" or not same_chart:
+            return release._replace(other_chart=same_chart is False)
         deployed = parse_time((record.get("info") or {}).get("last_deployed"))
         return release._replace(values=values_digest(record.get("config") or {}), deployed=deployed)
     return None
@@ -108,14 +108,14 @@ def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bo
 
 
 async def is_installed(
-    dependents: Iterable[Dependent], name: str, owner: OwnerId, objects: DynamicClient, deadline: Deadline
+    dependents: Iterable[Dependent], name: str, owner: OwnerId, client: DynamicClient, deadline: Deadline
 ) -> bool | KubeFailure:
     """Says whether an object of this release exists, other than those that a deletion leaves behind."""
     workloads = {(kind.group, kind.kind) for kind in WORKLOADS}
-    applied = (obj for obj in dependents if not obj.moved and obj.key[:2] not in DATA_KINDS - {STATEFUL_SET})
+    applied = (obj for obj in dependents if not obj.given_up and obj.key[:2] not in DATA_KINDS - {STATEFUL_SET})
     candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
     samples = sorted(candidates, key=lambda obj: obj.key[:2] not in workloads or obj.tracks_result)[:SAMPLE_SIZE]
-    found = await _read_live(samples, objects, deadline)
+    found = await _read_live(samples, client, deadline)
     if isinstance(found, KubeFailure):
         return False if found.permanent else found
     present = (live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live))
@@ -129,25 +129,25 @@ async def find_helm_passwords(
     dependents: Iterable[Dependent],
     reseeded: Mapping[Key, Dependent],
     seed: bytes,
-    objects: DynamicClient,
+    client: DynamicClient,
     deadline: Deadline,
 ) -> tuple[KeptValue, ...] | KubeFailure:
     """Finds the keys of Helm's Secrets that would get new random values. `reseeded` was rendered with another seed."""
     secrets = [obj for obj in dependents if obj.key[:2] == (SECRET.group, SECRET.kind) and obj.key in reseeded]
-    found = await _read_live(secrets, objects, deadline)
+    found = await _read_live(secrets, client, deadline)
     if isinstance(found, KubeFailure):
         return found
-    kept = []
+    values = []
     for secret in secrets:
-        live, other = found.get(secret.key), reseeded[secret.key].body.get("data") or {}
+        live, other_data = found.get(secret.key), reseeded[secret.key].body.get("data") or {}
         for key, text in (secret.body.get("data") or {}).items() if live and _belongs_to_helm(live) else ():
-            if text != other.get(key) and ((live or {}).get("data") or {}).get(key, text) != text:
+            if text != other_data.get(key) and ((live or {}).get("data") or {}).get(key, text) != text:
                 with suppress(ValueError, TypeError):  # the API server will name the value that is not base64
                     digest = value_fingerprint(seed, b64decode(text))
-                    kept.append(
+                    values.append(
                         KeptValue(replaces=digest, namespace=secret.key.namespace, name=secret.key.name, key=key)
                     )
-    return tuple(kept)
+    return tuple(values)
 
 
 def _belongs_to_helm(live: Raw) -> bool:
@@ -156,11 +156,11 @@ def _belongs_to_helm(live: Raw) -> bool:
 
 
 async def _read_live(
-    dependents: Iterable[Dependent], objects: DynamicClient, deadline: Deadline
+    dependents: Iterable[Dependent], client: DynamicClient, deadline: Deadline
 ) -> dict[Key, Raw] | KubeFailure:
-    resources = await objects.resources(deadline)
+    resources = await client.resources(deadline)
     if isinstance(resources, KubeFailure):
         return resources
     served = ((resources.find(*obj.key[:2], obj.version), obj.key) for obj in dependents)
-    found = await gather_or_fail(objects.get(kind, key.namespace, key.name, deadline) for kind, key in served if kind)
+    found = await gather_or_fail(client.get(kind, key.namespace, key.name, deadline) for kind, key in served if kind)
     return found if isinstance(found, KubeFailure) else {Key.of(live): live for live in found if live}

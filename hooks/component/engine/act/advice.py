@@ -34,19 +34,19 @@ ALLOCATED_ERROR = "already allocated"
 
 
 async def add_advice(
-    failure: KubeFailure, step: Step, resource: ApiResource, owner: OwnerId, objects: DynamicClient, deadline: Deadline
+    failure: KubeFailure, step: Step, resource: ApiResource, owner: OwnerId, client: DynamicClient, deadline: Deadline
 ) -> KubeFailure:
     """Returns the failure of a creation or an update, with advice if there is any."""
     assert step.dependent is not None
-    body, updates, advice = step.dependent.body, step.action is WriteAction.UPDATE, ""
+    body, is_update, advice = step.dependent.body, step.action is WriteAction.UPDATE, ""
     if DUPLICATE_KEY_ERROR in failure.text:
         advice = DUPLICATE_KEY_ADVICE
     elif ALLOCATED_ERROR in failure.text and (resource.group, resource.kind) == ("", "Service"):
-        advice = await _allocation_advice(body, resource, owner, objects, deadline)
-    elif updates and any(phrase in failure.text for phrase in IMMUTABLE_ERRORS):
+        advice = await _allocation_advice(body, resource, owner, client, deadline)
+    elif is_update and any(phrase in failure.text for phrase in IMMUTABLE_ERRORS):
         advice = _immutable_field_advice(step)
-    elif updates and "answered 422" in failure.text and step.dependent.update is not UpdatePolicy.REPLACE:
-        advice = LEFTOVER_FIELD_ADVICE if isinstance(await objects.try_create(resource, body, deadline), Stale) else ""
+    elif is_update and "answered 422" in failure.text and step.dependent.update is not UpdatePolicy.REPLACE:
+        advice = LEFTOVER_FIELD_ADVICE if isinstance(await client.try_create(resource, body, deadline), Stale) else ""
     return failure._replace(text=f"{advice}. {capitalize(failure.text)}") if advice else failure
 
 
@@ -56,19 +56,19 @@ def _immutable_field_advice(step: Step) -> str:
     if key[:2] == STATEFUL_SET:
         command = f"kubectl delete statefulset {key.name} --namespace {key.namespace} --cascade=orphan"
         options.append(f"To replace the StatefulSet and keep its Pods and PersistentVolumeClaims, run `{command}`")
-    if step.consent:
-        options.append(step.consent)
+    if step.consent_advice:
+        options.append(step.consent_advice)
     return ". ".join(["a field cannot be changed", *(options or [RECREATE_ADVICE])])
 
 
 async def _allocation_advice(
-    body: Raw, services: ApiResource, owner: OwnerId, objects: DynamicClient, deadline: Deadline
+    body: Raw, services: ApiResource, owner: OwnerId, client: DynamicClient, deadline: Deadline
 ) -> str:
     """Names the Service that has a node port or an address which the manifest asks for."""
     key, wanted = Key.of(body), set(_allocations(body))
-    found = await objects.list(services, deadline)
+    found = await client.list(services, deadline)
     if isinstance(found, KubeFailure):  # a ServiceAccount may see only its Namespace
-        found = await objects.list(services, deadline, namespace=key.namespace)
+        found = await client.list(services, deadline, namespace=key.namespace)
     for other in found if isinstance(found, list) else ():
         if Key.of(other) != key and (shared := sorted(wanted.intersection(_allocations(other)))):
             text = f"{Key.of(other)} holds {' and '.join(shared)}"

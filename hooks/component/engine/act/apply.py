@@ -20,7 +20,7 @@ from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import NAMESPACE
-from hooks.component.model.names import DIGEST, FINALIZERS, NAME, OWNER_ID, RESULT_FINALIZER, UPDATE_POLICY
+from hooks.component.model.names import DIGEST, FINALIZERS, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.model.status import Item, Key
@@ -67,14 +67,14 @@ class DependentWriter:
 
     def __init__(
         self,
-        objects: DynamicClient,
+        client: DynamicClient,
         resources: ApiResources,
         owner: OwnerId,
         create_namespaces: bool,
         clock: PassClock,
         deadline: Deadline,
     ) -> None:
-        self._objects = objects
+        self._client = client
         self._clock = clock
         self._resources = resources
         self._owner = owner
@@ -84,9 +84,7 @@ class DependentWriter:
         """The 429 after which the pass makes no further step."""
 
     async def apply(self, steps: Sequence[Step], listener: ApplyListener | None = None) -> ApplyResult:
-        """Executes the steps, concurrently within each priority. Stops after a priority in which a step was not
-        possible.
-        """
+        """Executes the steps, concurrently within each priority. Stops after a priority with a wait or a fault."""
         applied = ApplyResult()
         for _, group in groupby(steps, key=lambda step: step.priority):
             batch = list(group)
@@ -117,15 +115,15 @@ class DependentWriter:
             return resource
         result = await self._write(step, resource)
         if isinstance(result, KubeFailure) and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
-            return await add_advice(result, step, resource, self._owner, self._objects, self._deadline)
+            return await add_advice(result, step, resource, self._owner, self._client, self._deadline)
         if not isinstance(result, Stale):
             return result
-        found = await self._objects.get(resource, key.namespace, key.name, self._deadline)
+        found = await self._client.get(resource, key.namespace, key.name, self._deadline)
         return found if isinstance(found, KubeFailure) else StaleObject(found)
 
     async def _rediscover(self, item: Item) -> ApiResource | Blocked | KubeFailure:
         """Asks the API server again for a kind that it did not serve a moment ago."""
-        resources = await self._objects.resources(self._deadline, fresh=True)
+        resources = await self._client.resources(self._deadline, fresh=True)
         if isinstance(resources, KubeFailure):
             return resources
         self._resources = resources
@@ -148,33 +146,33 @@ class DependentWriter:
         return await self._delete_or_patch(step, step.live, resource)
 
     async def _create(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
-        result, namespace = await self._create_once(dependent, resource), dependent.key.namespace
+        result, namespace = await self._send_create(dependent, resource), dependent.key.namespace
         if not isinstance(result, KubeFailure) or result.throttled or not namespace:
             return result
-        if await self._objects.get(NAMESPACES, "", namespace, self._deadline) is not None:
+        if await self._client.get(NAMESPACES, "", namespace, self._deadline) is not None:
             return result
         if not self._create_namespaces:
             text = f"Namespace {namespace} does not exist: create it, or set spec.missingNamespacesPolicy to Create"
             return KubeFailure(text)
         body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}  # no owner, so it is kept
-        created = await self._objects.create(NAMESPACES, body, self._deadline)
-        return created if isinstance(created, KubeFailure) else await self._create_once(dependent, resource)
+        created = await self._client.create(NAMESPACES, body, self._deadline)
+        return created if isinstance(created, KubeFailure) else await self._send_create(dependent, resource)
 
-    async def _create_once(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
+    async def _send_create(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
         body = self._with_ownership(dependent)
         if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
-            return await self._objects.create(resource, body, self._deadline)
+            return await self._client.create(resource, body, self._deadline)
         fenced = _with_resource_version(body, ABSENT_VERSION)
-        return await apply_with_null_retry(self._objects.apply, resource, fenced, self._deadline)
+        return await apply_with_null_retry(self._client.apply, resource, fenced, self._deadline)
 
     async def _update(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
         body = self._with_ownership(dependent)
         if dependent.update is UpdatePolicy.REPLACE:
-            return await self._objects.replace(resource, build_replacement(body, live), self._deadline)
+            return await self._client.replace(resource, build_replacement(body, live), self._deadline)
         result = await self._apply(body, live, dependent.update, resource)
         if not isinstance(result, KubeFailure) or REMOVED_VERSION_ERROR not in result.text:
             return result
-        served = await self._objects.resources(self._deadline, fresh=True)
+        served = await self._client.resources(self._deadline, fresh=True)
         if isinstance(served, KubeFailure):
             return served
         return await self._apply(body, live, dependent.update, resource, served)
@@ -189,44 +187,44 @@ class DependentWriter:
                 {"op": "replace", "path": "/metadata/managedFields", "value": entries},
                 {"op": "replace", "path": "/metadata/resourceVersion", "value": version},
             ]
-            changed = await self._objects.patch(resource, live, change, self._deadline)
+            changed = await self._client.patch(resource, live, change, self._deadline)
             if not isinstance(changed, dict):
                 return changed
             version = changed["metadata"]["resourceVersion"]
         body = _with_resource_version(without_displaced(body, live), version)
-        return await apply_with_null_retry(self._objects.apply, resource, body, self._deadline)
+        return await apply_with_null_retry(self._client.apply, resource, body, self._deadline)
 
     async def _delete_or_patch(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
         """Deletes the object, removes the operator's finalizer, or patches its ownership metadata."""
         meta = live["metadata"]
-        releases = step.action is WriteAction.RELEASE and meta.get("deletionTimestamp")
-        deletes = step.action is WriteAction.DELETE or releases
+        ends_deletion = step.action is WriteAction.RELEASE and meta.get("deletionTimestamp")
+        deletes = step.action is WriteAction.DELETE or ends_deletion
         if deletes and (obstacle := await self._check_deletion(step, live, resource)):
             return obstacle
         if step.action is WriteAction.DELETE:
-            return await self._objects.delete(resource, live, self._deadline)
+            return await self._client.delete(resource, live, self._deadline)
         change = dict(step.metadata_patch or {})
         if step.action is WriteAction.RELEASE:
             change = {"finalizers": [name for name in meta["finalizers"] if name not in FINALIZERS] or None}
         change["resourceVersion"] = meta["resourceVersion"]
-        return await self._objects.patch(resource, live, {"metadata": change}, self._deadline)
+        return await self._client.patch(resource, live, {"metadata": change}, self._deadline)
 
     async def _check_deletion(
         self, step: Step, live: Raw, resource: ApiResource
     ) -> Blocked | Kept | KubeFailure | None:
-        """Checks that the object's replacement can be created, and that the deletion takes along nothing that is
-        needed.
-        """
+        """Checks that the replacement can be created, and that no needed object is deleted along with this one."""
         item = step.item
         if step.dependent is not None:
-            tried = await self._objects.try_create(resource, self._with_ownership(step.dependent), self._deadline)
-            if isinstance(tried, KubeFailure) and not any(phrase in tried.text for phrase in HELD_BY_PREDECESSOR):
-                return tried._replace(text=f"it stays, because its new manifest does not pass a dry run: {tried.text}")
+            dry_run = await self._client.try_create(resource, self._with_ownership(step.dependent), self._deadline)
+            if isinstance(dry_run, KubeFailure) and not any(phrase in dry_run.text for phrase in HELD_BY_PREDECESSOR):
+                return dry_run._replace(
+                    text=f"it stays, because its new manifest does not pass a dry run: {dry_run.text}"
+                )
         if item.managedTypes:
-            return await check_crd(item, live, self._resources, self._objects, self._deadline)
+            return await check_crd(item, live, self._resources, self._client, self._deadline)
         if item.key[:2] != NAMESPACE:
             return None
-        found = await check_namespace(item.key, self._owner, self._objects, self._deadline)
+        found = await check_namespace(item.key, self._owner, self._client, self._deadline)
         if isinstance(found, Kept) and step.dependent is not None:
             return KubeFailure(f"{found.text}. Remove its annotation {UPDATE_POLICY}", permanent=True)
         return found
@@ -238,7 +236,7 @@ class DependentWriter:
         labels = {**(meta.get("labels") or {}), OWNER_ID: self._owner.label}
         metadata = {**meta, "labels": labels, "annotations": {**(meta.get("annotations") or {}), **annotations}}
         if dependent.managed_types or dependent.tracks_result:
-            finalizer = RESULT_FINALIZER if dependent.tracks_result else NAME
+            finalizer = RESULT_FINALIZER if dependent.tracks_result else SAP_OPERATOR_NAME
             metadata["finalizers"] = [*(meta.get("finalizers") or ()), finalizer]
         return {**dependent.body, "metadata": metadata}
 

@@ -38,7 +38,7 @@ class Kept(NamedTuple):
 
 
 async def check_namespace(
-    key: Key, owner: OwnerId, objects: DynamicClient, deadline: Deadline
+    key: Key, owner: OwnerId, client: DynamicClient, deadline: Deadline
 ) -> Kept | Blocked | KubeFailure | None:
     """Reads the metadata of all objects in the Namespace. Returns None if the Namespace may be deleted."""
 
@@ -46,14 +46,14 @@ async def check_namespace(
         cause = reason.rstrip(".")
         return Blocked(f"{key} is kept while the operator cannot check what is in it: {cause}. {_ORPHAN_ADVICE}")
 
-    resources = await objects.resources(deadline, fresh=True)
+    resources = await client.resources(deadline, fresh=True)
     if isinstance(resources, KubeFailure):
         return resources if resources.throttled else cannot_check(resources.text)
     if resources.unavailable:
         return cannot_check(f"the API server cannot say now what it serves in {min(resources.unavailable)}")
 
     async def list_kind(resource: ApiResource) -> list[Raw] | KubeFailure:
-        return await objects.list(resource, deadline, namespace=key.name, metadata_only=True)
+        return await client.list(resource, deadline, namespace=key.name, metadata_only=True)
 
     # A kind that cannot be deleted is only a view of something else, such as metrics.
     kinds = (kind for kind in resources if kind.namespaced and {"list", "delete"} <= kind.verbs)
@@ -86,7 +86,7 @@ def _reason_to_keep(live: Raw, owner: OwnerId) -> str:
 
 
 async def check_crd(
-    item: Item, live: Raw, resources: ApiResources, objects: DynamicClient, deadline: Deadline
+    item: Item, live: Raw, resources: ApiResources, client: DynamicClient, deadline: Deadline
 ) -> Blocked | KubeFailure | None:
     """Returns None if this CRD or APIService may be deleted, because no object of its kinds exists."""
     if item.key[:2] == CRD and _may_have_objects(live):
@@ -94,7 +94,7 @@ async def check_crd(
         if resources.find(managed.group, managed.kind) is None:
             text = "is kept while the API server does not serve its kind, because there may be objects of it"
             return Blocked(f"{item.key} {text}: serve a version. {_ORPHAN_ADVICE}")
-    instance = await find_instance(item.managedTypes, resources, objects, deadline)
+    instance = await find_instance(item.managedTypes, resources, client, deadline)
     if isinstance(instance, Key):
         text = f"is kept while {instance} exists, which would be deleted with it"
         return Blocked(f"{item.key} {text}: delete that object, if you do not need its data. {_ORPHAN_ADVICE}")

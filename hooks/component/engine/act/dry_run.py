@@ -17,39 +17,39 @@ _NULL_ERROR = 'Invalid value: "null"'
 
 
 async def try_update(
-    dependent: Dependent, live: Raw, resource: ApiResource, objects: DynamicClient, deadline: Deadline
+    dependent: Dependent, live: Raw, resource: ApiResource, client: DynamicClient, deadline: Deadline
 ) -> WriteResult:
     """Returns the object as the operator's update would leave it, apart from its owner ID and digest."""
     if dependent.update is UpdatePolicy.REPLACE:
-        return await objects.try_replace(resource, build_replacement(dependent.body, live), deadline)
-    applied = await apply_with_null_retry(objects.try_apply, resource, dependent.body, deadline)
+        return await client.try_replace(resource, build_replacement(dependent.body, live), deadline)
+    applied = await apply_with_null_retry(client.try_apply, resource, dependent.body, deadline)
     entries = prepare_managed_fields(live, dependent.body, dependent.update)
     if entries is None or not isinstance(applied, dict):
         return applied
-    return await try_removing_reclaimed(applied, entries, resource, objects, deadline)
+    return await try_removing_reclaimed(applied, entries, resource, client, deadline)
 
 
 async def try_removing_reclaimed(
-    applied: Raw, entries: Sequence[Raw], resource: ApiResource, objects: DynamicClient, deadline: Deadline
+    applied: Raw, entries: Sequence[Raw], resource: ApiResource, client: DynamicClient, deadline: Deadline
 ) -> WriteResult:
     """Returns the result of an apply as it would be if the object had had these `managedFields` before."""
     pruned = without_reclaimed(applied, entries)
     if pruned == applied:
         return applied
     # The API server sets its defaults again, and checks what is left.
-    checked = await objects.try_set(resource, {name: pruned.get(name) for name in applied}, deadline)
+    checked = await client.try_set(resource, {name: pruned.get(name) for name in applied}, deadline)
     return {name: checked[name] for name in applied if name in checked} if isinstance(checked, dict) else checked
 
 
 def build_replacement(body: Raw, live: Raw) -> Raw:
     """Returns the manifest for a PUT of this version. It keeps finalizers, and protections that people have added."""
     meta = body["metadata"]
-    kept = {
+    live_meta = {
         "resourceVersion": live["metadata"]["resourceVersion"],
         "finalizers": sorted({*(live["metadata"].get("finalizers") or ()), *(meta.get("finalizers") or ())}),
         **{part: manual_protections(live, part) | meta[part] for part in ("labels", "annotations")},
     }
-    return {**body, "metadata": meta | kept}
+    return {**body, "metadata": meta | live_meta}
 
 
 async def apply_with_null_retry(

@@ -24,25 +24,25 @@ _IN_SYNC = "in sync"
 
 
 async def forecast_writes(
-    component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, objects: DynamicClient, deadline: Deadline
+    component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, client: DynamicClient, deadline: Deadline
 ) -> dict[Key, str] | KubeFailure:
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
-    moved, policies = {key for key, obj in wanted.items() if obj.moved}, delete_policies(component)
-    wanted = {key: obj for key, obj in wanted.items() if not obj.moved}
-    resources = await objects.resources(deadline)
+    given_up, policies = {key for key, obj in wanted.items() if obj.given_up}, delete_policies(component)
+    wanted = {key: obj for key, obj in wanted.items() if not obj.given_up}
+    resources = await client.resources(deadline)
     if isinstance(resources, KubeFailure):
         return resources
-    live = await read_live_objects(component.status.inventory, wanted, owner, resources, objects, deadline)
+    live = await read_live_objects(component.status.inventory, wanted, owner, resources, client, deadline)
     if isinstance(live, KubeFailure):
         return live
     items = {item.key: item for item in component.status.inventory}
     verbs = {key: _predict_verb(obj, items.get(key), live.get(key), owner, policies) for key, obj in wanted.items()}
     in_sync = [key for key, verb in verbs.items() if verb == _IN_SYNC]
-    reapplied = await run_concurrently(_try_reapply(wanted[key], resources, objects, deadline) for key in in_sync)
+    reapplied = await run_concurrently(_try_reapply(wanted[key], resources, client, deadline) for key in in_sync)
     verbs.update(zip(in_sync, reapplied, strict=True))
-    purpose = DeleteReason.DELETE if component.deleting else DeleteReason.PRUNE
-    for key in (items.keys() - wanted.keys() - moved) & live.keys():
-        if is_owned_by(live[key], owner) and may_delete(purpose, items[key], live[key], policies) is Verdict.YES:
+    reason = DeleteReason.DELETE if component.deleting else DeleteReason.PRUNE
+    for key in (items.keys() - wanted.keys() - given_up) & live.keys():
+        if is_owned_by(live[key], owner) and may_delete(reason, items[key], live[key], policies) is Verdict.YES:
             verbs[key] = "delete"
     return {key: verb for key, verb in sorted(verbs.items()) if verb}
 
@@ -50,8 +50,8 @@ async def forecast_writes(
 def _predict_verb(
     dependent: Dependent, item: Item | None, live: Raw | None, owner: OwnerId, policies: DeletePolicies
 ) -> str:
-    purged = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
-    if item and item.digest == dependent.digest and item.phase in purged:
+    purge_phases = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
+    if item and item.digest == dependent.digest and item.phase in purge_phases:
         if live is None or not is_owned_by(live, owner):
             return ""
         verdict = may_delete(DeleteReason.PURGE, item, live, policies, dependent.body)
@@ -70,14 +70,12 @@ def _predict_verb(
     return "" if dependent.digest == ONCE_DIGEST or dependent.tracks_result else _IN_SYNC
 
 
-async def _try_reapply(
-    dependent: Dependent, resources: ApiResources, objects: DynamicClient, deadline: Deadline
-) -> str:
+async def _try_reapply(dependent: Dependent, resources: ApiResources, client: DynamicClient, deadline: Deadline) -> str:
     """Finds drift and differences from SAP's render with a dry run: only the API server knows the defaults."""
     group, kind, namespace, name = dependent.key
     resource = resources.find(group, kind, dependent.version)
-    before = resource and await objects.get(resource, namespace, name, deadline)
-    after = resource and await objects.try_apply(resource, dependent.body, deadline)
+    before = resource and await client.get(resource, namespace, name, deadline)
+    after = resource and await client.try_apply(resource, dependent.body, deadline)
     if not isinstance(before, dict) or not isinstance(after, dict):
         return "possibly fail to reapply"
     ignored = {"metadata": None, "status": None}

@@ -14,7 +14,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, loses_data, may_delete
-from hooks.component.engine.decide.shared_crds import is_user
+from hooks.component.engine.decide.shared_crds import is_shared_with
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.live import find_instance, read_live_objects
@@ -52,32 +52,32 @@ class NewDependents(NamedTuple):
 class Rollout(NamedTuple):
     """Alternates planning and writing until all is done or something must be waited for, and returns the last plan.
 
-    So waves and Helm hooks that are ready at once need no further pass. `version` is the digest of the Component.
+    So waves and Helm hooks that are ready at once need no further pass. See `Snapshot` for `attempt_id`.
     """
 
-    objects: DynamicClient
+    client: DynamicClient
     kube: KubeClient
     deadline: Deadline
-    version: str
+    attempt_id: str
     listener: ApplyListener | None = None
     readiness: ReadinessCheck = assess_readiness
     """The default readiness check."""
-    evaluator: ReadinessEvaluator | None = None
+    build_readiness: ReadinessEvaluator | None = None
     """Overrides `readiness`, except for Helm hooks."""
-    absent: set[Key] | None = None
+    absent_cache: set[Key] | None = None
     """The objects that the previous pass recorded but did not find. It saves listings, and is cleared when used."""
 
     async def apply_waves(
         self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None
     ) -> Plan | KubeFailure:
-        """Applies the waves and prunes. `dependents` is empty in a deletion."""
-        moved = frozenset(key for key, dependent in dependents.items() if dependent.moved)
-        dependents = {key: dependent for key, dependent in dependents.items() if not dependent.moved}
+        """Applies the waves up to and including `until`, or all and then prunes. A deletion has no `dependents`."""
+        given_up = frozenset(key for key, dependent in dependents.items() if dependent.given_up)
+        dependents = {key: dependent for key, dependent in dependents.items() if not dependent.given_up}
 
         def planner(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
-            return plan_waves(inventory, snapshot._replace(moved=moved, until=until))
+            return plan_waves(inventory, snapshot._replace(given_up=given_up, last_wave=until))
 
-        return await self._converge(component, component.status.inventory, dependents, planner, self.evaluator)
+        return await self._converge(component, component.status.inventory, dependents, planner, self.build_readiness)
 
     async def run_hooks(self, component: Component, event: HookEvent) -> Plan | KubeFailure:
         """Runs the hooks of an event. The plan's inventory has the records of hooks."""
@@ -86,10 +86,12 @@ class Rollout(NamedTuple):
         needed = [item for item in component.hooks if item.key in hooks or not is_settled(item)]
         if not hooks and not needed:
             return Plan(component.hooks)
-        last = await self._converge(component, needed, hooks, lambda items, state: plan_hooks(items, event, state))
-        if isinstance(last, KubeFailure):
-            return last
-        return last._replace(inventory=tuple({item.key: item for item in (*component.hooks, *last.inventory)}.values()))
+        plan = await self._converge(
+            component, needed, hooks, lambda items, snapshot: plan_hooks(items, event, snapshot)
+        )
+        if isinstance(plan, KubeFailure):
+            return plan
+        return plan._replace(inventory=tuple({item.key: item for item in (*component.hooks, *plan.inventory)}.values()))
 
     async def _converge(
         self,
@@ -97,20 +99,20 @@ class Rollout(NamedTuple):
         inventory: Sequence[Item],
         dependents: Mapping[Key, Dependent],
         planner: Callable[[Sequence[Item], Snapshot], Plan],
-        evaluator: ReadinessEvaluator | None = None,
+        build_check: ReadinessEvaluator | None = None,
     ) -> Plan | KubeFailure:
-        objects, kube, deadline = self.objects, self.kube, self.deadline
-        cluster = await _read_owner_and_kinds(component, objects, kube, deadline)
-        if isinstance(cluster, KubeFailure):
-            return cluster
-        owner, resources = cluster
+        client, kube, deadline = self.client, self.kube, self.deadline
+        owner_and_kinds = await _read_owner_and_kinds(component, client, kube, deadline)
+        if isinstance(owner_and_kinds, KubeFailure):
+            return owner_and_kinds
+        owner, resources = owner_and_kinds
         now = kube.now()  # before the objects are read: one that is missing may exist when they have been read
         custom_kinds = [rule.group_kind for rule in (component.spec and component.spec.healthCheckExprs) or ()]
-        cache = set() if self.absent is None else self.absent
+        cache = set() if self.absent_cache is None else self.absent_cache
         absent = frozenset(cache)
         cache.clear()  # if the reply is lost, the next pass must see what this one has created
         live = await read_live_objects(
-            inventory, dependents, owner, resources, objects, deadline, custom_kinds=custom_kinds, absent=absent
+            inventory, dependents, owner, resources, client, deadline, custom_kinds=custom_kinds, absent=absent
         )
         if isinstance(live, KubeFailure):
             return live
@@ -120,18 +122,18 @@ class Rollout(NamedTuple):
         create_namespaces = (
             spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
         )
-        writer = DependentWriter(objects, resources, owner, create_namespaces, kube, deadline)
-        pvc_finder = PvcFinder(owner, dependents, resources, objects, deadline)
-        written: Counter[tuple[Key, WriteAction]] = Counter()
+        writer = DependentWriter(client, resources, owner, create_namespaces, kube, deadline)
+        pvc_finder = PvcFinder(owner, dependents, resources, client, deadline)
+        write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         snapshot = Snapshot(dependents, live, owner, component.deleting, component.additional_types, now)
-        snapshot = snapshot._replace(policies=delete_policies(component), version=self.version)
+        snapshot = snapshot._replace(policies=delete_policies(component), attempt_id=self.attempt_id)
         while True:
-            planned = await self._next_plan(partial(planner, inventory), snapshot, evaluator, pvc_finder)
+            planned = await self._next_plan(partial(planner, inventory), snapshot, build_check, pvc_finder)
             if not isinstance(planned, Plan):
                 return Plan(tuple(inventory), faults=(planned.text,)) if isinstance(planned, Fault) else planned
             if planned.faults:
                 found = (snapshot.live[key] for key in dependents if key in snapshot.live)
-                foreign = (obj for obj in found if is_foreign(obj, owner) and not is_user(obj, owner))
+                foreign = (obj for obj in found if is_foreign(obj, owner) and not is_shared_with(obj, owner))
                 remarks = await _describe_deleted_owner(foreign, owner, kube, deadline)
                 return planned._replace(faults=(*remarks, *planned.faults))
             if not planned.steps:
@@ -140,24 +142,26 @@ class Rollout(NamedTuple):
             applied = await writer.apply(planned.steps, self.listener)
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
             snapshot = snapshot._replace(live=_merge_live(snapshot.live, applied))
-            written.update((step.item.key, step.action) for step in planned.steps)
+            write_counts.update((step.item.key, step.action) for step in planned.steps)
             reverted = (
-                f"{key} {REVERTED_MESSAGE}" for (key, _), count in written.items() if count > MAX_REPEATED_WRITES
+                f"{key} {REVERTED_MESSAGE}" for (key, _), count in write_counts.items() if count > MAX_REPEATED_WRITES
             )
             faults = (*applied.faults, *reverted)
             if faults or applied.waits:
                 waits, throttled = (*planned.waits, *applied.waits), writer.throttled
-                return Plan(tuple(inventory), waits=waits, faults=faults, throttled=throttled, applied=planned.applied)
+                return Plan(
+                    tuple(inventory), waits=waits, faults=faults, throttled=throttled, waves_ready=planned.waves_ready
+                )
 
     async def _next_plan(
         self,
         planner: Callable[[Snapshot], Plan],
         snapshot: Snapshot,
-        evaluator: ReadinessEvaluator | None,
+        build_check: ReadinessEvaluator | None,
         pvc_finder: PvcFinder,
     ) -> Plan | Fault | KubeFailure:
         """Returns the next plan. Before the plan may delete an object, the PVCs of that object are looked up."""
-        readiness = await evaluator(snapshot.live) if evaluator else self.readiness
+        readiness = await build_check(snapshot.live) if build_check else self.readiness
         if isinstance(readiness, Fault | KubeFailure):
             return readiness
         snapshot = snapshot._replace(readiness=readiness, owned_pvcs=pvc_finder.found)
@@ -168,31 +172,31 @@ class Rollout(NamedTuple):
 
     async def find_existing(self, component: Component, new: Mapping[Key, Dependent]) -> NewDependents | KubeFailure:
         """Reads the dependents that are new to the inventory. The next plan does not look again for missing ones."""
-        cluster = await _read_owner_and_kinds(component, self.objects, self.kube, self.deadline)
-        if isinstance(cluster, KubeFailure):
-            return cluster
-        live = await read_live_objects((), new, *cluster, self.objects, self.deadline)
+        owner_and_kinds = await _read_owner_and_kinds(component, self.client, self.kube, self.deadline)
+        if isinstance(owner_and_kinds, KubeFailure):
+            return owner_and_kinds
+        live = await read_live_objects((), new, *owner_and_kinds, self.client, self.deadline)
         if isinstance(live, KubeFailure):
             return live
-        if self.absent is not None:
-            self.absent.difference_update(live)
-            self.absent.update(new.keys() - live.keys())
-        return NewDependents(new, live, *cluster)
+        if self.absent_cache is not None:
+            self.absent_cache.difference_update(live)
+            self.absent_cache.update(new.keys() - live.keys())
+        return NewDependents(new, live, *owner_and_kinds)
 
     async def find_data(self, component: Component) -> list[Key] | KubeFailure:
         """Returns the objects that hold data, and that the deletion of the Component would delete."""
-        cluster = await _read_owner_and_kinds(component, self.objects, self.kube, self.deadline)
-        if isinstance(cluster, KubeFailure):
-            return cluster
-        (owner, resources), policies = cluster, delete_policies(component)
+        owner_and_kinds = await _read_owner_and_kinds(component, self.client, self.kube, self.deadline)
+        if isinstance(owner_and_kinds, KubeFailure):
+            return owner_and_kinds
+        (owner, resources), policies = owner_and_kinds, delete_policies(component)
         items = [item for item in component.status.inventory if may_hold_data(item.key)]
-        live = await read_live_objects(items, {}, owner, resources, self.objects, self.deadline)
+        live = await read_live_objects(items, {}, owner, resources, self.client, self.deadline)
         if isinstance(live, KubeFailure):
             return live
         owned = [(item, live[item.key]) for item in items if item.key in live and is_owned_by(live[item.key], owner)]
         verdicts = ((found, may_delete(DeleteReason.DELETE, item, found, policies)) for item, found in owned)
         deleted = [found for found, verdict in verdicts if verdict is not Verdict.NO]
-        finder = PvcFinder(owner, (), resources, self.objects, self.deadline)
+        finder = PvcFinder(owner, (), resources, self.client, self.deadline)
         failure = await finder.find(found for found in deleted if not loses_data(found))
         return failure or [key for key in map(Key.of, deleted) if loses_data(live[key], finder.found.get(key, NO_PVCS))]
 
@@ -227,66 +231,66 @@ async def _describe_deleted_owner(
 
 
 async def find_foreign_instance(
-    component: Component, objects: DynamicClient, kube: KubeClient, deadline: Deadline
+    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
 ) -> str | KubeFailure | None:
     """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
-    cluster = await _read_owner_and_kinds(component, objects, kube, deadline)
-    if isinstance(cluster, KubeFailure):
-        return cluster
-    owner, resources = cluster
+    owner_and_kinds = await _read_owner_and_kinds(component, client, kube, deadline)
+    if isinstance(owner_and_kinds, KubeFailure):
+        return owner_and_kinds
+    owner, resources = owner_and_kinds
     inventory = component.status.inventory
     crds = [item for item in inventory if item.managedTypes]
-    live = await read_live_objects(crds, {}, owner, resources, objects, deadline)
+    live = await read_live_objects(crds, {}, owner, resources, client, deadline)
     if isinstance(live, KubeFailure):
         return live
     owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
     policies = delete_policies(component)
     deleted = [item for item in owned if may_delete(DeleteReason.DELETE, item, live[item.key], policies) is Verdict.YES]
     for item in deleted:
-        unknown = any(managed.group in resources.unavailable for managed in item.managedTypes)
-        if unknown and not live[item.key]["metadata"].get("deletionTimestamp"):
+        api_unavailable = any(managed.group in resources.unavailable for managed in item.managedTypes)
+        if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):
             return f"the server behind {item.key} does not say which objects it has: repair it, or delete {item.key}"
     types = [managed for item in deleted for managed in item.managedTypes]
     # A wildcard does not mean the Component itself.
-    others = ApiResources(resource for resource in resources if resource.group != GROUP)
+    other_kinds = ApiResources(resource for resource in resources if resource.group != GROUP)
     for selected, served, text in (
         (types, resources, "its kind would go with this Component: delete that object, if you do not need its data"),
         (
             component.additional_types,
-            others,
+            other_kinds,
             "spec.additionalManagedTypes selects it: delete it with its data, or change the spec",
         ),
     ):
-        found = await find_instance(selected, served, objects, deadline, f"{OWNER_ID}!={owner.label}")
+        found = await find_instance(selected, served, client, deadline, f"{OWNER_ID}!={owner.label}")
         if found is not None:
             return found if isinstance(found, KubeFailure) else f"{found} belongs to somebody else, and {text}"
     return None
 
 
 async def _read_owner_and_kinds(
-    component: Component, objects: DynamicClient, kube: KubeClient, deadline: Deadline
+    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
 ) -> tuple[OwnerId, ApiResources] | KubeFailure:
     """Returns the Component's owner ID, which includes the cluster's ID, and the served kinds."""
-    cluster = await kube.cluster_id(deadline)
-    if isinstance(cluster, KubeFailure):
-        return cluster
-    resources = await _served_kinds(component, objects, deadline)
+    cluster_id = await kube.cluster_id(deadline)
+    if isinstance(cluster_id, KubeFailure):
+        return cluster_id
+    resources = await _served_kinds(component, client, deadline)
     if isinstance(resources, KubeFailure):
         return resources
-    return owner_id(cluster, component.namespace, component.name), resources
+    return owner_id(cluster_id, component.namespace, component.name), resources
 
 
-async def _served_kinds(component: Component, objects: DynamicClient, deadline: Deadline) -> ApiResources | KubeFailure:
+async def _served_kinds(component: Component, client: DynamicClient, deadline: Deadline) -> ApiResources | KubeFailure:
     """Returns the served kinds. Only fresh discovery proves that a kind has no objects.
 
     If the Component defines kinds, they can appear and disappear at any time, so discovery is never cached.
     """
     inventory = (*component.status.inventory, *component.hooks)
-    defines = bool(component.additional_types) or any(item.managedTypes for item in inventory)
-    resources = await objects.resources(deadline, fresh=defines)
-    if defines or isinstance(resources, KubeFailure) or all(resources.find(*item.key[:2]) for item in inventory):
+    defines_kinds = bool(component.additional_types) or any(item.managedTypes for item in inventory)
+    resources = await client.resources(deadline, fresh=defines_kinds)
+    if defines_kinds or isinstance(resources, KubeFailure) or all(resources.find(*item.key[:2]) for item in inventory):
         return resources
-    return await objects.resources(deadline, fresh=True)
+    return await client.resources(deadline, fresh=True)
 
 
 def _merge_live(live: Mapping[Key, Raw], applied: ApplyResult) -> dict[Key, Raw]:

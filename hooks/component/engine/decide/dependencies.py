@@ -64,9 +64,11 @@ def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | No
 
 def qualified_source(component: Raw) -> Raw:
     """Returns `spec.sourceRef` with explicit Namespaces: equal names in two Namespaces are two sources."""
-    own, refs = ComponentName.of(component).namespace, (component.get("spec") or {}).get("sourceRef") or {}
+    namespace, refs = ComponentName.of(component).namespace, (component.get("spec") or {}).get("sourceRef") or {}
     used = {kind: ref for kind, ref in refs.items() if ref}
-    return {kind: (ref.get("namespace") or own, ref["name"]) if "name" in ref else ref for kind, ref in used.items()}
+    return {
+        kind: (ref.get("namespace") or namespace, ref["name"]) if "name" in ref else ref for kind, ref in used.items()
+    }
 
 
 def find_cycle(start: ComponentName, edges: Edges) -> list[ComponentName]:
@@ -117,7 +119,7 @@ class DependencyGraph:
 
     def blockers(self, name: ComponentName) -> list[ComponentName]:
         """Returns the Components that must be deleted first. A cycle is deleted once nothing else depends on it."""
-        waiting = _reachable(name, self.dependers).keys()
-        if waiting <= _reachable(name, self.dependencies).keys() & self.deleting.keys():
+        dependers = _reachable(name, self.dependers).keys()
+        if dependers <= _reachable(name, self.dependencies).keys() & self.deleting.keys():
             return []
         return sorted(set(self.dependers[name]) - {name})

@@ -22,7 +22,7 @@ from hooks.component.engine.decide.managed_fields import (
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_owned_by
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Item
 
@@ -36,8 +36,8 @@ _FOREIGN_FIELD = object()
 def due_correction(dependent: Dependent, item: Item, snapshot: Snapshot) -> Dependent | None:
     """Returns the correction if one is due now. An object that another Component has adopted is never corrected."""
     live = snapshot.live[dependent.key]
-    paused = item.lastAppliedAt and snapshot.now < item.lastAppliedAt + CORRECTION_INTERVAL
-    due = dependent.corrects_drift and is_owned_by(live, snapshot.owner) and not paused
+    too_soon = item.lastAppliedAt and snapshot.now < item.lastAppliedAt + CORRECTION_INTERVAL
+    due = dependent.corrects_drift and is_owned_by(live, snapshot.owner) and not too_soon
     return drift_correction(dependent, live) if due else None
 
 
@@ -72,7 +72,7 @@ def without_fields_of_controllers(dependent: Dependent, live: Raw) -> Dependent:
 def _fills_in_fields(entry: Raw) -> bool:
     """Narrower than `_is_controller`, because a reapply is meant to undo what people and scripts have applied."""
     manager, subresource = str(entry.get("manager", "")), entry.get("subresource")
-    if manager.startswith(KUBECTL_PREFIX) or manager in (NAME, FLUX_MANAGER, *HELM_MANAGERS):
+    if manager.startswith(KUBECTL_PREFIX) or manager in (SAP_OPERATOR_NAME, FLUX_MANAGER, *HELM_MANAGERS):
         return False
     return subresource == "scale" or (not subresource and bool(_FILLING_MANAGERS.search(manager)))
 
@@ -80,7 +80,7 @@ def _fills_in_fields(entry: Raw) -> bool:
 def _is_controller(entry: Raw) -> bool:
     """Guesses whether a manager is a controller: it applies server-side, uses a subresource, or has a telling name."""
     manager = str(entry.get("manager", ""))
-    if manager == NAME or manager.startswith(KUBECTL_PREFIX):
+    if manager == SAP_OPERATOR_NAME or manager.startswith(KUBECTL_PREFIX):
         return False
     return entry.get("operation") == "Apply" or bool(entry.get("subresource") or _CONTROLLER_MANAGERS.search(manager))
 
@@ -97,8 +97,9 @@ def _merged_fields(entries: list[Raw]) -> Raw | None:
 
 
 class _DriftDetector:
-    """Walks a manifest. `own` and `foreign` are a value's parts of `fieldsV1`: empty if all is owned, else None or a
-    subset.
+    """Walks a manifest. `own` and `foreign` are the parts of `fieldsV1` for the current value.
+
+    Each is empty if it covers the whole value, and None if it covers nothing of it.
     """
 
     def __init__(self) -> None:

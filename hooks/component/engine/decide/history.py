@@ -20,11 +20,11 @@ def surplus_revisions(component: Component) -> list[Revision]:
     history, operation = component.status.history, component.status.operation
     policy = component.spec.rollback if component.spec else None
     limit = policy.history if policy else int(bool(operation and operation.rollback))
-    kept: dict[int, Revision] = {}
+    newest: dict[int, Revision] = {}
     for entry in reversed(history):
-        if len(kept) < limit:
-            kept.setdefault(entry.revision, entry)
-    return [entry for entry in history if kept.get(entry.revision) is not entry]
+        if len(newest) < limit:
+            newest.setdefault(entry.revision, entry)
+    return [entry for entry in history if newest.get(entry.revision) is not entry]
 
 
 def find_revision(history: Sequence[Revision], revision: int) -> Revision | None:
@@ -41,9 +41,9 @@ def requested_revision(request: str, history: Sequence[Revision]) -> Revision | 
     """Returns the revision that the annotation names, or what is wrong with it."""
     number = request.partition("@")[0].strip()
     found = next((entry for entry in reversed(history) if str(entry.revision) == number), None)
-    kept = sorted({entry.revision for entry in history if entry.secret})
-    choice = f"name one of {', '.join(map(str, kept))}, or remove it" if kept else "remove it"
-    return found or f"the annotation {ROLLBACK} names no revision in status.history: {choice}"
+    numbers = sorted({entry.revision for entry in history if entry.secret})
+    advice = f"name one of {', '.join(map(str, numbers))}, or remove it" if numbers else "remove it"
+    return found or f"the annotation {ROLLBACK} names no revision in status.history: {advice}"
 
 
 def is_upgrading(operation: Operation) -> bool:
@@ -54,12 +54,12 @@ def combined_digest(digests: Iterable[str]) -> str:
     return digest(sorted(digests))[:16]
 
 
-def is_untouched(component: Component, operation: Operation) -> bool:
+def has_nothing_to_undo(component: Component, operation: Operation) -> bool:
     """Says whether the upgrade has stopped before its first step, so that there is nothing to undo."""
     status = component.status
-    objects = combined_digest(item.digest for item in status.inventory if item.since is None)
+    current_digest = combined_digest(item.digest for item in status.inventory if item.is_needed)
     has_run = any(item.hook and item.hook.operation == operation.revision for item in component.hooks)
-    return bool(status.history) and status.history[-1].manifests == objects and not has_run
+    return bool(status.history) and status.history[-1].manifests == current_digest and not has_run
 
 
 def keeps_failing(component: Component, now: datetime) -> bool:

@@ -105,8 +105,8 @@ class _HookPlanner:
             succeeded = state.ready and _run_of(item).result is not HookResult.FAILED
             should_delete = (helm.SUCCEEDED if succeeded else helm.FAILED) in _delete_policies(live)
         else:  # it could start beside its successor
-            kept = self._snapshot.policies.orphan or item.deletePolicy is not DeletePolicy.DELETE
-            should_delete = item.key[:2] in RUN_KINDS and not active and not kept
+            is_orphaned = self._snapshot.policies.orphan or item.deletePolicy is not DeletePolicy.DELETE
+            should_delete = item.key[:2] in RUN_KINDS and not active and not is_orphaned
         policies = self._snapshot.policies
         if should_delete and not is_deleting(live) and may_delete_hook(item, live, policies, finished=True):
             return self._plan_step(WriteAction.DELETE, item, live)
@@ -120,15 +120,15 @@ class _HookPlanner:
         status, successor = live.get("status") or {}, self._hooks.get(item.key)
         if item.key[:2] == POD:
             return status.get("phase") == "Running"
-        same = successor is not None and _short_digest(successor.body) == _run_of(item).manifest
-        return item.key[:2] in RUN_KINDS and bool(status.get("ready", same))
+        unchanged = successor is not None and _short_digest(successor.body) == _run_of(item).manifest
+        return item.key[:2] in RUN_KINDS and bool(status.get("ready", unchanged))
 
     def _schedule(self) -> Plan | None:
         """Gives an ID to each hook that has not run for this event, and to those that are tried again."""
         current = {key: item for key, item in self._records.items() if self._is_current(item)}
         retry = any(map(self._should_retry, current.values()))
 
-        # What a succeeded hook had made for the failed one, such as its account, was deleted with the failure.
+        # A retry also repeats hooks that were deleted after their success, such as a Job's ServiceAccount.
         def is_due(hook: Dependent) -> bool:
             if (item := current.get(hook.key)) is None:
                 return True
@@ -149,15 +149,15 @@ class _HookPlanner:
     def _should_retry(self, item: Item) -> bool:
         run = _run_of(item)
         deleted_by_hand = not run.expires and item.key not in self._snapshot.live
-        return run.result is HookResult.FAILED and (item.failedIn != self._snapshot.version or deleted_by_hand)
+        return run.result is HookResult.FAILED and (item.failedIn != self._snapshot.attempt_id or deleted_by_hand)
 
     def _new_record(self, hook: Dependent, previous: Item | None) -> Item:
         event = self._event
         run_id = _short_digest([event.uid, event.operation, event.name, previous and _run_of(previous).id])
         run = HookRun(id=run_id, event=event.name, operation=event.operation, manifest=_short_digest(hook.body))
         if previous and hook.reconcile is ReconcilePolicy.ONCE and _run_of(previous).result is HookResult.SUCCEEDED:
-            same = _run_of(previous).model_copy(update={"event": event.name, "operation": event.operation})
-            return previous.model_copy(update={"hook": same})
+            reused_run = _run_of(previous).model_copy(update={"event": event.name, "operation": event.operation})
+            return previous.model_copy(update={"hook": reused_run})
         installs = event.name.endswith("-install")
         weight = max(1 - HOOK_WAVE, min(weight_of(hook.body), HOOK_WAVE - 1))
         as_wave = hook._replace(
@@ -168,9 +168,7 @@ class _HookPlanner:
         return build_record(as_wave).model_copy(update={"hook": run})
 
     def _advance_hooks(self) -> Plan | None:
-        """Plans the first Helm hook that has not succeeded. Returns None if all have, and their delete policies are
-        applied.
-        """
+        """Plans the first Helm hook that has not succeeded. Returns None once all have succeeded and are cleaned up."""
         succeeded: list[Item] = []
         for position, hook in enumerate(self._event.hooks):
             item, live = self._records[hook.key], self._snapshot.live.get(hook.key)
@@ -200,15 +198,15 @@ class _HookPlanner:
             expires = has_ttl(live) or helm.FAILED in _delete_policies(live)
             message = one_line(state.text, _MAX_REASON_LENGTH)
             failure = {"result": HookResult.FAILED, "message": message, "expires": expires}
-            self._update_record(item, failure, status=Readiness.FAILED, failedIn=self._snapshot.version)
+            self._update_record(item, failure, status=Readiness.FAILED, failedIn=self._snapshot.attempt_id)
             return self._build_plan(store=True)
         if is_deleting(live):  # a person has stopped it, and it starts again
             return self._start(hook, item, live)
         return self._plan_wait(f"the {self._event.name} hook {hook.key} has not finished: {state.text}")
 
     def _start(self, hook: Dependent, item: Item, live: Raw | None) -> Plan:
-        written = {"phase": Phase.CREATING, "status": Readiness.IN_PROGRESS, "lastAppliedAt": self._snapshot.now}
-        started = item.model_copy(update=written)
+        changes = {"phase": Phase.CREATING, "status": Readiness.IN_PROGRESS, "lastAppliedAt": self._snapshot.now}
+        started = item.model_copy(update=changes)
         hook = hook._replace(digest=item.digest).with_annotations({names.HOOK_RUN: _run_of(item).id})
         if live is None:
             return self._plan_step(WriteAction.CREATE, started, None, hook)
@@ -227,8 +225,8 @@ class _HookPlanner:
 
     def _find_conflict(self, hook: Dependent, live: Raw) -> str | None:
         """Describes an ownership conflict. An unowned Job or Pod would be deleted, so it must be a Helm hook."""
-        unknown = not is_owned_by(live, self._snapshot.owner) and names.HOOK not in annotations_of(live)
-        if hook.tracks_result and unknown and hook.adoption is not AdoptionPolicy.ALWAYS:
+        is_unrelated = not is_owned_by(live, self._snapshot.owner) and names.HOOK not in annotations_of(live)
+        if hook.tracks_result and is_unrelated and hook.adoption is not AdoptionPolicy.ALWAYS:
             return f"{hook.key} already exists, is no hook, and is in the way of the hook of that name: delete it"
         conflict = check_adoption(live, self._snapshot.owner, hook.adoption)
         if conflict and hook.tracks_result and names.HOOK_RUN in annotations_of(live) and not has_own_finalizer(live):

@@ -19,7 +19,7 @@ from hooks.component.engine.decide.exclusive_fields import FieldPath, find_displ
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.gitops_annotations import PROTECTING_KEYS, requires_confirmation
-from hooks.component.model.names import DELETE_POLICY, NAME
+from hooks.component.model.names import DELETE_POLICY, SAP_OPERATOR_NAME
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 
 KUBECTL_PREFIX = "kubectl"
@@ -72,7 +72,7 @@ def _claim_field(entries: list[Raw], path: FieldPath, api_version: str) -> list[
     field: Raw = {}
     for step in reversed(path):
         field = {step: field}
-    new = {"manager": NAME, "operation": "Apply", "apiVersion": api_version, "fieldsType": "FieldsV1"}
+    new = {"manager": SAP_OPERATOR_NAME, "operation": "Apply", "apiVersion": api_version, "fieldsType": "FieldsV1"}
     return [
         {**entry, "fieldsV1": merge_fields(fields, field) if is_own_entry(entry) else _without_path(fields, path)}
         for entry in (entries if any(map(is_own_entry, entries)) else [*entries, new])
@@ -106,7 +106,7 @@ def _is_of_other_tool(entry: Raw, live: Raw) -> bool:
 def is_scaled_by_others(live: Raw) -> bool:
     """Says whether something other than a manifest, such as an autoscaler, has set the current number of replicas."""
     managers = _managers_of_replicas(live)
-    return bool(managers) and managers.isdisjoint({NAME, FLUX_MANAGER, *HELM_MANAGERS})
+    return bool(managers) and managers.isdisjoint({SAP_OPERATOR_NAME, FLUX_MANAGER, *HELM_MANAGERS})
 
 
 def _managers_of_replicas(live: Raw) -> set[str]:
@@ -118,10 +118,14 @@ def manual_protections(live: Raw, part: str) -> dict[str, str]:
     """Returns the `labels` or `annotations` that protect the object, and that no manifest has given it."""
     meta = live["metadata"]
     entries = meta.get("managedFields") or ()
-    others = [_fields_at(item, "metadata", part) for item in entries if item.get("manager") not in (NAME, FLUX_MANAGER)]
+    field_sets = [
+        _fields_at(item, "metadata", part)
+        for item in entries
+        if item.get("manager") not in (SAP_OPERATOR_NAME, FLUX_MANAGER)
+    ]
     values = meta.get(part) or {}
     names = (name for name in values if name in (DELETE_POLICY, *PROTECTING_KEYS))
-    manual = (name for name in names if any(f"f:{name}" in fields for fields in others))
+    manual = (name for name in names if any(f"f:{name}" in fields for fields in field_sets))
     return {name: values[name] for name in manual if _is_protected({"metadata": {part: {name: values[name]}}})}
 
 
@@ -135,25 +139,27 @@ def reclaim_fields(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
     entries = live["metadata"].get("managedFields") or []
     if is_managed_by_other_tool(live):
         entries = _preserve_scale_and_restart(entries, live)
-    taken = [entry for entry in entries if _should_reclaim(entry, policy, live)]
-    if not taken:
+    reclaimed = [entry for entry in entries if _should_reclaim(entry, policy, live)]
+    if not reclaimed:
         return None
     own = next((entry for entry in entries if is_own_entry(entry)), None)
     fields: Raw = (own or {}).get("fieldsV1") or {}
-    for entry in taken:
+    for entry in reclaimed:
         fields = merge_fields(fields, without_empty_metadata(entry.get("fieldsV1") or {}))
     if live.get("kind") == "Secret" and "f:stringData" in fields:  # what an apply has put there is stored in `data`
-        plain = fields["f:stringData"]
-        fields = merge_fields({name: value for name, value in fields.items() if value is not plain}, {"f:data": plain})
-    merged = {**(own or taken[-1]), "manager": NAME, "operation": "Apply", "fieldsV1": fields}
-    others = [entry for entry in entries if entry is not own and entry not in taken]
+        string_data = fields["f:stringData"]
+        fields = merge_fields(
+            {name: value for name, value in fields.items() if value is not string_data}, {"f:data": string_data}
+        )
+    merged = {**(own or reclaimed[-1]), "manager": SAP_OPERATOR_NAME, "operation": "Apply", "fieldsV1": fields}
+    others = [entry for entry in entries if entry is not own and entry not in reclaimed]
     # An apply removes no field that another manager shares.
     protections = {f"f:{part}": manual_protections(live, part) for part in ("labels", "annotations")}
     protected: Raw = {part: {f"f:{name}": {} for name in names} for part, names in protections.items() if names}
     if protected:
         owned = {"f:metadata": protected}
-        keeper = {**taken[-1], "manager": PROTECTION_MANAGER, "operation": "Update", "fieldsV1": owned}
-        others = [*(entry for entry in others if entry.get("manager") != PROTECTION_MANAGER), keeper]
+        protecting = {**reclaimed[-1], "manager": PROTECTION_MANAGER, "operation": "Update", "fieldsV1": owned}
+        others = [*(entry for entry in others if entry.get("manager") != PROTECTION_MANAGER), protecting]
     return [merged, *others]
 
 
@@ -192,14 +198,16 @@ def _fields_at(entry: Raw, *path: str) -> Raw:
 
 
 def is_own_entry(entry: Raw) -> bool:
-    return entry.get("manager") == NAME and entry.get("operation") == "Apply" and not entry.get("subresource")
+    return (
+        entry.get("manager") == SAP_OPERATOR_NAME and entry.get("operation") == "Apply" and not entry.get("subresource")
+    )
 
 
 def _should_reclaim(entry: Raw, policy: UpdatePolicy, live: Raw) -> bool:
     manager = str(entry.get("manager", ""))
     if entry.get("subresource") or is_own_entry(entry):
         return False
-    if manager == NAME or _is_of_other_tool(entry, live):
+    if manager == SAP_OPERATOR_NAME or _is_of_other_tool(entry, live):
         return True
     return policy is not UpdatePolicy.SSA_MERGE and manager.startswith(KUBECTL_PREFIX)
 
@@ -216,25 +224,27 @@ def without_reclaimed(applied: Raw, remaining: Sequence[Raw]) -> Raw:
     """
     ids = {_manager_id(entry) for entry in remaining}
     entries = applied["metadata"].get("managedFields") or ()
-    lost = [without_empty_metadata(entry.get("fieldsV1") or {}) for entry in entries if _manager_id(entry) not in ids]
-    kept = [entry.get("fieldsV1") or {} for entry in entries if _manager_id(entry) in ids]
+    lost_sets = [
+        without_empty_metadata(entry.get("fieldsV1") or {}) for entry in entries if _manager_id(entry) not in ids
+    ]
+    kept_sets = [entry.get("fieldsV1") or {} for entry in entries if _manager_id(entry) in ids]
     preserving = (PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER)
-    kept += [entry["fieldsV1"] for entry in remaining if entry.get("manager") in preserving]
-    return dict(_prune_fields(applied, lost, kept))
+    kept_sets += [entry["fieldsV1"] for entry in remaining if entry.get("manager") in preserving]
+    return dict(_prune_fields(applied, lost_sets, kept_sets))
 
 
 def _manager_id(entry: Raw) -> tuple[object, ...]:
     return entry.get("manager"), entry.get("operation"), entry.get("subresource")
 
 
-def _prune_fields(value: Any, taken: list[Raw], kept: list[Raw]) -> Any:
-    if not any(taken) or not isinstance(value, dict | list):
+def _prune_fields(value: Any, lost_sets: list[Raw], kept_sets: list[Raw]) -> Any:
+    if not any(lost_sets) or not isinstance(value, dict | list):
         return value
     result = {}
     for name, member in value.items() if isinstance(value, dict) else enumerate(value):
         lost, retained = (
             [subtree for fields in sets for step, subtree in fields.items() if _matches_member(step, name, member)]
-            for sets in (taken, kept)
+            for sets in (lost_sets, kept_sets)
         )
         if retained or not any(not subtree or "." in subtree for subtree in lost):
             result[name] = _prune_fields(member, lost, retained)

@@ -44,7 +44,7 @@ class WaveStage(IntEnum):
     """The parts of a wave. A stage starts when all objects of the earlier ones are ready."""
 
     REGULAR = 0
-    LATE = 1
+    API_SERVICES = 1
     """APIServices: their servers are regular objects."""
     INSTANCE = 2
     """Objects whose kind is defined by another object of the Component."""
@@ -73,13 +73,13 @@ def apply_key(dependent: Dependent, managed_types: Sequence[ManagedType]) -> App
     if covers_kind(managed_types, group, dependent.version, kind):
         stage = WaveStage.INSTANCE
     else:
-        stage = WaveStage.LATE if (group, kind) == API_SERVICE else WaveStage.REGULAR
+        stage = WaveStage.API_SERVICES if (group, kind) == API_SERVICE else WaveStage.REGULAR
     return ApplyKey(dependent.apply_order, stage, _APPLY_PRIORITY.get((group, kind), 0))
 
 
-def is_due(dependent: Dependent, until: int | None) -> bool:
+def is_within_waves(dependent: Dependent, until: int | None) -> bool:
     """Says whether the object is in a wave up to `until`. As with Helm, CRDs from `crds` come before any Helm hook."""
-    return until is None or dependent.apply_order <= until or (dependent.shared and dependent.apply_order <= 0)
+    return until is None or dependent.apply_order <= until or (dependent.is_chart_crd and dependent.apply_order <= 0)
 
 
 def delete_key(item: Item, managed_types: Sequence[ManagedType]) -> DeleteKey:

@@ -17,10 +17,10 @@ class PlanBuilder:
         self._faults: list[str] = []
         self.remarks: list[str] = []
         defined = (managed for item in records.values() for managed in item.managedTypes)
-        self._types = (*snapshot.additional_types, *defined)
+        self._managed_types = (*snapshot.additional_types, *defined)
 
     def build(self, store: bool = False) -> Plan:
-        items = sorted(self._records.values(), key=lambda item: delete_key(item, self._types))
+        items = sorted(self._records.values(), key=lambda item: delete_key(item, self._managed_types))
         steps = () if self._faults else tuple(self._steps)
         return Plan(tuple(items), steps, tuple(self._waits), tuple(self._faults), store, remarks=tuple(self.remarks))
 

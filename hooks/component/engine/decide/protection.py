@@ -56,7 +56,7 @@ class DeletePolicies(NamedTuple):
     orphan: bool = False
     created: datetime | None = None
     confirms_pruning: bool = False
-    confirmed: frozenset[str] = frozenset()
+    tokens: frozenset[str] = frozenset()
     keeps_history: bool = False
     rolls_back: bool = False
     finished: bool = False
@@ -71,7 +71,7 @@ def delete_policies(component: Component) -> DeletePolicies:
         created=parse_time(component.raw["metadata"].get("creationTimestamp")),
         confirms_pruning=to_kebab(annotations.get(PRUNE, "").strip())
         not in ("", "default", to_kebab(PrunePolicy.AUTOMATIC)),
-        confirmed=frozenset(confirmed_tokens(component)),
+        tokens=frozenset(confirmed_tokens(component)),
         keeps_history=bool(component.spec and component.spec.rollback),
         rolls_back=bool(operation and operation.rollback),
         finished=bool(operation and operation.stage is OperationStage.DONE),
@@ -93,11 +93,11 @@ def may_delete(
     if user_annotations(live):
         return Verdict.SHARED
     is_safe = _passes_data_rule(reason, item, live, policies, explicit, pvcs)
-    if not is_safe and consent_token(live) not in policies.confirmed:
+    if not is_safe and consent_token(live) not in policies.tokens:
         return Verdict.AFTER_CONSENT
     settled = policies.finished or policies.rolls_back
-    revocable = reason is DeleteReason.PRUNE and policies.keeps_history and not settled
-    return Verdict.AFTER_UPGRADE if revocable and loses_data(live, pvcs) else Verdict.YES
+    may_roll_back = reason is DeleteReason.PRUNE and policies.keeps_history and not settled
+    return Verdict.AFTER_UPGRADE if may_roll_back and loses_data(live, pvcs) else Verdict.YES
 
 
 def _is_kept(
@@ -105,9 +105,9 @@ def _is_kept(
 ) -> bool:
     """Says whether a delete policy keeps the object, or a PVC that would be deleted with it."""
     deleting, kind = reason is DeleteReason.DELETE, item.key[:2]
-    own = [policy for source in (live, manifest) if source and (policy := own_delete_policy(source))]
+    own_policies = [policy for source in (live, manifest) if source and (policy := own_delete_policy(source))]
     pvc_policies = filter(None, map(own_delete_policy, pvcs.items))
-    if any(policy.keeps(deleting) for policy in (*own, *pvc_policies)):
+    if any(policy.keeps(deleting) for policy in (*own_policies, *pvc_policies)):
         return True
     if reason in (DeleteReason.PRUNE, DeleteReason.DELETE) and _is_hook_object(item, live):
         return True
@@ -119,7 +119,11 @@ def _is_kept(
     adopted = reason is DeleteReason.PRUNE and policies.rolls_back and item.adopted  # it existed before the upgrade
     if adopted or (kind == NAMESPACE and not says_delete and _existed_before(item, live, policies)):
         return True
-    return reason is DeleteReason.RECREATE and not explicit and any(policy is not DeletePolicy.DELETE for policy in own)
+    return (
+        reason is DeleteReason.RECREATE
+        and not explicit
+        and any(policy is not DeletePolicy.DELETE for policy in own_policies)
+    )
 
 
 def loses_data(live: Raw, pvcs: OwnedPvcs = NO_PVCS) -> bool:
@@ -138,10 +142,10 @@ def _passes_data_rule(
     """Says whether the deletion loses no data, or only data whose deletion the user has asked for."""
     if pvcs.needed or (not explicit and requires_confirmation(live, reason is DeleteReason.DELETE)):
         return False
-    data = loses_data(live, pvcs)
+    has_data = loses_data(live, pvcs)
     if reason is DeleteReason.PRUNE and policies.confirms_pruning:
-        return not data and item.key[:2] not in DATA_KINDS
-    if not data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
+        return not has_data and item.key[:2] not in DATA_KINDS
+    if not has_data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
         return True
     if reason is DeleteReason.PRUNE:
         return not policies.rolls_back and not item.vanished
@@ -163,8 +167,8 @@ def with_protected_replicas(dependent: Dependent, live: Raw, policies: DeletePol
         return None
     annotations = annotations_of(live)
     last_wanted = annotations.get(WANTED_REPLICAS)
-    is_new = last_wanted != str(wanted) if WANTED_REPLICAS in annotations else not is_scaled_by_others(live)
-    if is_new and annotations.get(DIGEST) != dependent.digest and not policies.rolls_back:
+    was_edited = last_wanted != str(wanted) if WANTED_REPLICAS in annotations else not is_scaled_by_others(live)
+    if was_edited and annotations.get(DIGEST) != dependent.digest and not policies.rolls_back:
         return None
     ignoring = dependent._replace(ignored=(*dependent.ignored, ("spec", "replicas")))
     return ignoring.with_annotations({WANTED_REPLICAS: str(wanted)})
@@ -185,9 +189,9 @@ def may_delete_hook(
     kind = item.key[:2]
     if kind in RUN_KINDS:
         return True
-    own = [own_delete_policy(source) for source in (live, manifest) if source]
-    kept = any(policy not in (None, DeletePolicy.DELETE) for policy in (item.deletePolicy, *own))
-    if kept or (policies.orphan and own[-1] is not DeletePolicy.DELETE):
+    own_policies = [own_delete_policy(source) for source in (live, manifest) if source]
+    is_kept = any(policy not in (None, DeletePolicy.DELETE) for policy in (item.deletePolicy, *own_policies))
+    if is_kept or (policies.orphan and own_policies[-1] is not DeletePolicy.DELETE):
         return False
     return kind not in CONTAINER_KINDS if finished else kind not in DATA_KINDS and not loses_data(live, pvcs)
 

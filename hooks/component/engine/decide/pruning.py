@@ -8,7 +8,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, describe_pvcs, may_delete
-from hooks.component.engine.decide.shared_crds import handover_patch, is_user, leave_patch
+from hooks.component.engine.decide.shared_crds import handover_patch, is_shared_with, leave_patch
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.ownership import (
     describe_deletion,
@@ -43,9 +43,9 @@ class PrunePlanner(PlanBuilder):
             if live and not is_deleting(live) and self._verdict(item, live) is Verdict.AFTER_CONSENT:
                 self._unconfirmed[item.key] = consent_token(live)
                 self.remarks += self._consent_remarks(item, live)
-        waves = sorted(unneeded, key=lambda item: delete_key(item, self._types))
-        for _, part in groupby(waves, key=lambda item: delete_key(item, self._types)[:2]):
-            for item in part:
+        ordered = sorted(unneeded, key=lambda item: delete_key(item, self._managed_types))
+        for _, batch in groupby(ordered, key=lambda item: delete_key(item, self._managed_types)[:2]):
+            for item in batch:
                 self._plan_item(self._records[item.key])  # an earlier one may have changed the record
             if self._has_work:
                 break
@@ -71,7 +71,7 @@ class PrunePlanner(PlanBuilder):
             self._keep_containers(item)
         if has_own_finalizer(live) and (self._is_left_alone(item, live) or is_deleting(live)):
             self._remove_finalizer(item, live)
-        elif item.key in self._snapshot.moved and is_owned_by(live, owner):
+        elif item.key in self._snapshot.given_up and is_owned_by(live, owner):
             self._patch_metadata(item, live, {"labels": {OWNER_ID: None}})
         elif self._is_left_alone(item, live):
             self._drop_record(item)
@@ -94,7 +94,7 @@ class PrunePlanner(PlanBuilder):
     def _unshare_patch(self, item: Item, live: Raw) -> Raw | None:
         """Returns the metadata patch that leaves a shared CRD to the other Components that use it."""
         if not is_owned_by(live, self._snapshot.owner):
-            return leave_patch(self._snapshot.owner) if is_user(live, self._snapshot.owner) else None
+            return leave_patch(self._snapshot.owner) if is_shared_with(live, self._snapshot.owner) else None
         is_shared = self._verdict(item, live) is Verdict.SHARED
         return handover_patch(live) if is_shared and not is_deleting(live) else None
 
@@ -110,10 +110,10 @@ class PrunePlanner(PlanBuilder):
 
     def _verdict(self, item: Item, live: Raw) -> Verdict:
         snapshot = self._snapshot
-        purpose = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
+        reason = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
         if not is_owned_by(live, snapshot.owner):
             return Verdict.NO
-        return may_delete(purpose, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
+        return may_delete(reason, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
 
     def _keep_containers(self, item: Item) -> None:
         """Orphans the Namespace and the CRD of a kept object, because deleting either would delete the object."""
@@ -124,11 +124,11 @@ class PrunePlanner(PlanBuilder):
 
     def _drop_record(self, item: Item) -> None:
         assert item.since is not None, "only records of unneeded objects are dropped"
-        settled = item.since + SETTLE_TIME
-        if self._snapshot.now >= settled:
+        drop_at = item.since + SETTLE_TIME
+        if self._snapshot.now >= drop_at:
             del self._records[item.key]
         else:
-            self._settled_at = max(settled, self._settled_at or settled)
+            self._settled_at = max(drop_at, self._settled_at or drop_at)
 
     def _remaining_in(self, namespace: str) -> Iterator[Key]:
         """Yields the unneeded objects in a Namespace that still exist."""

@@ -18,15 +18,15 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
     for key, item in previous.items():
         if key not in snapshot.dependents:
             records[key] = mark_unneeded(item, snapshot.now)
-            if item.since is None and snapshot.policies.finished and not snapshot.deleting:
+            if item.is_needed and snapshot.policies.finished and not snapshot.deleting:
                 records[key] = records[key].model_copy(update={"vanished": True})
-            if key in snapshot.moved:  # recorded, so that it outlasts the manifest with the annotation `moved`
+            if key in snapshot.given_up:  # recorded, so that it outlasts the manifest with the annotation `moved`
                 records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     for key, dependent in snapshot.dependents.items():
         # An orphaned object has lost its record, but still has the owner label.
         live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.keeps_history else None
-        found = live is not None and (key not in previous or not is_owned_by(live, snapshot.owner))
-        records[key] = build_record(dependent, previous.get(key), found)
+        adopts = live is not None and (key not in previous or not is_owned_by(live, snapshot.owner))
+        records[key] = build_record(dependent, previous.get(key), adopts)
     return records
 
 

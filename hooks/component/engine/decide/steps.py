@@ -37,7 +37,7 @@ class Step(NamedTuple):
     live: Raw | None = None
     metadata_patch: Raw | None = None
     """The merge patch for `MARK`."""
-    consent: str = ""
+    consent_advice: str = ""
     """Tells the user how to confirm a re-creation that would lose data, if this update is tried in its place."""
 
 
@@ -54,12 +54,12 @@ class Snapshot(NamedTuple):
     now: datetime
     readiness: ReadinessCheck = assess_readiness
     policies: DeletePolicies = DEFAULT_POLICIES
-    moved: frozenset[Key] = frozenset()
+    given_up: frozenset[Key] = frozenset()
     """The objects that another Component has now, as the manifests say."""
-    until: int | None = None
+    last_wave: int | None = None
     """The last wave to apply before Helm hooks must run. A negative value means that the pre hooks come next."""
-    version: str = ""
-    """The digest of the Component. Failed Jobs and Helm hooks are retried when it changes."""
+    attempt_id: str = ""
+    """The Component's digest, with the retry count if any. Failed Jobs and Helm hooks rerun when it changes."""
     owned_pvcs: Mapping[Key, OwnedPvcs] = MappingProxyType({})
     """The PVCs of the objects that a plan has wanted to delete. The plan is made again as soon as they are known."""
 
@@ -87,8 +87,8 @@ class Plan(NamedTuple):
     """Sentences about data that is kept, although the manifests no longer ask for it."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes."""
-    applied: bool = False
-    """All waves up to `Snapshot.until` are ready. The pruning may not be over."""
+    waves_ready: bool = False
+    """All waves up to `Snapshot.last_wave` are ready. The pruning may not be over."""
     held_back: str = ""
     """Says which objects come only after the waits, and why."""
     unready: tuple[Item, ...] = ()

@@ -14,7 +14,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.decide.drift import due_correction, without_fields_of_controllers
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
-from hooks.component.engine.decide.order import WaveStage, apply_key, is_due
+from hooks.component.engine.decide.order import WaveStage, apply_key, is_within_waves
 from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.protection import (
     DeletePolicies,
@@ -27,7 +27,7 @@ from hooks.component.engine.decide.protection import (
 )
 from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.records import update_records
-from hooks.component.engine.decide.shared_crds import is_user, join_patch, uses_shared_crd, with_users
+from hooks.component.engine.decide.shared_crds import is_shared_with, join_patch, uses_shared_crd, with_users
 from hooks.component.engine.decide.steps import RETRY_ADVICE, Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import (
     NO_PVCS,
@@ -57,56 +57,62 @@ _PURGE_PHASES = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLET
 
 def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     """Returns the next steps. An object is only created if the stored inventory already had a record that needs it."""
-    recorded = {item.key for item in inventory if item.since is None}
+    recorded = {item.key for item in inventory if item.is_needed}
     new = [dependent for key, dependent in snapshot.dependents.items() if key not in recorded]
     live, owner = snapshot.live, snapshot.owner
     existing = (obj for obj in new if obj.key in live and not uses_shared_crd(obj, live[obj.key], owner))
-    refused = (live[obj.key] for obj in existing if check_adoption(live[obj.key], owner, obj.adoption))
-    if faults := describe_conflicts(refused, snapshot.owner):
+    conflicts = (live[obj.key] for obj in existing if check_adoption(live[obj.key], owner, obj.adoption))
+    if faults := describe_conflicts(conflicts, snapshot.owner):
         return Plan(tuple(inventory), faults=faults)
     records = update_records(inventory, snapshot)
-    applier = _WavePlanner(records, snapshot)
+    planner = _WavePlanner(records, snapshot)
     if new:
-        return applier.build(store=True)
-    if unfinished := applier.plan_next_wave():
+        return planner.build(store=True)
+    if unfinished := planner.plan_next_wave():
         return unfinished
-    if applier.interrupted:
-        return applier.build()._replace(applied=True)
+    if planner.stops_for_hooks:
+        return planner.build()._replace(waves_ready=True)
     pruner = PrunePlanner(records, snapshot)
-    pruner.remarks += applier.remarks
-    return pruner.plan_pruning()._replace(applied=True)
+    pruner.remarks += planner.remarks
+    return pruner.plan_pruning()._replace(waves_ready=True)
 
 
 class _WavePlanner(PlanBuilder):
     def __init__(self, records: dict[Key, Item], snapshot: Snapshot) -> None:
         super().__init__(records, snapshot)
-        self._refused: list[Raw] = []
+        self._conflicts: list[Raw] = []
         self._unready: list[Item] = []
-        self._due = [dependent for dependent in snapshot.dependents.values() if is_due(dependent, snapshot.until)]
-        until = snapshot.until
-        self.interrupted = until is not None and (until < 0 or len(self._due) < len(snapshot.dependents))
+        self._in_scope = [
+            dependent for dependent in snapshot.dependents.values() if is_within_waves(dependent, snapshot.last_wave)
+        ]
+        until = snapshot.last_wave
+        self.stops_for_hooks = until is not None and (until < 0 or len(self._in_scope) < len(snapshot.dependents))
         """Hooks must run before the other waves, and before anything is pruned."""
 
     def plan_next_wave(self) -> Plan | None:
         """Plans the first wave that is not ready yet. Returns None if all are."""
         if self._record_job_results():
             return self.build(store=True)
-        waves = sorted(self._due, key=lambda dependent: apply_key(dependent, self._types))
-        last = waves[-1].apply_order if waves else 0
+        ordered = sorted(self._in_scope, key=lambda dependent: apply_key(dependent, self._managed_types))
+        last_order = ordered[-1].apply_order if ordered else 0
         reached: list[Dependent] = []
-        for (order, _), group in groupby(waves, key=self._wave_and_stage):
-            part = list(group)
+        for (order, _), group in groupby(ordered, key=self._wave_and_stage):
+            batch = list(group)
             if reached and reached[-1].apply_order < order and self._schedule_purges(reached, reached[-1].apply_order):
                 return self.build(store=True)
-            for dependent in part:
+            for dependent in batch:
                 self._plan_object(self._with_kept_fields(dependent))
-            reached += part
-            self._faults += describe_conflicts(self._refused, self._snapshot.owner)
+            reached += batch
+            self._faults += describe_conflicts(self._conflicts, self._snapshot.owner)
             if self._has_work:
                 unready = tuple(self._unready) if len(self._unready) == len(self._waits) else ()
-                held_back = self._describe_held_back(waves[len(reached) :], order)
+                held_back = self._describe_held_back(ordered[len(reached) :], order)
                 return self.build()._replace(held_back=held_back, unready=unready)
-        return self.build(store=True) if self._schedule_purges(reached, last, final=not self.interrupted) else None
+        return (
+            self.build(store=True)
+            if self._schedule_purges(reached, last_order, final=not self.stops_for_hooks)
+            else None
+        )
 
     def _describe_held_back(self, later: Sequence[Dependent], order: int) -> str:
         """Names the next objects that are still unwritten, because the unready objects may be waiting for them."""
@@ -114,34 +120,32 @@ class _WavePlanner(PlanBuilder):
         if not unwritten:
             return ""
         first = unwritten[0]
-        next_part = self._wave_and_stage(first)
-        names = list_first([str(obj.key) for obj in unwritten if self._wave_and_stage(obj) == next_part])
+        next_stage = self._wave_and_stage(first)
+        names = list_first([str(obj.key) for obj in unwritten if self._wave_and_stage(obj) == next_stage])
         if first.apply_order > order:
             return f"Held back until wave {order} is ready: {names}"
-        is_late = next_part[1] is WaveStage.LATE
-        cause = "an APIService needs its server" if is_late else "this Component defines the kind"
+        needs_server = next_stage[1] is WaveStage.API_SERVICES
+        cause = "an APIService needs its server" if needs_server else "this Component defines the kind"
         return (
             f"Held back until then, because {cause}: {names}. "
             f"If an object needs one of them to become ready, give that object a higher {APPLY_ORDER}"
         )
 
     def _record_job_results(self) -> bool:
-        """Records the results of finished Jobs with a TTL. Their finalizer is removed only after the results are
-        stored.
-        """
+        """Records the results of finished Jobs with a TTL. A Job keeps its finalizer until its result is stored."""
         recorded = False
-        for job in self._due:
+        for job in self._in_scope:
             item, live = self._records[job.key], self._snapshot.live.get(job.key)
             if job.tracks_result and live and not _has_run(item) and _live_digest(live) == job.digest:
                 found = self._snapshot.readiness(without_deletion(live), self._snapshot.now)
                 if not isinstance(found, HintFault) and (found.ready or found.readiness is Readiness.FAILED):
-                    result = {"phase": Phase.READY} if found.ready else {"failedIn": self._snapshot.version}
+                    result = {"phase": Phase.READY} if found.ready else {"failedIn": self._snapshot.attempt_id}
                     self._update_record(job.key, status=found.readiness, **result)
                     recorded = True
         return recorded
 
     def _wave_and_stage(self, dependent: Dependent) -> tuple[int, WaveStage]:
-        key = apply_key(dependent, self._types)
+        key = apply_key(dependent, self._managed_types)
         return key.order, key.stage
 
     def _schedule_purges(self, reached: Iterable[Dependent], order: int, final: bool = False) -> bool:
@@ -189,11 +193,11 @@ class _WavePlanner(PlanBuilder):
     def _plan_existing(self, dependent: Dependent, item: Item, live: Raw) -> None:
         snapshot = self._snapshot
         if is_paused(live) and not is_foreign(live, snapshot.owner):
-            self._assess(live)
+            self._record_readiness(live)
         elif not dependent.create_only and self._is_in_sync(dependent, item, live):
             self._correct_or_assess(dependent, live)
         elif self._needs_adoption(item, live) and check_adoption(live, snapshot.owner, dependent.adoption):
-            self._refused.append(live)
+            self._conflicts.append(live)
         elif dependent.create_only:
             self._adopt_unchanged(item, live)
         else:
@@ -203,7 +207,7 @@ class _WavePlanner(PlanBuilder):
         """Gives the object the owner's label if it lacks that, and leaves its content as it is."""
         owner = self._snapshot.owner
         if is_owned_by(live, owner):
-            self._assess(live)
+            self._record_readiness(live)
         else:
             patch = {"labels": {OWNER_ID: owner.label}, "annotations": {OWNER_ID: owner.text}}
             self._patch_metadata(item.model_copy(update={"lastAppliedAt": self._snapshot.now}), live, patch)
@@ -221,7 +225,7 @@ class _WavePlanner(PlanBuilder):
         if verdict is Verdict.AFTER_CONSENT:
             advice = f"To delete it with its data and create it again, annotate the Component with {CONFIRM}="
             text = ". ".join(filter(None, (describe_pvcs(live, pvcs), advice + consent_token(live))))
-            self._steps[-1] = self._steps[-1]._replace(consent=text)
+            self._steps[-1] = self._steps[-1]._replace(consent_advice=text)
 
     def _plan_finished_job(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Releases a finished Job with a TTL. It runs again only after a failure, and only if something has changed."""
@@ -230,7 +234,7 @@ class _WavePlanner(PlanBuilder):
         elif item.phase is Phase.READY:
             if live is None:
                 self._update_record(item.key, phase=Phase.COMPLETED, status=None)
-        elif item.failedIn == self._snapshot.version:
+        elif item.failedIn == self._snapshot.attempt_id:
             self._waits.append(f"{item.key} has failed: {RETRY_ADVICE}")
         elif live is None:
             self._write(WriteAction.CREATE, Phase.CREATING, dependent)
@@ -242,16 +246,16 @@ class _WavePlanner(PlanBuilder):
             self._waits.append(f"{item.key} has failed, and runs again when it is gone")
 
     def _use_shared_crd(self, dependent: Dependent, item: Item, live: Raw) -> None:
-        if is_user(live, self._snapshot.owner):
+        if is_shared_with(live, self._snapshot.owner):
             self._correct_or_assess(dependent, live)
         else:
             self._patch_metadata(item, live, join_patch(self._snapshot.owner))
 
     def _write(self, action: WriteAction, phase: Phase, dependent: Dependent, live: Raw | None = None) -> None:
         now = self._snapshot.now
-        written = {"phase": phase, "status": Readiness.IN_PROGRESS, "lastAppliedAt": now, "failedIn": None}
+        changes = {"phase": phase, "status": Readiness.IN_PROGRESS, "lastAppliedAt": now, "failedIn": None}
         dependent = with_users(dependent, live, self._snapshot.owner) if live else dependent
-        item = self._records[dependent.key].model_copy(update=written | {"due": False})
+        item = self._records[dependent.key].model_copy(update=changes | {"due": False})
         self._steps.append(Step(action, item, apply_key(dependent, ()).priority, dependent, live))
 
     def _is_in_sync(self, dependent: Dependent, item: Item, live: Raw) -> bool:
@@ -263,8 +267,8 @@ class _WavePlanner(PlanBuilder):
                 self._update_record(dependent.key, lastAppliedAt=self._snapshot.now)
                 return True
             return False
-        once = dependent.reconcile is ReconcilePolicy.ONCE or dependent.tracks_result or ignores_drift(live)
-        return once or (not item.due and self._snapshot.now < item.lastAppliedAt + dependent.reapply_interval)
+        no_reapply = dependent.reconcile is ReconcilePolicy.ONCE or dependent.tracks_result or ignores_drift(live)
+        return no_reapply or (not item.due and self._snapshot.now < item.lastAppliedAt + dependent.reapply_interval)
 
     def _needs_adoption(self, item: Item, live: Raw) -> bool:
         """Says whether the adoption policy applies: always for another owner, and without one until our first write."""
@@ -276,10 +280,9 @@ class _WavePlanner(PlanBuilder):
         if not ignores_drift(live) and (corrected := due_correction(dependent, item, self._snapshot)):
             self._write(WriteAction.UPDATE, Phase.UPDATING, corrected, live)
         else:
-            self._assess(live)
+            self._record_readiness(live)
 
-    def _assess(self, live: Raw) -> None:
-        """Records whether the object is ready."""
+    def _record_readiness(self, live: Raw) -> None:
         key = Key.of(live)
         found = self._snapshot.readiness(live, self._snapshot.now)
         if isinstance(found, HintFault):

@@ -173,9 +173,9 @@ class _LiveObject(NamedTuple):
         return next((entry for entry in self.conditions if (entry.type, entry.status) == (kind, status)), None)
 
 
-def _require_all(*steps: tuple[bool, str]) -> ReadinessResult:
-    """Returns Current, or InProgress with the text of the first step that is not done."""
-    return next((in_progress(text) for done, text in steps if not done), CURRENT)
+def _require_all(*checks: tuple[bool, str]) -> ReadinessResult:
+    """Returns Current, or InProgress with the text of the first check that fails."""
+    return next((in_progress(text) for done, text in checks if not done), CURRENT)
 
 
 def _assess_generic(live: _LiveObject) -> ReadinessResult:
@@ -190,8 +190,8 @@ def _always_current(_: _LiveObject) -> ReadinessResult:
 
 
 def _assess_service(live: _LiveObject) -> ReadinessResult:
-    balanced = live.text("spec.type") == "LoadBalancer"
-    return _require_all((not balanced or live.text("spec.clusterIP") != "", "it has no cluster IP yet"))
+    is_balancer = live.text("spec.type") == "LoadBalancer"
+    return _require_all((not is_balancer or live.text("spec.clusterIP") != "", "it has no cluster IP yet"))
 
 
 def _assess_pvc(live: _LiveObject) -> ReadinessResult:
@@ -232,8 +232,8 @@ def _assess_pending_pod(live: _LiveObject) -> ReadinessResult:
     if unscheduled is None or unscheduled.reason != "Unschedulable":
         return in_progress("its containers have not started")
     created = parse_time(live.text("metadata.creationTimestamp"))
-    new = created is not None and live.now - SCHEDULE_WINDOW < created
-    return in_progress("no node was found for it yet") if new else _failed(f"no node can run it: {unscheduled}")
+    is_recent = created is not None and live.now - SCHEDULE_WINDOW < created
+    return in_progress("no node was found for it yet") if is_recent else _failed(f"no node can run it: {unscheduled}")
 
 
 def _assess_deployment(live: _LiveObject) -> ReadinessResult:
@@ -241,16 +241,16 @@ def _assess_deployment(live: _LiveObject) -> ReadinessResult:
         if condition.type == "Progressing" and condition.reason == "ProgressDeadlineExceeded":
             return _failed("its rollout has exceeded the progress deadline")
     wanted = live.number("spec.replicas", 1)
-    exist, updated = live.number("status.replicas"), live.number("status.updatedReplicas")
+    existing, updated = live.number("status.replicas"), live.number("status.updatedReplicas")
     available, ready = live.number("status.availableReplicas"), live.number("status.readyReplicas")
     rolled_out = live.number("spec.progressDeadlineSeconds", NO_DEADLINE) == NO_DEADLINE or any(
         (condition.type, condition.status, condition.reason) == ("Progressing", "True", "NewReplicaSetAvailable")
         for condition in live.conditions
     )
     return _require_all(
-        (exist >= wanted, f"{exist} of {wanted} replicas exist"),
+        (existing >= wanted, f"{existing} of {wanted} replicas exist"),
         (updated >= wanted, f"{updated} of {wanted} replicas are updated"),
-        (exist <= wanted, f"old replicas still exist: {exist - wanted}"),
+        (existing <= wanted, f"old replicas still exist: {existing - wanted}"),
         (available >= updated, f"{available} of {updated} replicas are available"),
         (ready >= wanted, f"{ready} of {wanted} replicas are ready"),
         (rolled_out, "its new ReplicaSet is not available"),
@@ -262,35 +262,35 @@ def _assess_replica_set(live: _LiveObject) -> ReadinessResult:
     failure = live.condition("ReplicaFailure", "True")
     if failure:
         return in_progress(str(failure))
-    wanted, exist = live.number("spec.replicas", 1), live.number("status.replicas")
+    wanted, existing = live.number("spec.replicas", 1), live.number("status.replicas")
     labelled, available = live.number("status.fullyLabeledReplicas"), live.number("status.availableReplicas")
     ready = live.number("status.readyReplicas")
     return _require_all(
         (labelled >= wanted, f"{labelled} of {wanted} replicas have all labels"),
         (available >= wanted, f"{available} of {wanted} replicas are available"),
         (ready >= wanted, f"{ready} of {wanted} replicas are ready"),
-        (exist <= wanted, f"old replicas still exist: {exist - wanted}"),
+        (existing <= wanted, f"old replicas still exist: {existing - wanted}"),
     )
 
 
 def _assess_stateful_set(live: _LiveObject) -> ReadinessResult:
     if live.text("spec.updateStrategy.type") == "OnDelete":
         return CURRENT
-    wanted, exist = live.number("spec.replicas", 1), live.number("status.replicas")
+    wanted, existing = live.number("spec.replicas", 1), live.number("status.replicas")
     ready, updated = live.number("status.readyReplicas"), live.number("status.updatedReplicas")
     partition = live.number("spec.updateStrategy.rollingUpdate.partition", -1)
-    scaled = (
-        (exist >= wanted, f"{exist} of {wanted} replicas exist"),
+    scale_checks = (
+        (existing >= wanted, f"{existing} of {wanted} replicas exist"),
         (ready >= wanted, f"{ready} of {wanted} replicas are ready"),
-        (exist <= wanted, f"old replicas still exist: {exist - wanted}"),
+        (existing <= wanted, f"old replicas still exist: {existing - wanted}"),
     )
     if partition != -1:
-        newer = wanted - partition
-        return _require_all(*scaled, (updated >= newer, f"{updated} of {newer} replicas are updated"))
+        to_update = wanted - partition
+        return _require_all(*scale_checks, (updated >= to_update, f"{updated} of {to_update} replicas are updated"))
     current = live.number("status.currentReplicas")
-    same = live.text("status.currentRevision") == live.text("status.updateRevision")
-    revised = (current >= wanted, f"{current} of {wanted} replicas have the current revision")
-    return _require_all(*scaled, revised, (same, "its rollout has not ended"))
+    rolled_out = live.text("status.currentRevision") == live.text("status.updateRevision")
+    revision_check = (current >= wanted, f"{current} of {wanted} replicas have the current revision")
+    return _require_all(*scale_checks, revision_check, (rolled_out, "its rollout has not ended"))
 
 
 def _assess_daemon_set(live: _LiveObject) -> ReadinessResult:

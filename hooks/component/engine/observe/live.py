@@ -38,7 +38,7 @@ async def read_live_objects(
     dependents: Mapping[Key, Dependent],
     owner: OwnerId,
     resources: ApiResources,
-    objects: DynamicClient,
+    client: DynamicClient,
     deadline: Deadline,
     *,
     custom_kinds: Iterable[tuple[str, str]] = (),
@@ -59,24 +59,26 @@ async def read_live_objects(
     recorded: dict[tuple[str, str], list[Key]] = {}
     for item in inventory:
         recorded.setdefault((item.group, item.kind), []).append(item.key)
-    compared = {key[:2] for key, obj in dependents.items() if obj.corrects_drift or obj.ignored} | {*custom_kinds}
-    reader = _LiveReader(objects, owner, compared, deadline)
+    full_kinds = {key[:2] for key, obj in dependents.items() if obj.corrects_drift or obj.ignored} | {*custom_kinds}
+    reader = _LiveReader(client, owner, full_kinds, deadline)
     scheduled = (item for item in inventory if item.phase is Phase.SCHEDULED_FOR_APPLICATION and not item.lastAppliedAt)
     unwritten = {item.key for item in scheduled if item.key in absent and item.key in dependents}
-    listed = [kind for kind, keys in recorded.items() if kind in served and not unwritten.issuperset(keys)]
-    lists = await gather_or_fail(reader.list_owned(served[kind], recorded[kind]) for kind in listed)
+    to_list = [kind for kind, keys in recorded.items() if kind in served and not unwritten.issuperset(keys)]
+    lists = await gather_or_fail(reader.list_owned(served[kind], recorded[kind]) for kind in to_list)
     if isinstance(lists, KubeFailure):
         return lists
     live = {Key.of(found): found for listing in lists for found in listing}
     missing = [key for key in _keys_to_get(inventory, dependents, absent) if key not in live and (key[:2]) in served]
-    singles = await reader.get_by_name(missing, served)
-    if isinstance(singles, KubeFailure):
-        return singles
-    live |= singles
-    ended = [managed for item in inventory if _is_deleted(item, live.get(item.key)) for managed in item.managedTypes]
+    by_name = await reader.get_by_name(missing, served)
+    if isinstance(by_name, KubeFailure):
+        return by_name
+    live |= by_name
+    gone_types = [
+        managed for item in inventory if _is_deleted(item, live.get(item.key)) for managed in item.managedTypes
+    ]
     for (group, kind), version in versions.items():
-        unknown = group in resources.unavailable and (group, kind) not in served
-        if unknown and not covers_kind(ended, group, version, kind):
+        api_down = group in resources.unavailable and (group, kind) not in served
+        if api_down and not covers_kind(gone_types, group, version, kind):
             return KubeFailure(f"the API server cannot say now whether it serves {kind} in {group}")
     return live
 
@@ -95,7 +97,7 @@ def _keys_to_get(
     object that the operator has not written yet is not read again: its creation fails if it exists.
     """
     yield from (item.key for item in inventory if item.managedTypes and item.key not in dependents)
-    recorded = {item.key: item for item in inventory if item.since is None}
+    recorded = {item.key: item for item in inventory if item.is_needed}
     for key in dependents:
         unwritten = (Phase.SCHEDULED_FOR_APPLICATION, Phase.COMPLETED)
         if recorded[key].phase not in unwritten if key in recorded else key not in absent:
@@ -105,9 +107,9 @@ def _keys_to_get(
 class _LiveReader(NamedTuple):
     """Reads objects with listings to save requests. Without the permission to list, it gets them one by one."""
 
-    objects: DynamicClient
+    client: DynamicClient
     owner: OwnerId
-    compared: Container[tuple[str, str]]
+    full_kinds: Container[tuple[str, str]]
     """The kinds whose content is needed."""
     deadline: Deadline
 
@@ -147,31 +149,31 @@ class _LiveReader(NamedTuple):
         self, resource: ApiResource, namespace: str, keys: Sequence[Key], selector: str = "", name: str = ""
     ) -> Sequence[Raw] | KubeFailure:
         kind = resource.group, resource.kind
-        if kind == CRD and selector and kind not in self.compared:  # the schemas of a chart can have many megabytes
-            found = await self.objects.list_with_status(resource, self.deadline, selector)
+        if kind == CRD and selector and kind not in self.full_kinds:  # the schemas of a chart can have many megabytes
+            found = await self.client.list_with_status(resource, self.deadline, selector)
         else:
-            small = kind in _METADATA_ONLY and kind not in self.compared
-            found = await self.objects.list(
-                resource, self.deadline, selector=selector, namespace=namespace, name=name, metadata_only=small
+            meta_only = kind in _METADATA_ONLY and kind not in self.full_kinds
+            found = await self.client.list(
+                resource, self.deadline, selector=selector, namespace=namespace, name=name, metadata_only=meta_only
             )
         return await self._get(resource, keys) if isinstance(found, KubeFailure) and found.permanent else found
 
     async def _get(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
-        found = await gather_or_fail(self.objects.get(resource, key.namespace, key.name, self.deadline) for key in keys)
+        found = await gather_or_fail(self.client.get(resource, key.namespace, key.name, self.deadline) for key in keys)
         return found if isinstance(found, KubeFailure) else [obj for obj in found if obj is not None]
 
 
 async def find_instance(
     types: Sequence[ManagedType],
     resources: ApiResources,
-    objects: DynamicClient,
+    client: DynamicClient,
     deadline: Deadline,
     selector: str = "",
 ) -> Key | KubeFailure | None:
     """Returns an object of one of these types that matches the label selector, or None if there is none."""
     for resource in resources:
         if "list" in resource.verbs and covers_kind(types, resource.group, resource.version, resource.kind):
-            found = await objects.list(resource, deadline, selector=selector, metadata_only=True, limit=1)
+            found = await client.list(resource, deadline, selector=selector, metadata_only=True, limit=1)
             if isinstance(found, KubeFailure):
                 return found
             if found:

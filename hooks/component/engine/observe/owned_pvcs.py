@@ -20,14 +20,14 @@ class PvcFinder:
         owner: OwnerId,
         wanted: Container[Key],
         resources: ApiResources,
-        objects: DynamicClient,
+        client: DynamicClient,
         deadline: Deadline,
     ) -> None:
         self.found: dict[Key, OwnedPvcs] = {}
         self._owner = owner
         self._wanted = wanted
         self._resources = resources
-        self._objects = objects
+        self._client = client
         self._deadline = deadline
         self._pvcs: dict[str, list[Raw] | KubeFailure] = {}
         self._owners: dict[str, Raw | KubeFailure | None] = {}
@@ -46,19 +46,19 @@ class PvcFinder:
         if resource is None:
             return NO_PVCS
         if key.namespace not in self._pvcs:
-            listed = await self._objects.list(resource, self._deadline, namespace=key.namespace, metadata_only=True)
+            listed = await self._client.list(resource, self._deadline, namespace=key.namespace, metadata_only=True)
             self._pvcs[key.namespace] = listed
         pvcs = self._pvcs[key.namespace]
         if isinstance(pvcs, KubeFailure):
             return OwnedPvcs(unknown=may_hold_data(key)) if pvcs.permanent else pvcs
         owned, unknown = [], False
         for pvc in (pvc for pvc in pvcs if not is_deleting(pvc)):
-            descends = await self._is_owned_by(pvc, live["metadata"]["uid"])
-            if isinstance(descends, KubeFailure):
-                if not descends.permanent:
-                    return descends
+            is_owned = await self._is_owned_by(pvc, live["metadata"]["uid"])
+            if isinstance(is_owned, KubeFailure):
+                if not is_owned.permanent:
+                    return is_owned
                 unknown = may_hold_data(key)
-            elif descends:
+            elif is_owned:
                 owned.append(pvc)
         needed = any(Key.of(pvc) in self._wanted or is_foreign(pvc, self._owner) for pvc in owned)
         return OwnedPvcs(tuple(owned), needed, unknown)
@@ -83,5 +83,5 @@ class PvcFinder:
         resource = None if kind == POD else self._resources.find(*kind)
         if resource and reference["uid"] not in self._owners:
             scope = namespace if resource.namespaced else ""
-            self._owners[reference["uid"]] = await self._objects.get(resource, scope, reference["name"], self._deadline)
+            self._owners[reference["uid"]] = await self._client.get(resource, scope, reference["name"], self._deadline)
         return self._owners.get(reference["uid"])

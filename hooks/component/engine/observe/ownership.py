@@ -43,9 +43,9 @@ class OwnedPvcs(NamedTuple):
 NO_PVCS = OwnedPvcs()
 
 
-def owner_id(cluster: str, namespace: str, name: str) -> OwnerId:
-    """Returns the ID of a Component. `cluster` is the UID of the Namespace kube-system where the Component is."""
-    text = f"{cluster}/{namespace}/{name}"
+def owner_id(cluster_id: str, namespace: str, name: str) -> OwnerId:
+    """Returns the ID of a Component. `cluster_id` is the UID of the Namespace kube-system where the Component is."""
+    text = f"{cluster_id}/{namespace}/{name}"
     return OwnerId(text, b32encode(sha256(text.encode()).digest()).decode().rstrip("=").lower())
 
 
@@ -91,14 +91,14 @@ def describe_conflicts(refused: Iterable[Raw], owner: OwnerId) -> tuple[str, ...
     by_owner: dict[str, list[str]] = {}
     for live in refused:
         by_owner.setdefault(describe_owner(live, owner) if has_owner(live) else "", []).append(str(Key.of(live)))
-    return tuple(_conflict_message(names, other) for other, names in by_owner.items())
+    return tuple(_conflict_message(names, holder) for holder, names in by_owner.items())
 
 
-def _conflict_message(names: list[str], other: str) -> str:
+def _conflict_message(names: list[str], other_owner: str) -> str:
     exist, are, its, pronoun = ("exist", "are", "their", "one") if names[1:] else ("exists", "is", "its", "it")
-    if other:
+    if other_owner:
         return (
-            f"{list_first(names)} already {exist} and {are} owned by {other}: to move {pronoun}, "
+            f"{list_first(names)} already {exist} and {are} owned by {other_owner}: to move {pronoun}, "
             f"give its manifest there the annotation {MOVED}, or set its annotation "
             f"{ADOPTION_POLICY} to always, which overwrites it"
         )

@@ -15,7 +15,7 @@ from hooks.component.engine.read.legacy_status import infer_operation
 from hooks.component.engine.read.limits import check_spec_limits
 from hooks.component.engine.read.sap_status import convert_sap_status
 from hooks.component.model.kinds import selected_types
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
@@ -70,7 +70,9 @@ class Component(NamedTuple):
     def foreign_finalizers(self) -> tuple[str, ...]:
         """The finalizers other than Metacontroller's and SAP's, both of which are removed when finalizing ends."""
         found = self.raw["metadata"].get("finalizers") or ()
-        return tuple(name for name in found if name not in (NAME, finalizer_name(COMPONENT.plural, COMPONENT.group)))
+        return tuple(
+            name for name in found if name not in (SAP_OPERATOR_NAME, finalizer_name(COMPONENT.plural, COMPONENT.group))
+        )
 
     @property
     def requeue_interval(self) -> timedelta:
@@ -89,8 +91,8 @@ class Component(NamedTuple):
     def sticky_source(self, now: datetime) -> SourceStatus | None:
         """Returns the version of the source that a sticky Component finishes before it takes a newer one."""
         since, source = self.status.processingSince, self.status.sourceRef
-        busy = since is not None and now < since + self.timeout
-        return source if busy and self.spec and self.spec.sticky else None
+        processing = since is not None and now < since + self.timeout
+        return source if processing and self.spec and self.spec.sticky else None
 
     @property
     def additional_types(self) -> tuple[ManagedType, ...]:
@@ -122,8 +124,8 @@ def read_component(raw: Raw) -> Component | UnreadableComponent:
     return Component(raw, spec, status, Redactor(), check_spec_limits(spec), hooks)
 
 
-def _invalid_fields(error: ValidationError, top: str) -> str:
-    return list_first(list(dict.fromkeys(".".join(map(str, (top, *part["loc"]))) for part in error.errors())))
+def _invalid_fields(error: ValidationError, root: str) -> str:
+    return list_first(list(dict.fromkeys(".".join(map(str, (root, *part["loc"]))) for part in error.errors())))
 
 
 def _parse_interval(text: str | None, default: timedelta) -> timedelta:

@@ -33,9 +33,9 @@ class Dependent(NamedTuple):
     corrects_drift: bool = False
     stands_for: str | None = None
     """Our own digest of the manifest, if `digest` is still that of SAP's operator."""
-    moved: bool = False
+    given_up: bool = False
     """The manifest is never applied, and its object is given up: another Component has it, or it is to be skipped."""
-    shared: bool = False
+    is_chart_crd: bool = False
     """The object is a CRD from a chart's folder `crds`. If another Component owns it, this Component only uses it."""
     tracks_result: bool = False
     """The object is a Job or Pod that gets a finalizer, so that nothing removes it before its result is stored."""

@@ -24,15 +24,15 @@ def digest(value: object) -> str:
     return sha256(text.encode()).hexdigest()
 
 
-def object_digest(body: Raw, policy: ReconcilePolicy, component: str) -> str:
+def object_digest(body: Raw, policy: ReconcilePolicy, parent_digest: str) -> str:
     """Returns the digest of a manifest. It changes exactly when the policy asks for an update.
 
-    `component` is the digest of the Component.
+    `parent_digest` is the digest of the Component.
     """
     if policy is ReconcilePolicy.ONCE:
         return ONCE_DIGEST
     if policy is ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE:
-        return f"{digest(body)}@{component}"
+        return f"{digest(body)}@{parent_digest}"
     return digest(body)
 
 

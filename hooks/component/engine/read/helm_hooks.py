@@ -41,8 +41,8 @@ def split_hooks(objects: Sequence[Raw], chart: bool) -> SplitManifests:
     """Separates the Helm hooks from the other objects. Outside a chart, the hook annotation has no meaning."""
     parts = SplitManifests([], [])
     for obj in objects:
-        hook = chart and annotation_values(obj, names.HOOK) and names.MOVED not in annotations_of(obj)
-        (parts.hooks if hook else parts.objects).append(obj)
+        is_hook = chart and annotation_values(obj, names.HOOK) and names.MOVED not in annotations_of(obj)
+        (parts.hooks if is_hook else parts.objects).append(obj)
     return parts
 
 
@@ -71,7 +71,7 @@ def read_hooks(
     parts: SplitManifests, events: Iterable[str], defaults: DependentDefaults, resources: ApiResources
 ) -> HooksByEvent | Fault:
     """Validates the hooks of these events. Each event is a set of its own, so two can use the same name."""
-    found = {}
+    by_event = {}
     for event in events:
         # Of two hooks with the same name, Helm replaces the first by the second.
         unique = {_identity(hook): hook for hook in parts.hooks if event in events_of(hook)}
@@ -80,8 +80,8 @@ def read_hooks(
         validated = read_dependents(list(unique.values()), defaults, resources, [*parts.objects, *parts.hooks])
         if isinstance(validated, Fault):
             return validated
-        found[event] = tuple(sorted(map(_as_hook, validated), key=_sort_key))
-    return found
+        by_event[event] = tuple(sorted(map(_as_hook, validated), key=_sort_key))
+    return by_event
 
 
 def read_objects(
@@ -91,8 +91,11 @@ def read_objects(
     valid = read_dependents(parts.objects, defaults, resources, parts.hooks)
     if isinstance(valid, Fault) or not crds:
         return valid
-    shared = {Key(*CRD, "", name) for name in crds}
-    return tuple(obj._replace(shared=True, moved=obj.moved or skip_crds) if obj.key in shared else obj for obj in valid)
+    crd_keys = {Key(*CRD, "", name) for name in crds}
+    return tuple(
+        obj._replace(is_chart_crd=True, given_up=obj.given_up or skip_crds) if obj.key in crd_keys else obj
+        for obj in valid
+    )
 
 
 def _identity(hook: Raw) -> str:

@@ -92,28 +92,28 @@ class KnownKinds:
     ) -> None:
         self._resources = resources
         self._defined: dict[tuple[str, str], KindDefinition] = {}
-        self._pending = list(additional)
+        self._expected_types = list(additional)
         for found in defined:
             if found.scope is Scope.UNKNOWN:
-                self._pending.append(found.managed)
+                self._expected_types.append(found.managed)
             else:
                 self._defined[found.managed.group, found.managed.kind] = found
 
     def scope(self, manifest: Manifest) -> Scope | UnknownKind:
         """Returns the scope of the object's kind in the object's version."""
         group, version, kind = manifest.group, manifest.version, manifest.kind
-        own = self._defined.get((group, kind))
-        if own is not None:
-            if version in own.versions:
-                return own.scope
-            served = " and ".join(own.versions) or "no version"
+        definition = self._defined.get((group, kind))
+        if definition is not None:
+            if version in definition.versions:
+                return definition.scope
+            served = " and ".join(definition.versions) or "no version"
             return UnknownKind(
                 f"its CustomResourceDefinition in these manifests serves {served}, not {version}: correct one"
             )
         found = self._resources.find(group, kind, version)
         if found is not None:
             return Scope.NAMESPACED if found.namespaced else Scope.CLUSTER
-        if covers_kind(self._pending, group, version, kind):
+        if covers_kind(self._expected_types, group, version, kind):
             return Scope.UNKNOWN
         api_version = f"{group}/{version}" if group else version
         if group in self._resources.unavailable:

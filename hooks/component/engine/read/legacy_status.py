@@ -55,10 +55,10 @@ def infer_operation(component: Raw) -> Raw:
 
 def _is_operation_outdated(status: Raw) -> bool:
     """Says whether an operator that does not know `status.operation` has reconciled since that field was stored."""
-    stored, version = status.get("operation"), status.get("processingDigest")
+    stored, digest = status.get("operation"), status.get("processingDigest")
     if not isinstance(stored, dict) or stored.get("type") == OperationType.DELETE or not stored.get("revision"):
         return False
-    done, current = stored.get("stage") == OperationStage.DONE, stored.get("processingDigest") == version
+    done, current = stored.get("stage") == OperationStage.DONE, stored.get("processingDigest") == digest
     if status.get("state") == State.READY:
         return not (done and current) or "rollback" in stored
     ready_at, started_at = parse_time(status.get("lastAppliedAt")), parse_time(stored.get("startedAt"))
@@ -67,7 +67,7 @@ def _is_operation_outdated(status: Raw) -> bool:
         return True
     # Only a pass that stores the operation of a version also makes records with the digest of that version.
     inventory = status.get("inventory") or ()
-    return not current and any(str(item.get("digest")).endswith(f"@{version}") for item in inventory)
+    return not current and any(str(item.get("digest")).endswith(f"@{digest}") for item in inventory)
 
 
 def is_only_resumed(component: Raw, references: Mapping[str, str]) -> bool:
@@ -95,9 +95,9 @@ def convert_hook_records(
 ) -> list[Item]:
     """Returns the records that belong to hooks, with their runs. `hooks` has the kind and the name of each."""
     found = (item for item in inventory if (item.kind, item.name) in hooks and item.key not in objects)
-    old = not last.digest  # then a patch can have given a hook any policy
-    needed = (item for item in found if item.since is None)
-    return [_convert_hook_record(item, last) for item in needed if old or item.reconcilePolicy in _HOOK_POLICIES]
+    migrated = not last.digest  # then a patch can have given a hook any policy
+    needed = (item for item in found if item.is_needed)
+    return [_convert_hook_record(item, last) for item in needed if migrated or item.reconcilePolicy in _HOOK_POLICIES]
 
 
 def _convert_hook_record(item: Item, last: Operation) -> Item:

@@ -63,19 +63,19 @@ def check_status_size(component: Raw, inventory: Sequence[Item], dependents: Seq
 
     `managedFields` does not count, because the API server drops it if an object is too large with it.
     """
-    dependents = [dependent for dependent in dependents if not dependent.moved]
+    dependents = [dependent for dependent in dependents if not dependent.given_up]
     wanted, meta = {dependent.key for dependent in dependents}, component["metadata"]
     applied = component["status"].get("appliedGeneration") == meta.get("generation")
     if applied and wanted <= {item.key for item in inventory}:  # it has been stored like that
         return None
-    rest = _json_size({**component, "metadata": {**meta, "managedFields": None}, "status": None})
+    base_size = _json_size({**component, "metadata": {**meta, "managedFields": None}, "status": None})
     dropped = [item.model_dump(mode="json", exclude_defaults=True) for item in inventory if item.key not in wanted]
-    records = _json_size([*map(_estimate_record, dependents), *dropped])
-    if rest + records + RESERVED_BYTES <= ETCD_MAX_BYTES:
+    list_size = _json_size([*map(_estimate_record, dependents), *dropped])
+    if base_size + list_size + RESERVED_BYTES <= ETCD_MAX_BYTES:
         return None
     return invalid(
-        f"the list of {len(wanted) + len(dropped)} objects needs {records >> 10} KiB in the status, and the rest of "
-        f"the Component has {rest >> 10} KiB, but both can have {(ETCD_MAX_BYTES - RESERVED_BYTES) >> 10} KiB: "
+        f"the list of {len(wanted) + len(dropped)} objects needs {list_size >> 10} KiB in the status, and the rest of "
+        f"the Component has {base_size >> 10} KiB, but both can have {(ETCD_MAX_BYTES - RESERVED_BYTES) >> 10} KiB: "
         "use several Components, or move spec.values to a Secret in spec.valuesFrom"
     )
 

@@ -32,8 +32,8 @@ def is_cluster_secret(component: Component, name: str) -> bool:
 
 def check_move(component: Component, location: ClusterLocation) -> str | None:
     """Says what the user must do, unless an annotation confirms the new cluster, or the old one is gone."""
-    before = component.status.clusterSecret
-    if before and before != location.secret and is_cluster_secret(component, location.secret.partition("/")[0]):
+    old_secret = component.status.clusterSecret
+    if old_secret and old_secret != location.secret and is_cluster_secret(component, location.secret.partition("/")[0]):
         return None
     if component.annotations.get(CLUSTER) == location.server:
         return None

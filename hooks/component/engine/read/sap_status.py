@@ -12,7 +12,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST, component_digest
 from hooks.component.engine.read.sap_digest import sap_digest
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy, read_policy
 from hooks.component.model.status import ComponentStatus, Item, Key, Phase, SourceStatus, State
 
@@ -28,7 +28,7 @@ _DEFAULT_POLICIES = {
 def is_from_sap(component: Raw) -> bool:
     """Says whether SAP's operator wrote the status last. It drops `releaseService`, a field that it does not know."""
     finalizers, status = component["metadata"].get("finalizers") or (), component.get("status") or {}
-    return NAME in finalizers and "releaseService" not in status
+    return SAP_OPERATOR_NAME in finalizers and "releaseService" not in status
 
 
 def convert_sap_status(component: Raw) -> Raw:
@@ -36,9 +36,9 @@ def convert_sap_status(component: Raw) -> Raw:
     status = component.get("status") or {}
     if not is_from_sap(component):
         return component
-    rendered = _rendered_version(status)
+    rendered = _inventory_digest(status)
     changes = {
-        "releaseService": NAME,
+        "releaseService": SAP_OPERATOR_NAME,
         "processingDigest": status.get("lastProcessingDigest"),  # it counts a revision later than it notes the digest
         "revision": status.get("revision") or (1 if status.get("lastAppliedAt") else None),
         "inventory": [_convert_record(item, rendered) for item in status.get("inventory") or ()] or None,
@@ -46,7 +46,7 @@ def convert_sap_status(component: Raw) -> Raw:
     return {**component, "status": {name: value for name, value in (status | changes).items() if value is not None}}
 
 
-def _rendered_version(status: Raw) -> str | None:
+def _inventory_digest(status: Raw) -> str | None:
     """Returns the digest of the Component if the inventory is certain to be from that version, not an older one."""
     digest: str | None = status.get("processingDigest")
     in_inventory = any(str(item.get("digest")).endswith(f"@{digest}") for item in status.get("inventory") or ())
@@ -69,7 +69,7 @@ def _convert_record(stored: Raw, rendered: str | None) -> Raw:
 def keep_sap_source_digest(status: ComponentStatus, source: SourceStatus) -> SourceStatus:
     """Keeps the stored digest for the same file behind a URL. SAP's operator has the target of a redirect in it."""
     stored = status.sourceRef
-    if status.releaseService != NAME or not (stored and stored.artifact and source.artifact):
+    if status.releaseService != SAP_OPERATOR_NAME or not (stored and stored.artifact and source.artifact):
         return source
     same = stored.artifact.model_copy(update={"url": source.artifact.url}) == source.artifact
     return source.model_copy(update={"digest": stored.digest}) if same else source
@@ -77,17 +77,19 @@ def keep_sap_source_digest(status: ComponentStatus, source: SourceStatus) -> Sou
 
 def effective_digest(component: Raw, status: ComponentStatus, references: Mapping[str, str]) -> str:
     """Returns the digest of a Component: that of SAP's operator until the first change, to keep the revision."""
-    if status.releaseService == NAME:
+    if status.releaseService == SAP_OPERATOR_NAME:
         with suppress(RecursionError):  # from values with hundreds of levels
             if (digest := sap_digest(component, references)) == status.processingDigest:
                 return digest
     return component_digest(component, references)
 
 
-def inherit_digests(dependents: Iterable[Dependent], inventory: Iterable[Item], component: str) -> dict[Key, Dependent]:
-    """Returns the dependents by key, the unchanged ones with their stored digest. `component` is the current digest."""
+def inherit_digests(
+    dependents: Iterable[Dependent], inventory: Iterable[Item], parent_digest: str
+) -> dict[Key, Dependent]:
+    """Returns the dependents by key, the unchanged ones with their stored digest. `parent_digest` is the current digest."""
     wanted = {obj.key: obj for obj in dependents}
     for item in inventory:
-        if item.digest and (obj := wanted.get(item.key)) and item.standsFor in (component, obj.digest):
+        if item.digest and (obj := wanted.get(item.key)) and item.standsFor in (parent_digest, obj.digest):
             wanted[item.key] = obj._replace(digest=item.digest, stands_for=obj.digest)
     return wanted

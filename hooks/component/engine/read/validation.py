@@ -125,16 +125,16 @@ def check_pruning(inventory: Sequence[Item], dependents: Sequence[Dependent], ow
     for item in dropped:
         if item.deletePolicy.keeps(deleting=False):
             continue
-        kept = [str(member.key) for member in index.members_of(item.key, item.managedTypes)]
+        members = [str(member.key) for member in index.members_of(item.key, item.managedTypes)]
         if item.key == (*NAMESPACE, "", own_namespace):
             faults.append(
                 f"{item.key} is no longer in the manifests, but this Component is in it and would be deleted too: "
                 f"add it again, with the annotation {names.DELETE_POLICY} set to orphan if you want to remove it later"
             )
-        elif kept:
+        elif members:
             faults.append(
                 f"{item.key} is no longer in the manifests, but objects that need it are: "
-                f"add it again, or remove {list_first(kept)}"
+                f"add it again, or remove {list_first(members)}"
             )
     if len(wanted) + len(dropped) > MAX_OBJECTS:
         faults.append(
@@ -152,7 +152,7 @@ def check_argo_hooks(inventory: Sequence[Item], dependents: Sequence[Dependent],
     recorded, faults = {item.key for item in inventory}, []
     for dependent in dependents:
         events = annotation_values(dependent.body, ARGO_HOOK)
-        if not events or dependent.moved or dependent.key in recorded:
+        if not events or dependent.given_up or dependent.key in recorded:
             continue
         hook = f"{dependent.key} is a hook of Argo CD ({ARGO_HOOK}), but would be applied with all others"
         if events - {"presync", "sync", "postsync"}:
@@ -218,7 +218,7 @@ def _build_dependent(
         reapply_interval=reader.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
         managed_types=(definition.managed,) if definition else (),
         corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not tracks_result,
-        moved=reader.flag(names.MOVED) or is_skipped(body),
+        given_up=reader.flag(names.MOVED) or is_skipped(body),
         tracks_result=tracks_result,
         ignored=pointers_for(key, defaults.ignored),
         create_only=is_create_only(body),

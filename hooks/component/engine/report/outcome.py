@@ -52,18 +52,18 @@ class Outcome(NamedTuple):
     """The cluster of the new inventory."""
     blockers: tuple[str, ...] = ()
     """The Components that must be deleted before this one, as `namespace/name`."""
-    drift_corrected: frozenset[Key] = frozenset()
+    corrects_drift: frozenset[Key] = frozenset()
     """The dependents with `drift: correct`."""
     fingerprint: str | None = None
     """The fingerprint of the seed that the render used; None to keep the stored fingerprint."""
-    unconfirmed: str = ""
+    consent_message: str = ""
     """Says which objects wait for consent before they are pruned."""
-    consent: str = ""
+    takeover_token: str = ""
     """The value of the annotation `confirm` that would end a blocked takeover."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes. The status still records those before it."""
     history: tuple[Revision, ...] | None = None
-    rollback_request: str | None = None
+    handled_rollback: str | None = None
     """The new history, and the request for a rollback that is handled now; None if they are unchanged."""
     resets_timeout: bool = False
 
@@ -104,14 +104,14 @@ def fault_result(fault: Fault | KubeFailure) -> Result:
 
 
 def with_stale_source(outcome: Outcome, cause: str, revision: str, outdated: bool) -> Outcome:
-    """Returns the outcome of a pass that has used the last version of a source. With an outdated one, none is ready."""
+    """Adds a note that the last version of the source was used. If that is outdated, Ready becomes Pending."""
     message = f"The source is stale, so revision {revision} stays in use: {cause}. {outcome.message}"
     if outdated and outcome.state is State.READY:
         outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
-    polls = outdated and outcome.state is not State.PROCESSING
+    must_poll = outdated and outcome.state is not State.PROCESSING
     return outcome._replace(
         message=message,
-        requeue_after=min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if polls else outcome.requeue_after,
+        requeue_after=min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if must_poll else outcome.requeue_after,
     )
 
 
@@ -131,16 +131,16 @@ def deletion_pending(text: str, after: float) -> Outcome:
     return Outcome(State.DELETION_PENDING, Reason.DELETION_RETRYING, capitalize(text), after)
 
 
-def apply_outcome(plan: Plan) -> Outcome:
+def rollout_outcome(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that applied manifests."""
     if plan.done:
-        count = sum(item.since is None for item in plan.inventory)
+        count = sum(item.is_needed for item in plan.inventory)
         text = "The manifests have no objects" if not count else f"All objects are ready ({count})"
         outcome = Outcome(State.READY, Reason.READY, text)
     else:
         outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
     if text := _describe_kept_data(plan, "pruned"):
-        outcome = outcome._replace(message=f"{outcome.message}. {text}", unconfirmed=text)
+        outcome = outcome._replace(message=f"{outcome.message}. {text}", consent_message=text)
     return outcome._replace(inventory=plan.inventory)
 
 

@@ -28,37 +28,37 @@ def build_reply(
     component: Component | UnreadableComponent, outcome: Outcome, now: datetime, watched: bool = False
 ) -> SyncReply:
     """Returns the status and the requeue time. `watched` says that a watch event will end the wait."""
-    before: Raw = component.raw.get("status") or {}
-    requested = _reconcile_at(component.raw)
-    if requested not in (None, before.get("lastHandledReconcileAt")) and isinstance(component, Component):
+    stored: Raw = component.raw.get("status") or {}
+    reconcile_at = _reconcile_at(component.raw)
+    if reconcile_at not in (None, stored.get("lastHandledReconcileAt")) and isinstance(component, Component):
         outcome = _with_due_objects(component, outcome)
-    changes = attempt_fields(before, outcome.attempt, now) | _record_fields(component, outcome)
-    changes["lastHandledReconcileAt"] = requested
+    changes = attempt_fields(stored, outcome.attempt, now) | _record_fields(component, outcome)
+    changes["lastHandledReconcileAt"] = reconcile_at
     deleting = component.raw["metadata"].get("deletionTimestamp")
-    changes["processingSince"] = since = None if deleting else _processing_since({**before, **changes}, outcome, now)
+    changes["processingSince"] = since = None if deleting else _processing_since({**stored, **changes}, outcome, now)
     if isinstance(component, Component):
         outcome = _apply_timeout(outcome, parse_time(since), component.timeout, now)
     changes["observedGeneration"] = component.raw["metadata"].get("generation", 0)
-    changes |= {"state": str(outcome.state), "conditions": [_ready_condition(before, outcome, now)]}
+    changes |= {"state": str(outcome.state), "conditions": [_ready_condition(stored, outcome, now)]}
     if outcome.fingerprint is not None:
         changes["keyFingerprint"] = outcome.fingerprint
     if outcome.location is not None:
         changes |= {"cluster": outcome.location.server, "clusterID": outcome.location.cluster_id or None}
         changes["clusterSecret"] = outcome.location.secret or None
     if outcome.state is State.READY:
-        changes |= _applied_fields(component.raw, {**before, **changes})
-    status = {name: value for name, value in {**before, **changes}.items() if value is not None}
-    if status != before:
+        changes |= _applied_fields(component.raw, {**stored, **changes})
+    status = {name: value for name, value in {**stored, **changes}.items() if value is not None}
+    if status != stored:
         status["lastObservedAt"] = format_precise(now)
         if outcome.state is State.READY:
             status["lastAppliedAt"] = format_time(now)
-    after = _requeue_delay(component, status, outcome, now, watched)
+    delay = _requeue_delay(component, status, outcome, now, watched)
     if since and isinstance(component, Component) and outcome.reason is not Reason.TIMEOUT:
-        after = min(after, component.timeout.total_seconds() - _seconds_since(since, now) + REQUEUE_NOW)
-    return SyncReply(status=status, resyncAfterSeconds=after)
+        delay = min(delay, component.timeout.total_seconds() - _seconds_since(since, now) + REQUEUE_NOW)
+    return SyncReply(status=status, resyncAfterSeconds=delay)
 
 
-def attempt_fields(before: Raw, attempt: Attempt | None, now: datetime) -> Raw:
+def attempt_fields(stored: Raw, attempt: Attempt | None, now: datetime) -> Raw:
     """Returns the fields about the version that the pass worked with."""
     if attempt is None:
         return {}
@@ -68,8 +68,8 @@ def attempt_fields(before: Raw, attempt: Attempt | None, now: datetime) -> Raw:
         "lastAttemptedDigest": artifact.digest if artifact else None,
         "lastAttemptedRevision": artifact.revision if artifact else None,
     }
-    if before.get("processingDigest") != attempt.digest:
-        revision = before.get("revision") or 0
+    if stored.get("processingDigest") != attempt.digest:
+        revision = stored.get("revision") or 0
         changes |= {"processingDigest": attempt.digest, "processingSince": None, "revision": revision + 1}
         changes["revisedAt"] = format_time(now) if revision else None
     return {**changes, "lastProcessingDigest": attempt.digest}
@@ -82,8 +82,8 @@ def _reconcile_at(raw: Raw) -> str | None:
 def _with_due_objects(component: Component, outcome: Outcome) -> Outcome:
     """Marks all written objects for a reapply. In the records, the request outlasts a wait and needs no clock."""
     inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
-    written = (Phase.CREATING, Phase.UPDATING, Phase.READY)
-    marked = (item.model_copy(update={"due": True}) if item.phase in written else item for item in inventory)
+    phases = (Phase.CREATING, Phase.UPDATING, Phase.READY)
+    marked = (item.model_copy(update={"due": True}) if item.phase in phases else item for item in inventory)
     return outcome._replace(inventory=tuple(marked))
 
 
@@ -94,8 +94,8 @@ def _record_fields(component: Component | UnreadableComponent, outcome: Outcome)
     changes: Raw = {}
     if outcome.history is not None:
         changes["history"] = [_dump(entry) for entry in outcome.history] or None
-    if outcome.rollback_request is not None:
-        changes["rollbackRequest"] = outcome.rollback_request or None
+    if outcome.handled_rollback is not None:
+        changes["rollbackRequest"] = outcome.handled_rollback or None
     if (operation := outcome.operation) is not None and operation != component.status.operation:
         changes["operation"] = _dump(operation) | {"stage": str(operation.stage)}
     inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
@@ -126,16 +126,16 @@ def _apply_timeout(outcome: Outcome, since: datetime | None, timeout: timedelta,
     return outcome._replace(state=state, reason=Reason.TIMEOUT, message=message)
 
 
-def _ready_condition(before: Raw, outcome: Outcome, now: datetime) -> Raw:
-    old = conditions_by_type(before.get("conditions")).get("Ready", {})
+def _ready_condition(stored: Raw, outcome: Outcome, now: datetime) -> Raw:
+    old = conditions_by_type(stored.get("conditions")).get("Ready", {})
     status = _READY_STATUS.get(outcome.state, "Unknown")
-    same = old.get("status") == status and old.get("lastTransitionTime")
+    since = old.get("status") == status and old.get("lastTransitionTime")
     return {
         "type": "Ready",
         "status": status,
         "reason": str(outcome.reason),
         "message": one_line(outcome.message, MAX_MESSAGE_LENGTH),
-        "lastTransitionTime": same or format_time(now),
+        "lastTransitionTime": since or format_time(now),
     }
 
 
@@ -158,19 +158,19 @@ def _requeue_delay(
     if outcome.state is State.READY and isinstance(component, Component):
         if component.sticky_source(now):  # a newer version may be waiting, and its event is over
             return REQUEUE_NOW
-        after = component.requeue_interval.total_seconds()
+        delay = component.requeue_interval.total_seconds()
     else:
         in_state_for = _seconds_since(status["conditions"][0].get("lastTransitionTime"), now)
         if outcome.state is State.ERROR and not outcome.waits_for_objects:
-            after = error_backoff(in_state_for)
+            delay = error_backoff(in_state_for)
         elif watched:
-            after = MAX_POLL_DELAY
+            delay = MAX_POLL_DELAY
         else:
-            after = poll_delay(_seconds_since(status.get("lastObservedAt"), now), in_state_for)
-            after += 1.0 if outcome.reason is Reason.DELETION_BLOCKED else 0.0
+            delay = poll_delay(_seconds_since(status.get("lastObservedAt"), now), in_state_for)
+            delay += 1.0 if outcome.reason is Reason.DELETION_BLOCKED else 0.0
         if isinstance(component, Component):
-            after = min(after, component.requeue_interval.total_seconds())
-    return round(after * (1.01 + 0.04 * jitter(str(component.raw["metadata"]["uid"]))), 3)
+            delay = min(delay, component.requeue_interval.total_seconds())
+    return round(delay * (1.01 + 0.04 * jitter(str(component.raw["metadata"]["uid"]))), 3)
 
 
 def _seconds_since(time: Any, now: datetime) -> float:

@@ -77,15 +77,15 @@ class CertificateIssuer:
         name: str,
         hosts: list[x509.GeneralName] | None,
         days: int,
-        pem: str | None = None,
+        key_pem: str | None = None,
         ca: tuple[x509.Certificate, PrivateKey] | None = None,
     ) -> CertAndKey:
         """Returns a certificate for these hosts; without a list of hosts, that of a CA."""
-        key = self._generate_rsa(2048) if pem is None else _read_key(pem)
+        key = self._generate_rsa(2048) if key_pem is None else _read_key(key_pem)
         subject = _subject(name)
         issuer, signer = (ca[0].subject, ca[1]) if ca else (subject, key)
         start, end = self._validity(days)
-        serial = sha256(self._stream.read(16) + repr((start, end, hosts, pem)).encode()).digest()[:16]
+        serial = sha256(self._stream.read(16) + repr((start, end, hosts, key_pem)).encode()).digest()[:16]
         builder = x509.CertificateBuilder(issuer, subject, key.public_key(), int.from_bytes(serial))
         builder = builder.not_valid_before(start).not_valid_after(end)
         for extension in _extensions(key, hosts, ca[0] if ca else None):

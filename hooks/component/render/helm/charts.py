@@ -41,7 +41,7 @@ _NOTES_WRAPPER = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "Is
 _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
 """The templates that can render an object."""
 _CRDS = re.compile(r"(charts/[^/]+/)*crds/")
-_DRAFT = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
+_SCHEMA_DRAFT_URL = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
 _KNOWN_EVENTS = EVENTS | ROLLBACK_EVENTS | {"test", "test-success"}
 
 
@@ -80,20 +80,20 @@ def render_chart(
     templates = {path: text for path, text in outputs.items() if not _CRDS.match(path)}
     manifests = {f"the output of {origin(path)}": _trim_documents(text) for path, text in templates.items()}
     # Subcharts often bring the same CRD, and Helm creates the first.
-    first: dict[tuple[str, str], dict[str, Any]] = {}
+    unique_crds: dict[tuple[str, str], dict[str, Any]] = {}
     for crd in read_objects(crd_texts):
         meta = crd.get("metadata")
-        first.setdefault((crd["kind"], str(meta.get("name") if isinstance(meta, dict) else None)), crd)
-    context.crds = [name for kind, name in first if kind == "CustomResourceDefinition"]
-    return translate_annotations([*first.values(), *read_objects(manifests)], job.rollback_hooks)
+        unique_crds.setdefault((crd["kind"], str(meta.get("name") if isinstance(meta, dict) else None)), crd)
+    context.crds = [name for kind, name in unique_crds if kind == "CustomResourceDefinition"]
+    return translate_annotations([*unique_crds.values(), *read_objects(manifests)], job.rollback_hooks)
 
 
 def _trim_documents(text: str) -> str:
     """Removes the blanks around separators as Helm does. Empty lines move behind them, so that line numbers stay."""
-    first = text.lstrip(whitespace)
-    documents = re.split(r"(?m)^---", first)
+    stripped = text.lstrip(whitespace)
+    documents = re.split(r"(?m)^---", stripped)
     parts: list[str] = []
-    lines = text.count("\n") - first.count("\n")
+    lines = text.count("\n") - stripped.count("\n")
     for number, document in enumerate(documents, 1):
         rest = document.lstrip(whitespace)
         content = rest if number == len(documents) else rest.rstrip(whitespace)
@@ -126,13 +126,13 @@ def _prepare_chart(
             prepared[path] = normalize_bytes(content)
         elif not path.startswith("charts/"):
             prepared[path] = content
-    present = set()
+    subcharts = set()
     for number, (location, subchart) in enumerate(_find_subcharts(files, folder).items()):
         inner = _prepare_chart(subchart, location, names, dialect)
         prepared |= {f"charts/{number:04}/{path}": content for path, content in inner.items()}
-        present.add(str(_read_yaml(subchart, location, CHART_FILE).get("name")))
+        subcharts.add(str(_read_yaml(subchart, location, CHART_FILE).get("name")))
     if not parents:
-        _check_installable(meta, present, posixpath.join(folder, CHART_FILE))
+        _check_installable(meta, subcharts, posixpath.join(folder, CHART_FILE))
     return prepared
 
 
@@ -158,12 +158,12 @@ def _find_subcharts(files: Mapping[str, bytes], folder: str) -> dict[str, dict[s
     return found
 
 
-def _check_installable(meta: dict[str, Any], present: set[str], file: str) -> None:
+def _check_installable(meta: dict[str, Any], subcharts: set[str], file: str) -> None:
     if meta.get("type") == "library":
         raise BadInput(f"{file}: a library chart cannot be installed; name a chart that uses it in spec.path")
     declared = meta.get("dependencies")
     for entry in declared if isinstance(declared, list) else ():
-        if isinstance(entry, dict) and str(entry.get("name")) not in present:
+        if isinstance(entry, dict) and str(entry.get("name")) not in subcharts:
             raise BadInput(
                 f'{file}: the dependency "{entry.get("name")}" is not in the folder charts: add it with '
                 "`helm dependency build`, or use a HelmChart of Flux as the source"
@@ -175,7 +175,7 @@ def _without_external_refs(path: str, content: bytes) -> bytes:
 
     def is_external(key: str, value: Any) -> bool:
         refers = key in ("$ref", "$dynamicRef", "$recursiveRef", "$schema") and isinstance(value, str)
-        return refers and not value.startswith("#") and not _DRAFT.fullmatch(value)
+        return refers and not value.startswith("#") and not _SCHEMA_DRAFT_URL.fullmatch(value)
 
     try:
         text = normalize_text(content)
@@ -189,7 +189,7 @@ def _without_external_refs(path: str, content: bytes) -> bytes:
 
 def translate_annotations(objects: list[dict[str, Any]], rollback_hooks: bool) -> list[dict[str, Any]]:
     """Drops the Helm hooks that cannot run, and sets the delete policy. Helm also skips unknown events."""
-    kept, possible = [], EVENTS | ROLLBACK_EVENTS if rollback_hooks else EVENTS
+    result, runnable = [], EVENTS | ROLLBACK_EVENTS if rollback_hooks else EVENTS
     for item in objects:
         meta = item.get("metadata")
         if isinstance(meta, dict) and isinstance(annotations := meta.get("annotations"), dict):
@@ -200,9 +200,9 @@ def translate_annotations(objects: list[dict[str, Any]], rollback_hooks: bool) -
                         "add it with spec.postBuild.patches"
                     )
             events = annotation_values(item, names.HOOK)
-            if events and (events.isdisjoint(possible) or events - _KNOWN_EVENTS):
+            if events and (events.isdisjoint(runnable) or events - _KNOWN_EVENTS):
                 continue
             if "keep" in annotation_values(item, names.RESOURCE_POLICY):
                 annotations[names.DELETE_POLICY] = "orphan"
-        kept.append(item)
-    return kept
+        result.append(item)
+    return result

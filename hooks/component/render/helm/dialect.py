@@ -73,9 +73,9 @@ class Dialect:
         self._context = context
         self._is_chart = files is None
         self._random = seeded_random.RandomFunctions(job, context)
-        own = functions.chart_functions(context) if files is None else functions.template_functions(context, files)
-        self._functions = {**own, "rewrite": self._rewrite_text, "trace": _write_trace}
-        exported = (name for name in own if name != functions.CHECK_API_FUNCTION)
+        table = functions.chart_functions(context) if files is None else functions.template_functions(context, files)
+        self._functions = {**table, "rewrite": self._rewrite_text, "trace": _write_trace}
+        exported = (name for name in table if name != functions.CHECK_API_FUNCTION)
         self._replacements = {name: Replacement(f'list "{name}"', CALL + _CASTS.get(name, "")) for name in exported}
         revised = datetime.fromtimestamp(int(job.revised), UTC).isoformat()
         self._replacements |= {
@@ -154,12 +154,12 @@ def _write_trace(location: str) -> str:
 
 def _call_checked(function: Callable[..., Any], arguments: tuple[Any, ...]) -> Any:
     """Calls a function after checking the number and the types of its arguments, as Go would."""
-    wanted = inspect.signature(function).parameters.values()
-    if any(parameter.kind is parameter.VAR_POSITIONAL for parameter in wanted):
+    parameters = inspect.signature(function).parameters.values()
+    if any(parameter.kind is parameter.VAR_POSITIONAL for parameter in parameters):
         return function(*arguments)
-    if len(wanted) != len(arguments):
-        raise BadInput(f"got {len(arguments)} arguments, but needs {len(wanted)}")
-    for number, (parameter, value) in enumerate(zip(wanted, arguments, strict=True), 1):
+    if len(parameters) != len(arguments):
+        raise BadInput(f"got {len(arguments)} arguments, but needs {len(parameters)}")
+    for number, (parameter, value) in enumerate(zip(parameters, arguments, strict=True), 1):
         kind, type_name = _ARGUMENT_TYPES.get(parameter.annotation, (object, ""))
         if not isinstance(value, kind):
             raise BadInput(f"argument {number} must be {type_name}")

@@ -62,12 +62,12 @@ def rewrite(
 
 def _should_trace(tokens: list[str], blocks: list[str]) -> bool:
     """Says whether an action can take long and is outside of loops. It also updates the list of open blocks."""
-    first, repeated = "".join(tokens[:1]), any(block not in ("if", "with") for block in blocks)
+    first, in_loop = "".join(tokens[:1]), any(block not in ("if", "with") for block in blocks)
     if first == "end":
         del blocks[-1:]
     elif first in ("if", "with", "range", "define", "block"):
         blocks.append(first)
-    return not repeated and first != "else" and any(map(_SLOW_CALLS.match, tokens))
+    return not in_loop and first != "else" and any(map(_SLOW_CALLS.match, tokens))
 
 
 def _escape_literal(text: str) -> str:
@@ -79,23 +79,23 @@ def _rewrite_action(tokens: list[str], find_replacement: FindReplacement) -> str
     """Rewrites what stands between two delimiters."""
     parts = []
     tails = [""]  # of the open command at each level of parentheses
-    begins, previous = True, ""  # whether the next word is the first of a command
+    is_first, previous = True, ""  # whether the next word is the first of a command
     for word in tokens:
-        written = word
+        output = word
         if word == "(":
             tails.append("")
         elif word in ("|", ")"):
-            written, tails[-1] = tails[-1] + word, ""
+            output, tails[-1] = tails[-1] + word, ""
             if word == ")" and len(tails) > 1:
                 tails.pop()
-        elif begins and (new := find_replacement(word)):
-            written, tails[-1] = new.head, new.tail + new.printed * ("".join(tokens).strip() == word)
+        elif is_first and (new := find_replacement(word)):
+            output, tails[-1] = new.head, new.tail + new.printed * ("".join(tokens).strip() == word)
         elif word[0].isalpha():  # a call without arguments, such as `printf "%s" name` or `component.Name`
             name, dot, fields = word.partition(".")
             if new := find_replacement(name):
-                written = f"({new.head}{new.tail}){dot}{fields}"
-        parts.append(written)
+                output = f"({new.head}{new.tail}){dot}{fields}"
+        parts.append(output)
         if not word.isspace():
-            begins = word in ("(", "|", "=") or word in _KEYWORDS or previous in _NAMING_KEYWORDS
+            is_first = word in ("(", "|", "=") or word in _KEYWORDS or previous in _NAMING_KEYWORDS
             previous = word
     return "".join([*parts, tails[-1]])

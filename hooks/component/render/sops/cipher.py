@@ -44,7 +44,7 @@ class DocumentCipher:
     def __init__(self, metadata: Mapping[str, Any], keys: Keyring) -> None:
         self._metadata = dict(pair for name, value in metadata.items() for pair in _flatten(name, value))
         self._aes = AESGCM(decrypt_data_key(self._metadata, keys.keys))
-        self._values = keys.plaintexts
+        self._plaintexts = keys.plaintexts
         self._only_encrypted = self._metadata.get("mac_only_encrypted", "").lower() == "true"
         # SOPS starts differently in this mode, so that nobody can switch it on afterwards.
         self._digest = hashlib.sha512(hashlib.sha256(b"sops").digest() if self._only_encrypted else b"")
@@ -68,7 +68,7 @@ class DocumentCipher:
             plain = self._try_decrypt(stored, _additional_data(path))
             if plain is not None:
                 self._digest.update(_mac_input(plain))
-                self._values.append(str(plain))
+                self._plaintexts.append(str(plain))
                 return plain
             if self._only_encrypted:  # otherwise the MAC decides whether this is a text that only looks encrypted
                 raise BadInput(_MAC_ERROR)
@@ -78,8 +78,8 @@ class DocumentCipher:
 
     def decrypt_comment(self, stored: str, paths: Iterable[KeyPath]) -> str:
         """Decrypts a comment that belongs to one of the paths. Other comments stay as they are."""
-        tried = (self._try_decrypt(stored, _additional_data(path)) for path in paths)
-        return next((plain for plain in tried if isinstance(plain, Comment)), stored)
+        attempts = (self._try_decrypt(stored, _additional_data(path)) for path in paths)
+        return next((plain for plain in attempts if isinstance(plain, Comment)), stored)
 
     def _try_decrypt(self, stored: str, context: str) -> Scalar:
         match = _ENCRYPTED.fullmatch(stored)

@@ -79,9 +79,7 @@ class _Editor:
                     yield start, end, _write_scalar(plain, indent if ends_line else None)
 
     def edit_comments(self) -> Iterator[Edit]:
-        """Yields the edits for comments. Call `edit_values` first: a comment's key path is that of a neighbouring
-        value.
-        """
+        """Yields the edits for comments. Call `edit_values` first: a comment has the key path of a nearby value."""
         for found in _COMMENT.finditer(self._text):
             after = bisect(self._positions, (found.start(), ()))
             paths = {path[:size] for _, path in self._positions[after - 1 : after + 1] for size in range(len(path) + 1)}

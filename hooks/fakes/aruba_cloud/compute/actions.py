@@ -11,7 +11,7 @@ from datetime import datetime
 
 from hooks.fakes.aruba_cloud import lifecycle
 from hooks.fakes.aruba_cloud.compute import references
-from hooks.fakes.aruba_cloud.compute.server import assign_addresses, bind
+from hooks.fakes.aruba_cloud.compute.server import assign_addresses, bind_resource
 from hooks.fakes.aruba_cloud.errors import dependency, not_settled, wrong_state
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
 from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
@@ -124,9 +124,9 @@ def _begin_attachment(
 ) -> None:
     """Changes the server and the other resources at the same time; both are `Updating` equally long."""
     lifecycle.begin_transition(world, server, "Updating", action, _relink_callback(server, added, removed))
-    pace = world.timings.duration(server.kind.name, action)
+    duration = world.timings.duration(server.kind.name, action)
     for other in (*added, *removed):
-        lifecycle.begin_timed_transition(world, other, "Updating", pace)
+        lifecycle.begin_timed_transition(world, other, "Updating", duration)
 
 
 def _relink_callback(server: Resource, to_add: list[Resource], to_remove: list[Resource]) -> Callable[[datetime], None]:
@@ -136,6 +136,6 @@ def _relink_callback(server: Resource, to_add: list[Resource], to_remove: list[R
             lifecycle.refresh_state(other, time)
         for other in to_add:
             if other.alive:
-                bind(server, other, time)
+                bind_resource(server, other, time)
 
     return on_done

@@ -17,12 +17,12 @@ class KeyPairRules(KindRules):
     regional = True
     shows_owner = False
     put_status = None
-    delete_body = True
+    delete_has_body = True
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        value = draft.properties.text("value", required=True)
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        value = request.properties.text("value", required=True)
         if value and not _PUBLIC_KEY.fullmatch(value.strip()):
-            draft.properties.add_error("value", "an OpenSSH public key is expected")
+            request.properties.add_error("value", "an OpenSSH public key is expected")
         return {"value": value}
 
     def properties(self, world: World, resource: Resource) -> Json:

@@ -33,9 +33,9 @@ class ServerReferences:
         yield from (item for item in (self.key_pair, self.elastic_ip) if item is not None)
 
 
-def read_references(world: World, draft: CreateRequest) -> ServerReferences:
+def read_references(world: World, request: CreateRequest) -> ServerReferences:
     """Returns the references of a new server. Raises an error if a resource is missing, not ready, or in use."""
-    reader, project = draft.properties, draft.project
+    reader, project = request.properties, request.project
     vpc = require_resource(world, project, VPC, reader.uri("vpc", required=True), "vpc")
     boot_volume = require_resource(world, project, VOLUME, reader.uri("bootVolume", required=True), "bootVolume")
     key_pair = require_ready(resolve_uri(world, project, KEY_PAIR, reader.uri("keyPair"), "keyPair"), "keyPair")
@@ -62,11 +62,11 @@ def require_ready(found: Resource | None, label: str) -> Resource | None:
     return found
 
 
-def require_in_vpc(world: World, vpc: Resource, kind: Kind, reader: BodyReader, name: str) -> list[Resource]:
+def require_in_vpc(world: World, vpc: Resource, kind: Kind, reader: BodyReader, field: str) -> list[Resource]:
     """Returns the referenced subnets or security groups, which must be in the server's VPC."""
-    found = [require_resource(world, vpc.project, kind, uri, kind.typology) for uri in reader.uris(name)]
+    found = [require_resource(world, vpc.project, kind, uri, kind.typology) for uri in reader.uris(field)]
     if any(item.parent is not vpc for item in found):
-        reader.add_error(name, OTHER_VPC)
+        reader.add_error(field, OTHER_VPC)
     return list(dict.fromkeys(found))
 
 
@@ -78,10 +78,10 @@ def check_boot_volume(reader: BodyReader, volume: Resource) -> None:
     check_zone(reader, volume, reader.text("dataCenter"), "bootVolume")
 
 
-def check_zone(reader: BodyReader, volume: Resource, zone: str | None, name: str) -> None:
+def check_zone(reader: BodyReader, volume: Resource, zone: str | None, field: str) -> None:
     """Notes an error if the volume is in another zone. A volume without a data center is available in all zones."""
     if volume.properties["dataCenter"] not in (None, zone):
-        reader.add_error(name, OTHER_ZONE)
+        reader.add_error(field, OTHER_ZONE)
 
 
 def check_unused(resource: Resource, label: str) -> None:

@@ -33,7 +33,7 @@ def _links(world: World, server: Resource) -> list[Json] | None:
     quirk = world.quirks.server_links
     if quirk == "null":
         return None
-    kinds = [kind for kind, without in _LINK_QUIRKS.items() if quirk not in (without, "empty")]
+    kinds = [kind for kind, omitting in _LINK_QUIRKS.items() if quirk not in (omitting, "empty")]
     return bodies.links(world, [linked for kind in kinds for linked in server.linked(kind)])
 
 

@@ -11,7 +11,7 @@ from hooks.fakes.aruba_cloud import lifecycle
 from hooks.fakes.aruba_cloud.compute import errors, flavors, references, responses
 from hooks.fakes.aruba_cloud.network.addresses import lease_address
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Done, Json, Kind, Resource, link
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource, link
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import ZONES, BodyReader
 from hooks.fakes.aruba_cloud.world import World
@@ -24,14 +24,14 @@ class CloudServerRules(KindRules):
     kind = CLOUD_SERVER
     regional = True
     shows_owner = False
-    delete_body = True
+    delete_has_body = True
     unsafe_flags = ("vpcPreset",)
     delete_flags = (CASCADE_FLAG,)
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        if draft.query.get("api-version") != "1.1":
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        if request.query.get("api-version") != "1.1":
             raise errors.version_required()
-        reader = draft.properties
+        reader = request.properties
         zone, flavor = reader.choice("dataCenter", ZONES), reader.text("flavorName", required=True)
         if flavor and flavor not in flavors.FLAVORS:
             reader.add_error("flavorName", errors.NO_FLAVOR)
@@ -39,23 +39,23 @@ class CloudServerRules(KindRules):
             reader.uri(name, required=True)
         for name in ("subnets", "securityGroups"):
             reader.uris(name, required=not reader.flag("vpcPreset"))
-        draft.check()
-        used = references.read_references(world, draft)
+        request.check()
+        used = references.read_references(world, request)
         if flavor and not flavors.supports_image(flavor, used.boot_volume.properties["image"]):
             reader.add_error("flavorName", errors.WINDOWS_TOO_SMALL)
         if flavor and world.quirks.trial_account and flavor != flavors.TRIAL_FLAVOR:
             reader.add_error("FlavorId", f"{flavors.flavor_body(flavor)['id']} {errors.NOT_FOR_TRIAL}")
         return {"dataCenter": zone, "flavorName": flavor}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         """Binds all referenced resources at once. Addresses are assigned when the creation is complete."""
-        used = references.read_references(world, draft)
+        used = references.read_references(world, request)
         resource.hidden |= {"vpc": used.vpc, "boot": used.boot_volume, "key": used.key_pair}
         resource.hidden["interfaces"] = [{"subnet": subnet, "mac": None, "ip": None} for subnet in used.subnets]
         resource.hidden["early"] = world.quirks.early_active
-        resource.hidden["halts"] = _powers_off(world, draft.properties.text("userData") or "")
+        resource.hidden["halts"] = _powers_off(world, request.properties.text("userData") or "")
         for other in used:
-            bind(resource, other, world.now())
+            bind_resource(resource, other, world.now())
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         assign_addresses(world, resource)
@@ -72,7 +72,7 @@ class CloudServerRules(KindRules):
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         raise errors.boot_volume_in_use()
 
-    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
         """Deletes the boot volume after the server, if the query asks for it."""
         scope = world.quirks.server_takes_volumes or ("boot" if query.get(CASCADE_FLAG, "").lower() == "true" else "")
         volumes = {"": [], "boot": [resource.hidden["boot"]], "all": resource.linked("BlockStorage")}[scope]
@@ -99,7 +99,7 @@ def _powers_off(world: World, user_data: str) -> bool:
     return user_data.startswith("#") and "poweroff" in user_data
 
 
-def bind(server: Resource, other: Resource, when: datetime) -> None:
+def bind_resource(server: Resource, other: Resource, when: datetime) -> None:
     link(server, other)
     lifecycle.refresh_state(other, when)
 

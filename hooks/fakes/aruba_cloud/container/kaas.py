@@ -9,14 +9,14 @@ from hooks.fakes.aruba_cloud import bodies, lifecycle
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.compute.errors import OTHER_VPC
 from hooks.fakes.aruba_cloud.compute.references import require_resource
-from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.compute.server import bind_resource
 from hooks.fakes.aruba_cloud.container import kubeconfig, pools
 from hooks.fakes.aruba_cloud.errors import ApiError
 from hooks.fakes.aruba_cloud.network import addresses
 from hooks.fakes.aruba_cloud.network.subnet import SUBNET
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Done, Json, Kind, Resource
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import REGION, BodyReader, read_billing_plan
 from hooks.fakes.aruba_cloud.world import World
@@ -36,18 +36,18 @@ class KaaSRules(KindRules):
     def __init__(self, collections: Mapping[str, Collection]) -> None:
         self._collections = collections
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        reader = draft.properties
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        reader = request.properties
         if reader.flag("preset"):
             reader.add_error("preset", "the simulator has no preset network for a cluster")
-        pods = reader.text("podCidr") or "10.244.0.0/16"
-        if addresses.parse_network(pods) is None:
-            reader.add_error("podCidr", f"'{pods}' is not a CIDR")
+        pod_cidr = reader.text("podCidr") or "10.244.0.0/16"
+        if addresses.parse_network(pod_cidr) is None:
+            reader.add_error("podCidr", f"'{pod_cidr}' is not a CIDR")
         stored = {
             "preset": False,
             "kubernetesVersion": {"value": _read_version(reader)},
             "nodePools": pools.read_pools(world, reader, []),
-            "podcidr": {"address": pods},
+            "podcidr": {"address": pod_cidr},
             "ha": bool(reader.flag("ha")),
             "managementIp": None,
             **_read_settings(reader),
@@ -55,8 +55,8 @@ class KaaSRules(KindRules):
         for name, member in (("vpc", "uri"), ("subnet", "uri"), ("securityGroup", "name"), ("nodeCidr", "name")):
             if not reader.nested(name).text(member):
                 reader.add_error(name, f"{name}.{member} must not be empty")
-        draft.check()
-        vpc, _ = _require_network(world, draft)
+        request.check()
+        vpc, _ = _require_network(world, request)
         nodes = BodyReader({"network": {"address": reader.nested("nodeCidr").text("address")}})
         addresses.read_network(nodes, addresses.used_networks(world.store.children(vpc, "Subnet")), required=True)
         for _, problem in nodes.findings:
@@ -66,17 +66,17 @@ class KaaSRules(KindRules):
             reader.add_error("SecurityGroup.Name", "a security group with this name already exists")
         return stored
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
-        vpc, subnet = _require_network(world, draft)
-        nodes, group = draft.properties.nested("nodeCidr"), draft.properties.nested("securityGroup")
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
+        vpc, subnet = _require_network(world, request)
+        nodes, group = request.properties.nested("nodeCidr"), request.properties.nested("securityGroup")
         subnet_properties = {"type": "Advanced", "network": {"address": nodes.text("address")}}
-        own = (
+        parts = (
             self._create_part("Subnet", vpc, nodes.text("name"), subnet_properties),
             self._create_part("SecurityGroup", vpc, group.text("name")),
         )
-        resource.hidden |= {"vpc": vpc, "subnet": subnet, "own": own}
-        for item in (vpc, subnet, *own):
-            bind(resource, item, world.now())
+        resource.hidden |= {"vpc": vpc, "subnet": subnet, "own": parts}
+        for item in (vpc, subnet, *parts):
+            bind_resource(resource, item, world.now())
         kubeconfig.rotate(world, resource)
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
@@ -101,8 +101,8 @@ class KaaSRules(KindRules):
         properties.check()
         stored |= {name: value for name, value in settings.items() if name in properties or quirks.put_resets_omitted}
         names = {pool["name"] for pool in requested}
-        kept = [pool for pool in stored["nodePools"] if quirks.put_keeps_pools and pool["name"] not in names]
-        stored |= {"nodePools": requested + kept, "ha": stored["ha"] or bool(ha)}
+        omitted = [pool for pool in stored["nodePools"] if quirks.put_keeps_pools and pool["name"] not in names]
+        stored |= {"nodePools": requested + omitted, "ha": stored["ha"] or bool(ha)}
         stored["kubernetesVersion"] = {"value": running}
         if version != running:
             stored["kubernetesVersion"]["upgradeTo"] = {"value": version} | ({"scheduledAt": date} if date else {})
@@ -116,7 +116,7 @@ class KaaSRules(KindRules):
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         """A cluster can always be deleted, because no other resource depends on it."""
 
-    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
         """With the query's flag, deletes the elastic IPs of its load balancers too."""
         addresses_to_delete = resource.linked("ElasticIP") if query.get(CASCADE_FLAG, "").lower() == "true" else []
 
@@ -139,8 +139,8 @@ class KaaSRules(KindRules):
             "nodecidr": {"address": nodes.properties["network"]["address"], "name": nodes.name},
             "securityGroup": {"name": group.name},
         }
-        for name, own in (("nodecidr", nodes), ("securityGroup", group)):
-            result[name] |= bodies.reference(world, own) | ({"name": None} if world.quirks.thin_cluster else {})
+        for name, part in (("nodecidr", nodes), ("securityGroup", group)):
+            result[name] |= bodies.reference(world, part) | ({"name": None} if world.quirks.thin_cluster else {})
         result |= resource.properties
         if world.quirks.thin_cluster:
             result |= {"managementIp": None, "podcidr": None}
@@ -153,10 +153,10 @@ class KaaSRules(KindRules):
         return self._collections[kind].create_resource(parent, body, {}, parent.owner)
 
 
-def _require_network(world: World, draft: CreateRequest) -> tuple[Resource, Resource]:
-    reader = draft.properties
-    vpc = require_resource(world, draft.project, VPC, reader.uri("vpc"), "vpc")
-    subnet = require_resource(world, draft.project, SUBNET, reader.uri("subnet"), "subnet")
+def _require_network(world: World, request: CreateRequest) -> tuple[Resource, Resource]:
+    reader = request.properties
+    vpc = require_resource(world, request.project, VPC, reader.uri("vpc"), "vpc")
+    subnet = require_resource(world, request.project, SUBNET, reader.uri("subnet"), "subnet")
     if subnet.parent is not vpc:
         reader.add_error("subnet", OTHER_VPC)
     return vpc, subnet

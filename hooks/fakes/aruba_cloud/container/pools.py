@@ -26,19 +26,19 @@ def read_pool(world: World, reader: BodyReader, existing: list[Json]) -> Json:
     nodes = reader.number("nodes", required=True)
     scaling = bool(reader.flag("autoscaling"))
     lower, upper = (reader.number(bound, required=True) if scaling else None for bound in ("minCount", "maxCount"))
-    before = next((pool for pool in existing if pool["name"] == name), None)
+    old_pool = next((pool for pool in existing if pool["name"] == name), None)
     if flavor not in FLAVORS:
         reader.add_error("NodePools.Instance", NO_FLAVOR)
     if nodes is not None and not (1 if lower is None else lower) <= nodes <= (nodes if upper is None else upper):
         reader.add_error("NodePools.Nodes", "must be at least 1, or between minCount and maxCount")
-    if before and before["dataCenter"]["name"] != zone:
+    if old_pool and old_pool["dataCenter"]["name"] != zone:
         reader.add_error("NodePools.DataCenter", "DataCenter cannot be modified")
     cpu, ram = re.findall(r"\d+", flavor) if flavor in FLAVORS else ("", "")
     return {
         "name": name,
         "nodes": nodes,
         "autoscaling": scaling,
-        "creationDate": before["creationDate"] if before else format_time(world.now()),
+        "creationDate": old_pool["creationDate"] if old_pool else format_time(world.now()),
         "instance": {"name": flavor, "cpu": cpu, "ram": ram},
         "dataCenter": {"name": zone},
         "minCount": lower,
@@ -48,9 +48,9 @@ def read_pool(world: World, reader: BodyReader, existing: list[Json]) -> Json:
 
 def with_changed_pool(world: World, pools: list[Json], changes: Json) -> list[Json]:
     """Returns the pools with one of them changed or added. `changes` has members of a request, with `name`."""
-    before = next((pool for pool in pools if pool["name"] == changes.get("name")), None)
-    base = before or {"nodes": 1, "instance": {"name": "K2A4"}, "dataCenter": {"name": "ITBG-1"}}
+    old_pool = next((pool for pool in pools if pool["name"] == changes.get("name")), None)
+    base = old_pool or {"nodes": 1, "instance": {"name": "K2A4"}, "dataCenter": {"name": "ITBG-1"}}
     reader = BodyReader(base | {name: base[name]["name"] for name in ("instance", "dataCenter")} | changes)
-    after = read_pool(world, reader, pools)
+    new_pool = read_pool(world, reader, pools)
     reader.check()
-    return [after if pool is before else pool for pool in pools] if before else [*pools, after]
+    return [new_pool if pool is old_pool else pool for pool in pools] if old_pool else [*pools, new_pool]

@@ -10,7 +10,7 @@ from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.compute.errors import OTHER_VPC
 from hooks.fakes.aruba_cloud.compute.references import check_unused, require_resource
-from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.compute.server import bind_resource
 from hooks.fakes.aruba_cloud.network.addresses import lease_address
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
 from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
@@ -35,8 +35,8 @@ class RegistryRules(KindRules):
     deleted_flag = "ignoreDeletedStatus"
     unsafe_flags = ("preset",)
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        reader = draft.properties
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        reader = request.properties
         user = reader.nested("adminUser").text("username", required=True)
         if (user or "").lower() == "admin":
             reader.add_error("AdminUser.Username", "admin is reserved")
@@ -49,14 +49,14 @@ class RegistryRules(KindRules):
         }
         for name in _REFERENCE_KINDS:
             reader.uri(name, required=True)
-        draft.check()
-        _require_references(world, draft)
+        request.check()
+        _require_references(world, request)
         return stored
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
-        resource.hidden["uses"] = _require_references(world, draft)
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
+        resource.hidden["uses"] = _require_references(world, request)
         for other in resource.hidden["uses"].values():
-            bind(resource, other, world.now())
+            bind_resource(resource, other, world.now())
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         name, address = f"{resource.id}.registry.invalid", lease_address(resource.hidden["uses"]["subnet"])
@@ -81,7 +81,7 @@ class RegistryRules(KindRules):
             unlink(resource, uses["publicIp"])
             lifecycle.refresh_state(uses["publicIp"], world.now())
             uses["publicIp"] = address
-            bind(resource, address, world.now())
+            bind_resource(resource, address, world.now())
         resource.properties["billingPlan"] = plan
 
     def properties(self, world: World, resource: Resource) -> Json:
@@ -117,10 +117,10 @@ def _includes_port(ports: str | None, port: int) -> bool:
     return int(first) <= port <= int(last or first)
 
 
-def _require_references(world: World, draft: CreateRequest) -> dict[str, Resource]:
+def _require_references(world: World, request: CreateRequest) -> dict[str, Resource]:
     """Returns what the registry uses; raises an error if something is missing, not ready, or in use."""
-    reader = draft.properties
-    project = draft.project
+    reader = request.properties
+    project = request.project
     used = {key: require_resource(world, project, kind, reader.uri(key), key) for key, kind in _REFERENCE_KINDS.items()}
     vpc = used["subnet"].parent
     assert vpc is not None, "a subnet is in a VPC"

@@ -12,7 +12,7 @@ from hooks.fakes.aruba_cloud.container import kubeconfig, pools
 from hooks.fakes.aruba_cloud.errors import not_found, wrong_state
 from hooks.fakes.aruba_cloud.resource import Json
 
-_RENAMED = {"minNode": "minCount", "maxNode": "maxCount"}
+_POOL_FIELD_NAMES = {"minNode": "minCount", "maxNode": "maxCount"}
 
 
 class ClusterCollection(Collection):
@@ -41,7 +41,9 @@ class ClusterCollection(Collection):
         if not cluster.settled:
             raise wrong_state()
         fields: Json = properties if isinstance(properties, dict) else {}
-        changes = {_RENAMED.get(member, member): value for member, value in fields.items() if value is not None}
+        changes = {
+            _POOL_FIELD_NAMES.get(member, member): value for member, value in fields.items() if value is not None
+        }
         cluster.properties["nodePools"] = pools.with_changed_pool(self.world, existing, changes | {"name": name})
         lifecycle.begin_transition(self.world, cluster, "Updating", "update")
         return JSONResponse(self.body(cluster))

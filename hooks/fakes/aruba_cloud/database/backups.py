@@ -22,12 +22,12 @@ class DatabaseBackupRules(KindRules):
     shows_owner = False
     put_status = None
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        reader = draft.properties
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        reader = request.properties
         stored = {"dataCenter": reader.choice("dataCenter", ZONES), "billingPlan": read_billing_plan(reader)}
         uri, name = reader.uri("dbaas", required=True), reader.nested("database").text("name", required=True)
-        draft.check()
-        service = resolve_uri(world, draft.project, DBAAS, uri, "dbaas")
+        request.check()
+        service = resolve_uri(world, request.project, DBAAS, uri, "dbaas")
         if service is None or not service.settled:
             raise not_settled(DBAAS.typology)
         database = find_by_name(world, service, DATABASE, name or "")
@@ -36,7 +36,7 @@ class DatabaseBackupRules(KindRules):
         source = {"dbaas": bodies.reference(world, service) | {"name": service.name}, "database": {"name": name}}
         return stored | source | {"linkedResources": [], "storage": {"size": 1 << 20}}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         # The admin API keeps the name of the request, by which tests find the backup.
         resource.overrides["name"] = f"mysql_{resource.properties['database']['name']}_{resource.created:%Y%m%d%H%M%S}"
         if world.quirks.database_backup_drops_tags:
@@ -45,5 +45,7 @@ class DatabaseBackupRules(KindRules):
 
 def _discovery_lag(world: World) -> timedelta:
     """Returns how long a new database is unknown to this service."""
-    pace = world.timings.duration(DATABASE_BACKUP.name, "warmUp")
-    return timedelta(seconds=world.quirks.database_lag or (pace.seconds if isinstance(pace, AfterSeconds) else 0))
+    duration = world.timings.duration(DATABASE_BACKUP.name, "warmUp")
+    return timedelta(
+        seconds=world.quirks.database_lag or (duration.seconds if isinstance(duration, AfterSeconds) else 0)
+    )

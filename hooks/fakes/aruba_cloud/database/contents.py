@@ -33,7 +33,7 @@ class NamedCollection:
     """The API of one flat kind. Every call takes effect at once."""
 
     kind: ClassVar[Kind]
-    key: ClassVar[str]  # the member of a body that holds the name
+    name_field: ClassVar[str]  # the member of a body that holds the name
 
     def __init__(self, world: World) -> None:
         self.world = world
@@ -79,7 +79,11 @@ class NamedCollection:
             if world.quirks.second_create == 201:
                 return existing
             message = f"{self.kind.typology} already exists"
-            raise conflict(message) if world.quirks.second_create == 409 else invalid((self.key.capitalize(), message))
+            raise (
+                conflict(message)
+                if world.quirks.second_create == 409
+                else invalid((self.name_field.capitalize(), message))
+            )
         resource = Resource(self.kind, world.ids.resource(), name, parent, parent.owner, world.now(), {}, hidden=hidden)
         resource.enter("Active", world.now())
         world.store.add(resource)
@@ -89,9 +93,9 @@ class NamedCollection:
 
     def read_create_body(self, parent: Resource, reader: BodyReader) -> tuple[str, Json]:
         """Returns the name in the body of a create, and what else to store."""
-        name = reader.text(self.key, required=True) or ""
+        name = reader.text(self.name_field, required=True) or ""
         if name and not _NAME.fullmatch(name.replace("-", "_") if self.world.quirks.hyphens_allowed else name):
-            reader.add_error(self.key, "only letters, digits and underscores are allowed")
+            reader.add_error(self.name_field, "only letters, digits and underscores are allowed")
         return name, {}
 
     def check_ready(self, parent: Resource) -> None:
@@ -100,11 +104,11 @@ class NamedCollection:
     def body(self, resource: Resource) -> Json:
         created = format_time(resource.created)
         forms = {None: created, "seconds": f"{created[:19]}Z", "noZone": created[:-1], "null": None}
-        history = {"creationDate": forms[self.world.quirks.flat_dates], "createdBy": bodies.ACCOUNT}
-        return self.body_fields(resource) | history | resource.properties
+        creation = {"creationDate": forms[self.world.quirks.flat_dates], "createdBy": bodies.ACCOUNT}
+        return self.body_fields(resource) | creation | resource.properties
 
     def body_fields(self, resource: Resource) -> Json:
-        return {self.key: resource.name}
+        return {self.name_field: resource.name}
 
     def find_parent(self, request: ApiRequest) -> Resource:
         return _find_in_path(self.world, request, self.kind.lineage[-2])
@@ -115,12 +119,12 @@ class NamedCollection:
 
 class DatabaseCollection(NamedCollection):
     kind = DATABASE
-    key = "name"
+    name_field = "name"
 
 
 class UserCollection(NamedCollection):
     kind = USER
-    key = "username"
+    name_field = "username"
 
     def routes(self) -> list[Route]:
         password = endpoint(self.world, f"{self.kind.pattern}/{{name}}/password", {"PUT": self.handle_password_change})
@@ -149,8 +153,8 @@ class UserCollection(NamedCollection):
 
     def _is_warming_up(self, service: Resource) -> bool:
         """Whether the service has only just become `Active`."""
-        pace = self.world.timings.duration(DBAAS.name, "warmUp")
-        lag = self.world.quirks.users_lag or (pace.seconds if isinstance(pace, AfterSeconds) else 0)
+        duration = self.world.timings.duration(DBAAS.name, "warmUp")
+        lag = self.world.quirks.users_lag or (duration.seconds if isinstance(duration, AfterSeconds) else 0)
         return "ready" in service.hidden and self.world.now() < service.hidden["ready"] + timedelta(seconds=lag)
 
     def _read_password(self, reader: BodyReader) -> str:
@@ -168,7 +172,7 @@ class UserCollection(NamedCollection):
 
 class GrantCollection(NamedCollection):
     kind = GRANT
-    key = "user"
+    name_field = "user"
 
     def routes(self) -> list[Route]:
         of_user = f"{USER.pattern}/{{name}}/grants"

@@ -7,7 +7,7 @@ from datetime import datetime
 from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.compute.errors import NO_FLAVOR, OTHER_VPC
 from hooks.fakes.aruba_cloud.compute.references import check_unused, require_resource
-from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.compute.server import bind_resource
 from hooks.fakes.aruba_cloud.network.addresses import lease_address
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
 from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
@@ -34,8 +34,8 @@ class DBaaSRules(KindRules):
     shows_owner = False
     deleted_flag = "ignoreDeletedStatus"
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        reader = draft.properties
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        reader = request.properties
         engine = _read_product(reader, "engine", "id", ENGINES)
         flavor = _read_product(reader, "flavor", "name", FLAVORS)
         stored = {
@@ -47,14 +47,14 @@ class DBaaSRules(KindRules):
         }
         for name in ("vpc", "subnet", "securityGroup"):
             reader.nested("networking").text(f"{name}Uri", required=True)
-        draft.check()
-        _require_network(world, draft)
+        request.check()
+        _require_network(world, request)
         return stored | {"engine": _engine_body(engine), "flavor": _flavor_body(flavor)}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
-        resource.hidden["network"] = _require_network(world, draft)
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
+        resource.hidden["network"] = _require_network(world, request)
         for other in resource.hidden["network"].values():
-            bind(resource, other, world.now())
+            bind_resource(resource, other, world.now())
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         resource.properties["privateIpAddress"] = lease_address(resource.hidden["network"]["subnet"])
@@ -125,11 +125,13 @@ def _read_autoscaling(reader: BodyReader) -> Json:
     return _AUTOSCALING_OFF | numbers | {"status": "Enabled"}
 
 
-def _require_network(world: World, draft: CreateRequest) -> dict[str, Resource]:
+def _require_network(world: World, request: CreateRequest) -> dict[str, Resource]:
     """Returns what the service uses; raises an error if something is missing, not ready, or in use."""
-    reader = draft.properties.nested("networking")
+    reader = request.properties.nested("networking")
     uris = {name: uri for name in _NETWORK_KINDS if (uri := reader.text(f"{name}Uri"))}
-    used = {name: require_resource(world, draft.project, _NETWORK_KINDS[name], uri, name) for name, uri in uris.items()}
+    used = {
+        name: require_resource(world, request.project, _NETWORK_KINDS[name], uri, name) for name, uri in uris.items()
+    }
     for name in ("subnet", "securityGroup"):
         if used[name].parent is not used["vpc"]:
             reader.add_error(f"Networking.{name}Uri", OTHER_VPC)

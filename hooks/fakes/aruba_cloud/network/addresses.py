@@ -35,7 +35,7 @@ def used_networks(siblings: Iterable[Resource]) -> list[IPv4Network]:
     return [IPv4Network(subnet.properties["network"]["address"]) for subnet in siblings]
 
 
-def read_network(properties: BodyReader, others: list[IPv4Network], *, required: bool) -> IPv4Network | None:
+def read_network(properties: BodyReader, in_use: list[IPv4Network], *, required: bool) -> IPv4Network | None:
     """Reads the requested network. It must be private and must not overlap with another subnet of the VPC."""
     text = properties.nested("network").text("address", required=required)
     if not text:
@@ -44,7 +44,7 @@ def read_network(properties: BodyReader, others: list[IPv4Network], *, required:
     if cidr is None or cidr.prefixlen > _MAX_PREFIX or not any(cidr.subnet_of(net) for net in _PRIVATE_NETWORKS):
         properties.add_error("Network.Address", NOT_PRIVATE)
         return None
-    if any(cidr.overlaps(other) for other in others):
+    if any(cidr.overlaps(other) for other in in_use):
         properties.add_error("Network.Address", OVERLAP)
     return cidr
 
@@ -58,18 +58,18 @@ def find_subnet(world: World, vpc: Resource | None, reader: BodyReader, name: st
     return found
 
 
-def free_network(others: list[IPv4Network]) -> IPv4Network:
+def free_network(in_use: list[IPv4Network]) -> IPv4Network:
     """Returns the first free /24 in 192.168.0.0/16, for Basic subnets without a network."""
     for network in _BASIC_POOL.subnets(new_prefix=24):
-        if not any(network.overlaps(other) for other in others):
+        if not any(network.overlaps(other) for other in in_use):
             return network
     raise dependency("no free network in vpc")
 
 
 def default_range(network: IPv4Network) -> Json:
     """Returns the DHCP range for requests without one: nearly the whole network."""
-    spare = _RESERVED if network.num_addresses > 2 * _RESERVED else 2
-    return _range(network[spare], network.num_addresses - spare - 1)
+    reserved = _RESERVED if network.num_addresses > 2 * _RESERVED else 2
+    return _range(network[reserved], network.num_addresses - reserved - 1)
 
 
 def _range(start: IPv4Address, count: int) -> Json:

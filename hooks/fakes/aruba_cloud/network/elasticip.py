@@ -9,7 +9,7 @@ from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import BodyReader, read_billing_plan
 from hooks.fakes.aruba_cloud.world import World
 
-ELASTIC_IP = Kind("ElasticIP", "elasticIps", "elasticIp", PROJECT, "Aruba.Network", settled="NotUsed")
+ELASTIC_IP = Kind("ElasticIP", "elasticIps", "elasticIp", PROJECT, "Aruba.Network", settled_state="NotUsed")
 
 
 class ElasticIpRules(KindRules):
@@ -18,8 +18,8 @@ class ElasticIpRules(KindRules):
     supports_filter = False
     deleted_flag = "ignoreDeletedStatus"
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        return {"address": None, "billingPlan": read_billing_plan(draft.properties)}
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        return {"address": None, "billingPlan": read_billing_plan(request.properties)}
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         resource.properties["address"] = world.ids.public_address()

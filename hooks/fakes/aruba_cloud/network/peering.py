@@ -29,19 +29,19 @@ class PeeringRules(_MirroredRules):
     kind = PEERING
     blocking_kinds = ("VPCPeeringRoute",)
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        draft.properties.uri("remoteVpc", required=True)
-        draft.check()
-        remote = _require_remote_vpc(world, draft)
-        if remote is draft.parent:
-            draft.properties.add_error("remoteVpc", "a vpc cannot be peered with itself")
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        request.properties.uri("remoteVpc", required=True)
+        request.check()
+        remote = _require_remote_vpc(world, request)
+        if remote is request.parent:
+            request.properties.add_error("remoteVpc", "a vpc cannot be peered with itself")
         return {"linkedResources": [], "remoteVpc": bodies.reference(world, remote)}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         assert resource.parent is not None
         resource.region = None
         mirrored = {"linkedResources": [], "remoteVpc": bodies.reference(world, resource.parent)}
-        _create_mirror(world, resource, _require_remote_vpc(world, draft), mirrored)
+        _create_mirror(world, resource, _require_remote_vpc(world, request), mirrored)
 
     def extra_fields(self, resource: Resource) -> Json:
         other, original = _counterpart(resource), not resource.hidden.get("mirror")
@@ -52,17 +52,17 @@ class PeeringRules(_MirroredRules):
 class PeeringRouteRules(_MirroredRules):
     kind = PEERING_ROUTE
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        ranges = {name: draft.properties.text(name, required=True) for name in (LOCAL, REMOTE)}
-        plan = read_billing_plan(draft.properties)
-        draft.check()
-        _require_subnets(world, draft)
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        ranges = {name: request.properties.text(name, required=True) for name in (LOCAL, REMOTE)}
+        plan = read_billing_plan(request.properties)
+        request.check()
+        _require_subnets(world, request)
         return {"linkedResources": [], **ranges, "billingPlan": plan}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         assert resource.parent is not None
         resource.region = None
-        for subnet in filter(None, _require_subnets(world, draft)):
+        for subnet in filter(None, _require_subnets(world, request)):
             link(resource, subnet)
         mirrored = resource.properties | {LOCAL: resource.properties[REMOTE], REMOTE: resource.properties[LOCAL]}
         _create_mirror(world, resource, _counterpart(resource.parent), mirrored)
@@ -71,21 +71,21 @@ class PeeringRouteRules(_MirroredRules):
         return {"data": {"private": {"reversedVpcPeeringRoute": {"uri": _counterpart(resource).uri}}}}
 
 
-def _require_remote_vpc(world: World, draft: CreateRequest) -> Resource:
+def _require_remote_vpc(world: World, request: CreateRequest) -> Resource:
     """Returns the other VPC, which may be in any project of the account."""
-    found = world.store.find(last_segment(draft.properties.uri("remoteVpc") or ""))
+    found = world.store.find(last_segment(request.properties.uri("remoteVpc") or ""))
     if found is None or found.kind is not VPC or not world.is_readable(found):
         raise dependency("remoteVpc not found")
-    if found.project.owner not in (None, draft.project.owner):
+    if found.project.owner not in (None, request.project.owner):
         raise dependency("remoteVpc not found")
     require_ready(found, "remoteVpc")
     return found
 
 
-def _require_subnets(world: World, draft: CreateRequest) -> list[Resource | None]:
-    assert draft.parent is not None
-    sides = ((LOCAL, draft.parent), (REMOTE, _counterpart(draft.parent)))
-    return [require_ready(find_subnet(world, side.parent, draft.properties, name), "subnet") for name, side in sides]
+def _require_subnets(world: World, request: CreateRequest) -> list[Resource | None]:
+    assert request.parent is not None
+    sides = ((LOCAL, request.parent), (REMOTE, _counterpart(request.parent)))
+    return [require_ready(find_subnet(world, side.parent, request.properties, name), "subnet") for name, side in sides]
 
 
 def _counterpart(resource: Resource) -> Resource:

@@ -33,14 +33,14 @@ class SecurityGroupRules(KindRules):
     def __init__(self, rules: Collection) -> None:
         self._rules = rules
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        draft.properties.flag("preset")
-        first = draft.parent is not None and not world.store.children(draft.parent, "SecurityGroup")
-        return {"default": draft.properties.flag("default") or (world.quirks.first_group_default and first)}
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        request.properties.flag("preset")
+        is_first = request.parent is not None and not world.store.children(request.parent, "SecurityGroup")
+        return {"default": request.properties.flag("default") or (world.quirks.first_group_default and is_first)}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         defaults.clear_other_defaults(world, resource)
-        if not draft.properties.flag("preset"):
+        if not request.properties.flag("preset"):
             return
         for number, properties in enumerate(_PRESET_RULES):
             body = {"metadata": {"name": f"preset-{number}"}, "properties": properties}
@@ -59,9 +59,9 @@ class SecurityGroupRules(KindRules):
         defaults.check_delete(world, resource, query, "newDefaultSecurityGroup", allow_last=True)
         super().check_deletable(world, resource, query)
 
-    def blocks_deletion(self, part: Resource) -> bool:
+    def blocks_deletion(self, child: Resource) -> bool:
         """Unremovable rules are deleted with their group."""
-        return not part.hidden.get("unremovable")
+        return not child.hidden.get("unremovable")
 
     def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         defaults.move_default(world, resource, query.get("newDefaultSecurityGroup"))
@@ -75,16 +75,16 @@ class SecurityRuleRules(KindRules):
     supports_filter = False
     deleted_flag = "ignoreDeletedStatus"
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        properties = draft.properties
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        properties = request.properties
         protocol = properties.choice("protocol", ("ANY", "TCP", "UDP", "ICMP"))
         direction = properties.choice("direction", ("Ingress", "Egress"))
         traffic = {"direction": direction, "protocol": protocol, "port": _read_port(properties, protocol)}
-        if world.quirks.one_rule_per_port and traffic["port"] and draft.parent is not None:
-            others = world.store.children(draft.parent, "SecurityRule")
+        if world.quirks.one_rule_per_port and traffic["port"] and request.parent is not None:
+            others = world.store.children(request.parent, "SecurityRule")
             if any(traffic.items() <= other.properties.items() for other in others):
                 properties.add_error("port", "a rule for this port already exists")
-        return traffic | {"target": _read_target(world, draft)}
+        return traffic | {"target": _read_target(world, request)}
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """Only name and tags can change. A location in the request is an error, even an empty one (api §8.5)."""
@@ -126,18 +126,18 @@ def _is_valid_port(port: str) -> bool:
     return 1 <= low <= int(match[2] or low) <= 65535
 
 
-def _read_target(world: World, draft: CreateRequest) -> Json:
+def _read_target(world: World, request: CreateRequest) -> Json:
     """Reads the target of a rule. Responses spell the target kind `Ip` as `IP` (api §3.2)."""
-    target = draft.properties.nested("target")
+    target = request.properties.nested("target")
     kind, value = target.choice("kind", ("Ip", "SecurityGroup")), target.text("value", required=True)
     if kind == "Ip" and value and addresses.parse_network(value) is None:
         target.add_error("Target.Value", f"'{value}' is not a CIDR")
-    if kind == "SecurityGroup" and value and not _is_in_same_vpc(world, draft, value):
+    if kind == "SecurityGroup" and value and not _is_in_same_vpc(world, request, value):
         target.add_error("Target.Value", "a security group of the same VPC is expected")
     return {"kind": "IP" if kind == "Ip" else kind, "value": value}
 
 
-def _is_in_same_vpc(world: World, draft: CreateRequest, uri: str) -> bool:
+def _is_in_same_vpc(world: World, request: CreateRequest, uri: str) -> bool:
     group = world.store.find(last_segment(uri))
-    vpc = draft.parent.parent if draft.parent else None
+    vpc = request.parent.parent if request.parent else None
     return group is not None and group.kind is SECURITY_GROUP and world.is_readable(group) and group.parent is vpc

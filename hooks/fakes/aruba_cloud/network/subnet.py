@@ -19,21 +19,21 @@ class SubnetRules(KindRules):
     deleted_flag = "ignoreDeletedStatus"
     unsafe_flags = ("default",)
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        properties = draft.properties
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        properties = request.properties
         kind = properties.choice("type", ("Basic", "Advanced"))
-        others = addresses.used_networks(world.store.children(draft.parent, "Subnet")) if draft.parent else []
-        default = properties.flag("default") or (world.quirks.first_subnet_default and not others)
+        in_use = addresses.used_networks(world.store.children(request.parent, "Subnet")) if request.parent else []
+        default = properties.flag("default") or (world.quirks.first_subnet_default and not in_use)
         if kind == "Basic" and not world.quirks.basic_keeps_range:
             properties = BodyReader(None)
-        network = addresses.read_network(properties, others, required=kind == "Advanced")
-        dhcp = addresses.read_dhcp(properties, network or addresses.free_network(others))
-        draft.check()
-        network = network or addresses.free_network(others)
+        network = addresses.read_network(properties, in_use, required=kind == "Advanced")
+        dhcp = addresses.read_dhcp(properties, network or addresses.free_network(in_use))
+        request.check()
+        network = network or addresses.free_network(in_use)
         address = {"address": str(network), "gateway": str(network[1])}
         return {"type": kind, "default": default, "network": address, "dhcp": _with_dhcp_defaults(dhcp, network, kind)}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         defaults.clear_other_defaults(world, resource)
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:

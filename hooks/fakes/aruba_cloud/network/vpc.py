@@ -26,16 +26,16 @@ class VpcRules(KindRules):
         self._subnets = subnets
         self._groups = groups
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
         """Reads `default` from `properties` only. Clients that nest it deeper send an unknown member (api §8.2)."""
-        draft.properties.flag("preset")
-        default = draft.properties.flag("default") or False
-        first = not any(vpc.region == draft.region for vpc in world.store.children(draft.project, "VPC"))
-        return {"default": default or (world.quirks.first_vpc_default and first)}
+        request.properties.flag("preset")
+        default = request.properties.flag("default") or False
+        is_first = not any(vpc.region == request.region for vpc in world.store.children(request.project, "VPC"))
+        return {"default": default or (world.quirks.first_vpc_default and is_first)}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         defaults.clear_other_defaults(world, resource)
-        if draft.properties.flag("preset"):
+        if request.properties.flag("preset"):
             self.create_preset(resource)
 
     def create_preset(self, vpc: Resource) -> None:

@@ -10,7 +10,7 @@ from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.compute.references import check_unused, require_ready, require_resource
-from hooks.fakes.aruba_cloud.compute.server import bind
+from hooks.fakes.aruba_cloud.compute.server import bind_resource
 from hooks.fakes.aruba_cloud.errors import in_use
 from hooks.fakes.aruba_cloud.network import addresses
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
@@ -55,30 +55,30 @@ class TunnelRules(KindRules):
     def __init__(self, subnets: Collection) -> None:
         self._subnets = subnets
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        reader, ip_config = draft.properties, draft.properties.nested("ipConfigurations")
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        reader, ip_config = request.properties, request.properties.nested("ipConfigurations")
         stored = _read_settings(reader) | {"billingPlan": read_billing_plan(reader)}
         _read_key(world, reader, required=True)
         ip_config.nested("subnet").text("name", required=True)
         own_subnet = BodyReader({"network": {"address": ip_config.nested("subnet").text("cidr", required=True)}})
-        draft.check()
-        vpc, _ = _require_network(world, draft)
+        request.check()
+        vpc, _ = _require_network(world, request)
         addresses.read_network(own_subnet, addresses.used_networks(world.store.children(vpc, "Subnet")), required=True)
         for _, problem in own_subnet.findings:
             reader.add_error("IpConfigurations.Subnet.Cidr", problem)
         return stored
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
-        (vpc, address) = _require_network(world, draft)
-        requested = draft.properties.nested("ipConfigurations").nested("subnet")
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
+        (vpc, address) = _require_network(world, request)
+        requested = request.properties.nested("ipConfigurations").nested("subnet")
         subnet_properties = {"type": "Advanced", "network": {"address": requested.text("cidr")}}
         own_subnet = self._subnets.create_resource(
             vpc, {"metadata": {"name": requested.text("name")}, "properties": subnet_properties}, {}, vpc.owner
         )
-        key = _read_key(world, draft.properties, required=True)
+        key = _read_key(world, request.properties, required=True)
         resource.hidden |= {"vpc": vpc, "address": address, "own": (own_subnet,), "key": key}
         for other in (vpc, address, own_subnet):
-            bind(resource, other, world.now())
+            bind_resource(resource, other, world.now())
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """Updates settings and key, both optional: Aruba's Terraform provider changes tags without sending the key."""
@@ -109,18 +109,18 @@ class VpnRouteRules(KindRules):
     supports_filter = False
     deleted_flag = "ignoreDeletedStatus"
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        reader = draft.properties
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        reader = request.properties
         reader.text("cloudSubnet", required=True)
         remote_cidr = reader.text("onPremSubnet", required=True)
         if remote_cidr and addresses.parse_network(remote_cidr) is None:
             reader.add_error("onPremSubnet", f"'{remote_cidr}' is not a CIDR")
-        draft.check()
-        _find_cloud_subnet(world, draft)
+        request.check()
+        _find_cloud_subnet(world, request)
         return {"onPremSubnet": remote_cidr}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
-        subnet = resource.hidden["subnet"] = _find_cloud_subnet(world, draft)
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
+        subnet = resource.hidden["subnet"] = _find_cloud_subnet(world, request)
         assert subnet is not None
         link(resource, subnet)
 
@@ -131,7 +131,7 @@ class VpnRouteRules(KindRules):
         shapes = {
             None: {"cidr": network["network"]["address"]} | bodies.reference(world, subnet),
             "text": network["network"]["address"],
-            "resource": {"metadata": bodies.metadata(world, subnet, owned=True), "properties": network},
+            "resource": {"metadata": bodies.metadata(world, subnet, with_owner=True), "properties": network},
             "flat": network,
         }
         tunnel = bodies.reference(world, resource.parent)
@@ -139,19 +139,19 @@ class VpnRouteRules(KindRules):
         return {"linkedResources": [], **result} | resource.properties
 
 
-def _require_network(world: World, draft: CreateRequest) -> tuple[Resource, Resource]:
-    ip_config = draft.properties.nested("ipConfigurations")
-    vpc = require_resource(world, draft.project, VPC, ip_config.uri("vpc"), "vpc")
-    address = require_resource(world, draft.project, ELASTIC_IP, ip_config.uri("publicIp"), "publicIp")
+def _require_network(world: World, request: CreateRequest) -> tuple[Resource, Resource]:
+    ip_config = request.properties.nested("ipConfigurations")
+    vpc = require_resource(world, request.project, VPC, ip_config.uri("vpc"), "vpc")
+    address = require_resource(world, request.project, ELASTIC_IP, ip_config.uri("publicIp"), "publicIp")
     check_unused(address, "publicIp")
     return vpc, address
 
 
-def _find_cloud_subnet(world: World, draft: CreateRequest) -> Resource | None:
-    assert draft.parent is not None
-    subnet = addresses.find_subnet(world, draft.parent.hidden["vpc"], draft.properties, "cloudSubnet")
-    if subnet in draft.parent.hidden["own"]:
-        draft.properties.add_error("cloudSubnet", "the subnet of the tunnel cannot be routed")
+def _find_cloud_subnet(world: World, request: CreateRequest) -> Resource | None:
+    assert request.parent is not None
+    subnet = addresses.find_subnet(world, request.parent.hidden["vpc"], request.properties, "cloudSubnet")
+    if subnet in request.parent.hidden["own"]:
+        request.properties.add_error("cloudSubnet", "the subnet of the tunnel cannot be routed")
     return require_ready(subnet, "subnet")
 
 

@@ -28,5 +28,5 @@ def resource_entry(world: World, resource: Resource) -> Json:
     plan = resource.properties.get("billingPlan") or ({"billingPeriod": period} if period else None)
     links: Json = {"linkedResources": bodies.links(world, list(resource.links.values()))}
     merged = links | ({"billingPlan": plan} if plan else {})
-    metadata = bodies.metadata(world, resource, owned=True)
+    metadata = bodies.metadata(world, resource, with_owner=True)
     return {"metadata": metadata, "status": bodies.status(resource), "properties": merged}

@@ -62,8 +62,8 @@ class ProjectCollection(Collection):
         world = self.world
         items = [item for project in projects for item in world.store.in_project(project) if world.is_listed(item)]
         if text := request.query.get("filter"):
-            test = listing.parse_filter(text)
-            items = [item for item in items if test(responses.resource_entry(world, item))]
+            matches = listing.parse_filter(text)
+            items = [item for item in items if matches(responses.resource_entry(world, item))]
 
         def to_json(item: Resource) -> Json:
             return responses.resource_entry(world, item)

@@ -18,10 +18,10 @@ class ProjectRules(KindRules):
     delete_status = 204
     unsafe_flags = ("default",)
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        return _read_properties(draft.properties)
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        return _read_properties(request.properties)
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         _clear_other_defaults(world, resource)
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:

@@ -26,8 +26,8 @@ class JobRules(KindRules):
     delete_status = 200
     paused_state = "Disabled"
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        reader = draft.properties
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        reader = request.properties
         once = reader.choice("scheduleJobType", ("OneShot", "Recurring")) == "OneShot"
         start = _read_time(reader, "scheduleAt", required=once)
         end = _read_time(reader, "executeUntil", required=not once)
@@ -40,14 +40,14 @@ class JobRules(KindRules):
             "scheduleAt": start and start.isoformat(),
             "executeUntil": end and end.isoformat(),
             "cron": None if once else _read_cron(reader),
-            "steps": [_read_step(world, draft)],
+            "steps": [_read_step(world, request)],
             "nextExecution": None,
             "deactiveReason": "None",
         }
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         uri = resource.properties["steps"][0]["resourceUri"]
-        resource.hidden["server"] = resolve_uri(world, draft.project, CLOUD_SERVER, uri, "resourceUri")
+        resource.hidden["server"] = resolve_uri(world, request.project, CLOUD_SERVER, uri, "resourceUri")
         resource.hidden["schedule"] = dict(resource.properties)  # tests may hide or respell what responses show
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
@@ -93,18 +93,18 @@ def _read_cron(reader: BodyReader) -> str:
     return text
 
 
-def _read_step(world: World, draft: CreateRequest) -> Json:
-    steps = draft.properties.items("steps")
+def _read_step(world: World, request: CreateRequest) -> Json:
+    steps = request.properties.items("steps")
     if len(steps) != 1:
-        draft.properties.add_error("steps", "exactly one step is expected")
-    draft.check()
-    step = BodyReader(steps[0], draft.properties.findings)
+        request.properties.add_error("steps", "exactly one step is expected")
+    request.check()
+    step = BodyReader(steps[0], request.properties.findings)
     action, uri = (step.text("actionUri") or "").removeprefix("/"), step.text("resourceUri", required=True)
     if action not in _POWER_STATES:
         step.add_error("actionUri", "only poweron and poweroff are supported")
     fields = {"name": step.text("name"), "httpVerb": step.choice("httpVerb", ("POST",)), "body": None}
-    draft.check()
-    resolve_uri(world, draft.project, CLOUD_SERVER, uri, "resourceUri")
+    request.check()
+    resolve_uri(world, request.project, CLOUD_SERVER, uri, "resourceUri")
     return fields | {"resourceUri": uri, "actionUri": f"/{action}"}
 
 
@@ -114,7 +114,7 @@ def _schedule_next_run(world: World, job: Resource, now: datetime, reason: str) 
     due = _next_run(job.hidden["schedule"], now) if enabled else None
     job.properties |= {"nextExecution": due and due.isoformat(), "deactiveReason": "None" if enabled else reason}
     job.hidden["power"] = "Active" if enabled else "Disabled"
-    # A resource has only one transition, so a stand-in waits for the run.
+    # A resource has only one transition, so a copy of the job serves as the timer.
     timer = job.hidden.setdefault("timer", replace(job))
     timer.transition = None
     if due is not None:
@@ -138,8 +138,8 @@ def _run_job(world: World, job: Resource, when: datetime) -> None:
     from_state, to_state = _POWER_STATES[schedule["steps"][0]["actionUri"].removeprefix("/")]
     if server.state == from_state and job.properties["enabled"] is not False:
         server.enter("Updating", when)
-        pace = world.timings.duration(CLOUD_SERVER.name, "action")
-        world.timeline.start(server, pace, partial(_finish_switch, server, to_state), when)
+        duration = world.timings.duration(CLOUD_SERVER.name, "action")
+        world.timeline.start(server, duration, partial(_finish_switch, server, to_state), when)
     if not server.alive or schedule["cron"] is None:
         job.properties["enabled"] = False
     _schedule_next_run(world, job, when, "None" if server.alive else "ResourceDeleted")

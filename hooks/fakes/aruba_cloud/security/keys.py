@@ -15,22 +15,22 @@ from hooks.fakes.aruba_cloud.security.kms import KMS
 from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
-KEY = Kind("KMSKey", "keys", "key", KMS, KMS.provider, inner=True)
-KMIP = Kind("KMIP", "kmip", "kmip", KMS, KMS.provider, settled="CertificateAvailable", inner=True)
+KEY = Kind("KMSKey", "keys", "key", KMS, KMS.provider, unlisted=True)
+KMIP = Kind("KMIP", "kmip", "kmip", KMS, KMS.provider, settled_state="CertificateAvailable", unlisted=True)
 
 
 class KeyRules(KindRules):
     kind = KEY
-    delete_body = True
+    delete_has_body = True
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        algorithm = draft.properties.choice("algorithm", ("Aes", "Rsa"))
-        pair = algorithm == "Rsa"
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        algorithm = request.properties.choice("algorithm", ("Aes", "Rsa"))
+        is_pair = algorithm == "Rsa"
         return {
-            "privateKeyId": world.ids.resource() if pair else None,
+            "privateKeyId": world.ids.resource() if is_pair else None,
             "algorithm": algorithm,
             "creationSource": "Cmp",
-            "type": "Asymmetric" if pair else "Symmetric",
+            "type": "Asymmetric" if is_pair else "Symmetric",
         }
 
     def extra_fields(self, resource: Resource) -> Json:
@@ -39,9 +39,9 @@ class KeyRules(KindRules):
 
 class KMIPRules(KindRules):
     kind = KMIP
-    delete_body = True
+    delete_has_body = True
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         resource.hidden["serial"] = world.ids.hex(32)
 
     def extra_fields(self, resource: Resource) -> Json:
@@ -49,7 +49,7 @@ class KMIPRules(KindRules):
 
 
 class FlatBodyCollection(Collection):
-    """The API of one of the two kinds."""
+    """The API of keys or of KMIP endpoints, whose bodies have no `metadata` and no `properties`."""
 
     def handle_create(self, request: ApiRequest) -> Response:
         service = self._find_parent(request)

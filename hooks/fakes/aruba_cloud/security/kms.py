@@ -20,11 +20,11 @@ class KMSRules(KindRules):
     shows_owner = False
     deleted_flag = "ignoreDeletedStatus"
     put_status = 202
-    delete_body = True
+    delete_has_body = True
     blocking_kinds = ("KMSKey", "KMIP")
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        return {"billingPeriod": draft.properties.choice("billingPeriod", _billing_periods(world), "Hour")}
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        return {"billingPeriod": request.properties.choice("billingPeriod", _billing_periods(world), "Hour")}
 
     def failure_reason(self, world: World, resource: Resource) -> str | None:
         return "Ecommerce" if world.quirks.kms_order_fails else None

@@ -19,20 +19,20 @@ class BackupRules(CopyRules):
     blocking_kinds = ("VolumeRestore",)
     periods = PERIODS | {"Hourly", "Monthly", "Yearly"}  # the words of Aruba's SDK, which live tests use
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        days = draft.properties.number("retentionDays")
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        days = request.properties.number("retentionDays")
         max_days = world.quirks.retention_limit or MAX_RETENTION_DAYS
         if days is not None and not 1 <= days <= max_days:
-            draft.properties.add_error("retentionDays", f"1 to {max_days} days are expected")
+            request.properties.add_error("retentionDays", f"1 to {max_days} days are expected")
         properties = {
-            "type": draft.properties.choice("type", TYPES, "Full"),
+            "type": request.properties.choice("type", TYPES, "Full"),
             "retentionDays": days,
-            "billingPeriod": draft.properties.choice("billingPeriod", self.periods, "Hour"),
+            "billingPeriod": request.properties.choice("billingPeriod", self.periods, "Hour"),
         }
-        earlier = responses.copies_of(world, self.require_volume(world, draft), "Backup")
-        full = any(backup.settled and backup.properties["type"] == "Full" for backup in earlier)
-        if world.quirks.incremental_needs_full and properties["type"] == "Incremental" and not full:
-            draft.properties.add_error("type", "invalid")
+        backups = responses.copies_of(world, self.require_volume(world, request), "Backup")
+        has_full = any(backup.settled and backup.properties["type"] == "Full" for backup in backups)
+        if world.quirks.incremental_needs_full and properties["type"] == "Incremental" and not has_full:
+            request.properties.add_error("type", "invalid")
         return properties
 
     def properties(self, world: World, resource: Resource) -> Json:

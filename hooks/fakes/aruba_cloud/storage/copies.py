@@ -16,19 +16,19 @@ class CopyRules(KindRules):
     regional = True
     deleted_flag = "includeDeleted"
     put_status = 202
-    delete_body = True
+    delete_has_body = True
 
-    def require_volume(self, world: World, draft: CreateRequest) -> Resource:
+    def require_volume(self, world: World, request: CreateRequest) -> Resource:
         """Returns the volume of a create. Raises an error if the request is invalid or the volume is not ready."""
-        uri = draft.properties.uri(self.source, required=True)
-        draft.check()
-        volume = resolve_uri(world, draft.project, VOLUME, uri, self.source)
+        uri = request.properties.uri(self.source, required=True)
+        request.check()
+        volume = resolve_uri(world, request.project, VOLUME, uri, self.source)
         if volume is None or not volume.settled:
             raise not_settled(self.source)
         return volume
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
-        resource.hidden["volume"] = self.require_volume(world, draft)
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
+        resource.hidden["volume"] = self.require_volume(world, request)
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         period = properties.choice("billingPeriod", self.periods, resource.properties["billingPeriod"])

@@ -17,24 +17,24 @@ class RestoreRules(KindRules):
     regional = True
     deleted_flag = "includeDeleted"
     put_status = 202
-    delete_body = True
+    delete_has_body = True
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        if _require_volume(world, draft).used:
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        if _require_volume(world, request).used:
             raise in_use()
         return {}
 
-    def on_stored(self, world: World, resource: Resource, draft: CreateRequest) -> None:
-        resource.hidden["volume"] = _require_volume(world, draft)
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
+        resource.hidden["volume"] = _require_volume(world, request)
 
     def properties(self, world: World, resource: Resource) -> Json:
         return {TARGET: {"uri": bodies.uri(world, resource.hidden["volume"])}} | resource.properties
 
 
-def _require_volume(world: World, draft: CreateRequest) -> Resource:
-    uri = draft.properties.uri(TARGET, required=True)
-    draft.check()
-    volume = resolve_uri(world, draft.project, VOLUME, uri, TARGET)
+def _require_volume(world: World, request: CreateRequest) -> Resource:
+    uri = request.properties.uri(TARGET, required=True)
+    request.check()
+    volume = resolve_uri(world, request.project, VOLUME, uri, TARGET)
     if volume is None or not volume.settled:
         raise not_settled(TARGET)
     return volume

@@ -16,9 +16,9 @@ class SnapshotRules(CopyRules):
     kind = SNAPSHOT
     source = "volume"
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        period = draft.properties.choice("billingPeriod", PERIODS)
-        volume = self.require_volume(world, draft)
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        period = request.properties.choice("billingPeriod", PERIODS)
+        volume = self.require_volume(world, request)
         copied = {name: volume.properties[name] for name in ("sizeGb", "dataCenter", "type", "bootable")}
         return {"billingPeriod": period, **copied}
 

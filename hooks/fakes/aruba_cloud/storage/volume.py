@@ -8,14 +8,14 @@ from datetime import datetime
 from hooks.fakes.aruba_cloud import lifecycle
 from hooks.fakes.aruba_cloud.errors import not_settled
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Done, Json, Kind, Resource
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.storage import responses
 from hooks.fakes.aruba_cloud.storage.errors import FIXED_TYPE, FIXED_ZONE, SHRINK, has_snapshots
 from hooks.fakes.aruba_cloud.validation import PERIODS, ZONES, BodyReader, resolve_uri
 from hooks.fakes.aruba_cloud.world import World
 
-VOLUME = Kind("BlockStorage", "blockStorages", "blockStorage", PROJECT, "Aruba.Storage", settled="NotUsed")
+VOLUME = Kind("BlockStorage", "blockStorages", "blockStorage", PROJECT, "Aruba.Storage", settled_state="NotUsed")
 SNAPSHOT = Kind("Snapshot", "snapshots", "snapshot", PROJECT, "Aruba.Storage")
 BACKUP = Kind("Backup", "backups", "backup", PROJECT, "Aruba.Storage")
 
@@ -42,12 +42,12 @@ class VolumeRules(KindRules):
     regional = True
     deleted_flag = "includeDeleted"
     put_status = 202
-    delete_body = True
+    delete_has_body = True
 
-    def validate_create(self, world: World, draft: CreateRequest) -> Json:
-        properties = draft.properties
+    def validate_create(self, world: World, request: CreateRequest) -> Json:
+        properties = request.properties
         for name, kind in (("snapshot", SNAPSHOT), ("backup", BACKUP)):
-            source = resolve_uri(world, draft.project, kind, properties.uri(name), name)
+            source = resolve_uri(world, request.project, kind, properties.uri(name), name)
             if source is not None and not source.settled:
                 raise not_settled(name)
         zone = properties.choice("dataCenter", ZONES, "")
@@ -83,7 +83,7 @@ class VolumeRules(KindRules):
         if responses.copies_of(world, resource, "Snapshot"):
             raise has_snapshots()
 
-    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
         def delete_backups(when: datetime) -> None:
             for backup in responses.copies_of(world, resource, "Backup"):
                 lifecycle.delete(world, backup, when)

@@ -1,1 +1,1 @@
-"""Kubernetes' own controllers: garbage collection, deletion of Namespaces, status of CRDs and workloads."""
+"""Kubernetes' own controllers: garbage collection, Namespaces, CRDs and workloads. `api` starts each of them."""

@@ -77,13 +77,13 @@ def _with_accepted_status(crd: Object, now: str) -> Object:
     spec = crd["spec"]
     status: Object = crd.get("status") or {}
     names: Object = {"listKind": f"{spec['names']['kind']}List", "singular": spec["names"]["kind"].lower()}
-    stored = next(version["name"] for version in spec["versions"] if version["storage"])
+    storage_version = next(version["name"] for version in spec["versions"] if version["storage"])
     return {
         **crd,
         "status": {
             **status,
             "acceptedNames": {**names, **spec["names"]},
-            "storedVersions": list(dict.fromkeys([*(status.get("storedVersions") or []), stored])),
+            "storedVersions": list(dict.fromkeys([*(status.get("storedVersions") or []), storage_version])),
             "conditions": status.get("conditions")
             or [
                 _condition("NamesAccepted", "NoConflicts", "no conflicts found", now),

@@ -20,7 +20,7 @@ class GarbageCollector:
     def __init__(self, catalog: ResourceCatalog, lifecycle: Lifecycle) -> None:
         self._catalog = catalog
         self._lifecycle = lifecycle
-        self._owned: dict[str, set[tuple[str, tuple[str, str]]]] = {}
+        self._by_owner: dict[str, set[tuple[str, tuple[str, str]]]] = {}
         """UID of an owner -> table and key of each dependent."""
 
     def observe(self, table: str, change: StoreEvent) -> None:
@@ -29,7 +29,7 @@ class GarbageCollector:
         if change.verb == "DELETED":
             for resource, dependent in list(self._dependents(uid)):
                 self._remove_owner(resource, dependent, uid)
-            self._owned.pop(uid, None)
+            self._by_owner.pop(uid, None)
             self._release_owners(change.new)
         elif is_terminating(change.new) and change.old is not None:
             self._on_owner_terminating(table, change.new, uid)
@@ -37,16 +37,16 @@ class GarbageCollector:
     def _update_index(self, table: str, change: StoreEvent) -> None:
         location = (table, key_of(change.new))
         for reference in metadata(change.old or {}).get("ownerReferences") or ():
-            locations = self._owned.get(reference["uid"], set())
+            locations = self._by_owner.get(reference["uid"], set())
             locations.discard(location)
             if not locations:
-                self._owned.pop(reference["uid"], None)
+                self._by_owner.pop(reference["uid"], None)
         if change.verb != "DELETED":
             for reference in metadata(change.new).get("ownerReferences") or ():
-                self._owned.setdefault(reference["uid"], set()).add(location)
+                self._by_owner.setdefault(reference["uid"], set()).add(location)
 
     def _dependents(self, uid: str) -> Iterator[tuple[Resource, Object]]:
-        for table, key in sorted(self._owned.get(uid, ())):
+        for table, key in sorted(self._by_owner.get(uid, ())):
             found = self._lifecycle.store.get(table, key)
             resources = self._catalog.of_table(table)
             if found is not None and resources:
@@ -69,13 +69,13 @@ class GarbageCollector:
             for resource, dependent in list(self._dependents(uid)):
                 if not is_terminating(dependent):
                     self._lifecycle.delete(resource, key_of(dependent), WriteOptions(), {})
-            if not self._owned.get(uid):
+            if not self._by_owner.get(uid):
                 self._remove_finalizer(table, owner, FOREGROUND)
 
     def _release_owners(self, deleted: Object) -> None:
         """Removes the foreground finalizer from owners whose last dependent is gone."""
         for reference in metadata(deleted).get("ownerReferences") or ():
-            if not self._owned.get(reference["uid"]):
+            if not self._by_owner.get(reference["uid"]):
                 self._release_owner(reference["uid"])
 
     def _release_owner(self, uid: str) -> None:

@@ -101,14 +101,14 @@ def _job_status(job: Object, phase: Phase, now: str) -> Object:
 
 def _pod_status(pod: Object, phase: Phase, now: str) -> Object:
     """Reports a running Pod. The containers of a failed one crash again and again."""
-    state = {"waiting": {"reason": "CrashLoopBackOff" if phase == "failed" else "ContainerCreating"}}
+    waiting = {"waiting": {"reason": "CrashLoopBackOff" if phase == "failed" else "ContainerCreating"}}
     containers = [
         {
             "name": container["name"],
             "image": container.get("image", ""),
             "ready": phase == "ready",
             "restartCount": 5 if phase == "failed" else 0,
-            "state": {"running": {"startedAt": now}} if phase == "ready" else state,
+            "state": {"running": {"startedAt": now}} if phase == "ready" else waiting,
         }
         for container in pod["spec"].get("containers") or ()
     ]
@@ -116,8 +116,8 @@ def _pod_status(pod: Object, phase: Phase, now: str) -> Object:
         _condition("PodScheduled", True, ""),
         _condition("Ready", phase == "ready", "" if phase == "ready" else "ContainersNotReady"),
     ]
-    running = "Pending" if phase == "starting" else "Running"
-    return {"phase": running, "startTime": now, "conditions": conditions, "containerStatuses": containers}
+    pod_phase = "Pending" if phase == "starting" else "Running"
+    return {"phase": pod_phase, "startTime": now, "conditions": conditions, "containerStatuses": containers}
 
 
 def _pvc_status(pvc: Object, phase: Phase, now: str) -> Object:

@@ -1,1 +1,1 @@
-"""Requests and responses: paths, content types, discovery, OpenAPI, and the calls of kubectl."""
+"""The HTTP layer: paths, content types, discovery and OpenAPI. `api` serves it; start with `app`."""

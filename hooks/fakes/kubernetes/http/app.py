@@ -49,9 +49,9 @@ class ApiApp:
             return Response(openapi.V2, media_type=openapi.V2_MEDIA)
         accepted = negotiate(accept)
         if request.method == "GET":
-            information = self._handle_non_resource(path, accepted, request.headers.get("if-none-match", ""))
-            if information is not None:
-                return information
+            response = self._handle_non_resource(path, accepted, request.headers.get("if-none-match", ""))
+            if response is not None:
+                return response
         address = parse_path(path)
         if address is None:
             raise no_such_path(path)
@@ -65,7 +65,7 @@ class ApiApp:
         segments = path.strip("/").split("/")
         if segments[0] == "openapi":
             return self._handle_openapi(path, segments)
-        if accepted.form == "APIGroupDiscoveryList" and segments in (["api"], ["apis"]):
+        if accepted.as_kind == "APIGroupDiscoveryList" and segments in (["api"], ["apis"]):
             return responses.etag_response(
                 discovery.aggregated_discovery(self._catalog, core=segments == ["api"]), accepted, client_etag
             )

@@ -64,11 +64,11 @@ class _GoYamlLoader(yaml.CSafeLoader):
     """Reads `1e-05` as a number, `y` as a boolean, and `12:30` and dates as text."""
 
     yaml_implicit_resolvers = {  # noqa: RUF012 - the base class declares it so
-        mark: [
+        char: [
             (f"tag:yaml.org,2002:{tag}", re.compile(f"^(?:{pattern})$"))
             for tag, pattern, first in _SCALARS
-            if mark in first
+            if char in first
         ]
-        for mark in ("", *"~nNyYtTfFoO-+.0123456789<")
+        for char in ("", *"~nNyYtTfFoO-+.0123456789<")
     }
     bool_values = {**yaml.CSafeLoader.bool_values, "y": True, "n": False}  # noqa: RUF012 - as above

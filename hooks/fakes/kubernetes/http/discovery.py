@@ -29,8 +29,8 @@ def group_versions(catalog: ResourceCatalog) -> dict[str, list[str]]:
 
 
 def group_list(catalog: ResourceCatalog) -> Object:
-    listed = [_group_entry(name, versions) for name, versions in group_versions(catalog).items()]
-    return {"kind": "APIGroupList", "apiVersion": "v1", "groups": listed}
+    groups = [_group_entry(name, versions) for name, versions in group_versions(catalog).items()]
+    return {"kind": "APIGroupList", "apiVersion": "v1", "groups": groups}
 
 
 def api_group(catalog: ResourceCatalog, name: str) -> Object | None:
@@ -89,8 +89,8 @@ def aggregated_discovery(catalog: ResourceCatalog, core: bool) -> Object:
 
 
 def _aggregated_version(catalog: ResourceCatalog, group_name: str, version: str) -> Object:
-    found = [resource for resource in catalog.of_group(group_name) if resource.version == version]
-    entries = [_aggregated_resource(resource) for resource in found]
+    resources = [resource for resource in catalog.of_group(group_name) if resource.version == version]
+    entries = [_aggregated_resource(resource) for resource in resources]
     if group_name in _REVIEWS and version == "v1":
         plural, kind = _REVIEWS[group_name]
         response = _response_kind(group_name, version, kind)

@@ -141,8 +141,8 @@ class RequestHandler:
 
     def _patch(self, resource: Resource, subresource: Subresource) -> Response:
         options, body = self._write_options(), self._read_body()
-        kind = self._request.headers.get("content-type", "").split(";")[0].strip()
-        if kind == APPLY_PATCH:
+        media_type = self._request.headers.get("content-type", "").split(";")[0].strip()
+        if media_type == APPLY_PATCH:
             if "fieldManager" not in self._query:
                 raise ApiError(422, "Invalid", "fieldManager: Required value: is required for apply patch")
             if not subresource and self._lifecycle.store.get(resource.table, self._key) is None:
@@ -150,7 +150,7 @@ class RequestHandler:
             force = self._query.get("force") in ("true", "1")
             obj, created = writes.apply(self._lifecycle, resource, self._key, body, subresource, options, force)
             return self._respond(resource, obj, 201 if created else 200, options.warnings)
-        obj = writes.patch(self._lifecycle, resource, self._key, kind, body, subresource, options)
+        obj = writes.patch(self._lifecycle, resource, self._key, media_type, body, subresource, options)
         return self._respond(resource, obj, warnings=options.warnings)
 
     def _delete(self, resource: Resource) -> Response:
@@ -180,10 +180,10 @@ class RequestHandler:
             case "GET":
                 if self._action.verb == "watch":
                     return self._watch(resource)
-                found = list_page(self._lifecycle.store, resource, self._address.namespace, self._query)
+                page = list_page(self._lifecycle.store, resource, self._address.namespace, self._query)
                 now = self._context.clock.now()
                 return responses.build_response(
-                    responses.format_list(resource, found, self._accepted, now, self._include), self._accepted
+                    responses.format_list(resource, page, self._accepted, now, self._include), self._accepted
                 )
             case "POST" if "create" in resource.verbs:
                 return self._create(resource)
@@ -215,5 +215,5 @@ class RequestHandler:
     def _watch(self, resource: Resource) -> Response:
         address = self._address
         request = watch.parse_request(resource, address.namespace, address.name, self._query, self._context.rng)
-        running = watch.Watch(self._lifecycle.store, request)
-        return responses.WatchResponse(running, resource, self._accepted, self._context.clock.now, self._include)
+        stream = watch.Watch(self._lifecycle.store, request)
+        return responses.WatchResponse(stream, resource, self._accepted, self._context.clock.now, self._include)

@@ -12,18 +12,18 @@ _FORMS = ("Table", "PartialObjectMetadata", "PartialObjectMetadataList", "APIGro
 
 @dataclass(frozen=True, slots=True)
 class ResponseFormat:
-    """The chosen format. `form` is empty for plain objects."""
+    """The chosen format. `as_kind` is empty for plain objects."""
 
     media: str = JSON
-    form: str = ""
+    as_kind: str = ""
     group: str = ""
     version: str = ""
 
     @property
     def content_type(self) -> str:
-        if not self.form or self.form != "APIGroupDiscoveryList":
+        if not self.as_kind or self.as_kind != "APIGroupDiscoveryList":
             return self.media
-        return f"{self.media};g={self.group};v={self.version};as={self.form}"
+        return f"{self.media};g={self.group};v={self.version};as={self.as_kind}"
 
 
 @lru_cache(64)

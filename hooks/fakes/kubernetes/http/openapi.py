@@ -35,11 +35,11 @@ def _api_root(group: str, version: str) -> str:
 
 
 def build_document(catalog: ResourceCatalog, group: str, version: str) -> Object | None:
-    found = [resource for resource in catalog.of_group(group) if resource.version == version]
-    if not found:
+    resources = [resource for resource in catalog.of_group(group) if resource.version == version]
+    if not resources:
         return None
-    schemas = {_schema_name(resource): _schema(resource) for resource in found}
-    paths = {path: item for resource in found for path, item in _paths(resource).items()}
+    schemas = {_schema_name(resource): _schema(resource) for resource in resources}
+    paths = {path: item for resource in resources for path, item in _paths(resource).items()}
     info = {"title": "Kubernetes", "version": "v1.36.3"}
     return {"openapi": "3.0.0", "info": info, "paths": paths, "components": {"schemas": {**schemas, _META: METADATA}}}
 

@@ -28,15 +28,15 @@ def parse_path(path: str) -> ResourcePath | None:
 
 def _parse_resource(group: str, version: str, rest: list[str]) -> ResourcePath | None:
     match rest:
-        case ["namespaces", namespace, plural, *below] if not (group == "" and plural in ("status", "finalize")):
-            return _parse_object(group, version, namespace, plural, below)
-        case [plural, *below]:
-            return _parse_object(group, version, "", plural, below)
+        case ["namespaces", namespace, plural, *tail] if not (group == "" and plural in ("status", "finalize")):
+            return _parse_object(group, version, namespace, plural, tail)
+        case [plural, *tail]:
+            return _parse_object(group, version, "", plural, tail)
     return None
 
 
-def _parse_object(group: str, version: str, namespace: str, plural: str, below: list[str]) -> ResourcePath | None:
-    match below:
+def _parse_object(group: str, version: str, namespace: str, plural: str, tail: list[str]) -> ResourcePath | None:
+    match tail:
         case []:
             return ResourcePath(group, version, namespace, plural, "", "")
         case [name]:

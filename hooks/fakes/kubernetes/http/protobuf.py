@@ -62,7 +62,7 @@ _EVENT: Message = {
     14: ("reportingComponent", text),
     15: ("reportingInstance", text),
 }
-_NEWER_EVENT: Message = {
+_EVENTS_API_EVENT: Message = {
     **_META,
     2: ("eventTime", timestamp),
     3: ("series", message(_SERIES)),
@@ -142,7 +142,7 @@ KINDS: dict[tuple[str, str], Message] = {
     ("v1", "Secret"): _SECRET,
     ("v1", "ServiceAccount"): _SERVICE_ACCOUNT,
     ("v1", "Event"): _EVENT,
-    ("events.k8s.io/v1", "Event"): _NEWER_EVENT,
+    ("events.k8s.io/v1", "Event"): _EVENTS_API_EVENT,
     ("coordination.k8s.io/v1", "Lease"): {**_META, 2: ("spec", message(_LEASE))},
     ("rbac.authorization.k8s.io/v1", "Role"): _ROLE,
     ("rbac.authorization.k8s.io/v1", "ClusterRole"): _ROLE,
@@ -159,11 +159,11 @@ def decode(raw: bytes) -> Object:
         raise bad_request("provided data does not appear to be a protobuf message, expected prefix 6b 38 73 00")
     try:
         envelope = read_message(raw[len(_MAGIC) :], _ENVELOPE)
-        kind = envelope["typeMeta"]
-        fields = _message_of(kind.get("apiVersion", ""), kind.get("kind", ""))
+        type_meta = envelope["typeMeta"]
+        fields = _message_of(type_meta.get("apiVersion", ""), type_meta.get("kind", ""))
         if fields is None:
-            raise not_supported(f"protobuf for {kind.get('kind')} in {kind.get('apiVersion')}")
-        return {**kind, **read_message(envelope.get("raw", b""), fields)}
+            raise not_supported(f"protobuf for {type_meta.get('kind')} in {type_meta.get('apiVersion')}")
+        return {**type_meta, **read_message(envelope.get("raw", b""), fields)}
     except (IndexError, KeyError, ValueError) as error:
         raise bad_request(f"the protobuf body cannot be read: {error}") from error
 

@@ -18,19 +18,19 @@ Message = dict[int, tuple[str, Converter]]
 
 def read_message(raw: bytes, fields: Message) -> Object:
     """Reads one message. Repeated fields are merged into one list or map."""
-    found: Object = {}
+    result: Object = {}
     for number, value in _iter_fields(raw):
         if number not in fields:
             continue
         name, convert = fields[number]
         item = convert(value)
-        if isinstance(found.get(name), list):
-            found[name] += item
-        elif isinstance(found.get(name), dict) and isinstance(item, dict):
-            found[name] |= item
+        if isinstance(result.get(name), list):
+            result[name] += item
+        elif isinstance(result.get(name), dict) and isinstance(item, dict):
+            result[name] |= item
         elif item is not None:
-            found[name] = item
-    return found
+            result[name] = item
+    return result
 
 
 def _iter_fields(raw: bytes) -> Iterator[tuple[int, Any]]:

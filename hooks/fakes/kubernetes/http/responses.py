@@ -54,16 +54,16 @@ def error_response(error: ApiError) -> Response:
 
 def format_object(resource: Resource, obj: Object, accepted: ResponseFormat, now: datetime, include: str) -> Object:
     """Returns the object in the accepted format."""
-    if accepted.form == "Table":
+    if accepted.as_kind == "Table":
         meta = {"resourceVersion": metadata(obj).get("resourceVersion", "")}
         return build_table(resource, [obj], meta, now, include)
-    return partial_metadata(obj) if accepted.form.startswith("PartialObjectMetadata") else obj
+    return partial_metadata(obj) if accepted.as_kind.startswith("PartialObjectMetadata") else obj
 
 
 def format_list(resource: Resource, page: ListPage, accepted: ResponseFormat, now: datetime, include: str) -> Object:
-    if accepted.form == "Table":
+    if accepted.as_kind == "Table":
         return build_table(resource, page.objects, page.meta, now, include)
-    if accepted.form.startswith("PartialObjectMetadata"):
+    if accepted.as_kind.startswith("PartialObjectMetadata"):
         items = [partial_metadata(obj) for obj in page.objects] or None  # the API server returns null for an empty list
         return {"kind": "PartialObjectMetadataList", "apiVersion": META, "metadata": page.meta, "items": items}
     head = {"kind": resource.list_name, "apiVersion": resource.api_version}
@@ -94,6 +94,6 @@ class WatchResponse(StreamingResponse):
 
 def _encode_event(event: Event, resource: Resource, accepted: ResponseFormat, now: datetime, include: str) -> bytes:
     verb, obj = event
-    bare = verb in ("BOOKMARK", "ERROR")
-    payload = obj if bare else format_object(resource, obj, accepted, now, include)
+    is_control = verb in ("BOOKMARK", "ERROR")
+    payload = obj if is_control else format_object(resource, obj, accepted, now, include)
     return encode({"type": verb, "object": payload}) + b"\n"

@@ -1,1 +1,1 @@
-"""Which kinds there are, built in or from a CRD, and how a kind is printed as a table."""
+"""The served kinds, built in or from a CRD, and their tables. The other layers read them; start with `resources`."""

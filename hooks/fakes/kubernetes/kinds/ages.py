@@ -35,7 +35,7 @@ def human_duration(span: float) -> str:
     seconds = int(span)
     if seconds < 0:
         return "0s" if seconds >= -1 else "<invalid>"
-    unit, part = next(((unit, part) for limit, unit, part in _STEPS if seconds < limit), (_YEAR, None))
-    rest = seconds % unit // part if part else 0
+    unit, subunit = next(((unit, subunit) for limit, unit, subunit in _STEPS if seconds < limit), (_YEAR, None))
+    rest = seconds % unit // subunit if subunit else 0
     whole = f"{seconds // unit}{_SUFFIXES[unit]}"
-    return f"{whole}{rest}{_SUFFIXES[part]}" if part and rest else whole
+    return f"{whole}{rest}{_SUFFIXES[subunit]}" if subunit and rest else whole

@@ -29,9 +29,9 @@ def record(**properties: Object) -> Object:
     return {"type": "object", "properties": properties}
 
 
-def fields(texts: str = "", numbers: str = "", flags: str = "", free: str = "", **others: Object) -> Object:
+def fields(texts: str = "", numbers: str = "", flags: str = "", untyped: str = "", **others: Object) -> Object:
     """Returns the schema of an object: the names of its fields by type, then fields with a schema of their own."""
-    simple = ((texts, TEXT), (numbers, INTEGER), (flags, BOOLEAN), (free, ANY))
+    simple = ((texts, TEXT), (numbers, INTEGER), (flags, BOOLEAN), (untyped, ANY))
     return record(**{name: schema for names, schema in simple for name in names.split()}, **others)
 
 

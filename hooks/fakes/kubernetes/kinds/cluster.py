@@ -32,7 +32,7 @@ def cluster_kinds() -> list[Resource]:
 
 
 def _network_kinds() -> list[Resource]:
-    port = fields("appProtocol name", "nodePort", free="targetPort", port=INTEGER, protocol=default_to("TCP", TEXT))
+    port = fields("appProtocol name", "nodePort", untyped="targetPort", port=INTEGER, protocol=default_to("TCP", TEXT))
     service = fields(
         "clusterIP externalName externalTrafficPolicy internalTrafficPolicy ipFamilyPolicy loadBalancerClass"
         " loadBalancerIP sessionAffinity trafficDistribution",
@@ -43,7 +43,7 @@ def _network_kinds() -> list[Resource]:
         selector={**TEXT_MAP, "x-kubernetes-map-type": "atomic"},
         type=default_to("ClusterIP", TEXT),
     )
-    ingress = fields("ingressClassName", free="defaultBackend rules tls")
+    ingress = fields("ingressClassName", untyped="defaultBackend rules tls")
     service_columns = (
         column("Type", ".spec.type"),
         column("Cluster-IP", ".spec.clusterIP"),
@@ -73,7 +73,7 @@ def _network_kinds() -> list[Resource]:
             "v1",
             "Endpoints",
             "ep",
-            fields(free="subsets"),
+            fields(untyped="subsets"),
             (column("Endpoints", ".subsets[*].addresses[*].ip"), AGE),
             plural="endpoints",
             generations=False,
@@ -83,7 +83,7 @@ def _network_kinds() -> list[Resource]:
             group,
             "IngressClass",
             "",
-            record(spec=fields("controller", free="parameters")),
+            record(spec=fields("controller", untyped="parameters")),
             (column("Controller", ".spec.controller"), AGE),
             plural="ingressclasses",
             namespaced=False,
@@ -92,7 +92,7 @@ def _network_kinds() -> list[Resource]:
             group,
             "NetworkPolicy",
             "netpol",
-            record(spec=fields(free="egress ingress policyTypes", podSelector=ATOMIC)),
+            record(spec=fields(untyped="egress ingress policyTypes", podSelector=ATOMIC)),
             (column("Pod-Selector", ".spec.podSelector.matchLabels"), AGE),
             plural="networkpolicies",
         ),
@@ -110,7 +110,7 @@ def _with_cluster_ip(service: Object) -> Object:
 
 
 def _storage_kinds() -> list[Resource]:
-    volume = {**fields("persistentVolumeReclaimPolicy storageClassName volumeMode", free="capacity claimRef"), **ANY}
+    volume = {**fields("persistentVolumeReclaimPolicy storageClassName volumeMode", untyped="capacity claimRef"), **ANY}
     pvc_columns = (
         column("Status", ".status.phase"),
         column("Volume", ".spec.volumeName", ""),
@@ -131,7 +131,7 @@ def _storage_kinds() -> list[Resource]:
     storage_class = fields(
         "provisioner reclaimPolicy volumeBindingMode",
         flags="allowVolumeExpansion",
-        free="allowedTopologies mountOptions",
+        untyped="allowedTopologies mountOptions",
         parameters=TEXT_MAP,
     )
     class_columns = (
@@ -199,14 +199,14 @@ def _rbac_kinds() -> list[Resource]:
 
 
 def _policy_kinds() -> list[Resource]:
-    budget = fields("unhealthyPodEvictionPolicy", free="maxUnavailable minAvailable", selector=ATOMIC)
+    budget = fields("unhealthyPodEvictionPolicy", untyped="maxUnavailable minAvailable", selector=ATOMIC)
     budget_columns = (
         column("Min Available", ".spec.minAvailable", "N/A"),
         column("Max Unavailable", ".spec.maxUnavailable", "N/A"),
         sum_column("Allowed Disruptions", ".status.disruptionsAllowed"),
         AGE,
     )
-    scaler = fields(numbers="maxReplicas minReplicas", free="behavior metrics scaleTargetRef")
+    scaler = fields(numbers="maxReplicas minReplicas", untyped="behavior metrics scaleTargetRef")
     scaler_columns = (
         column("Reference", ".spec.scaleTargetRef.name"),
         sum_column("MinPods", ".spec.minReplicas"),
@@ -240,7 +240,7 @@ def _policy_kinds() -> list[Resource]:
             "node.k8s.io/v1",
             "RuntimeClass",
             "",
-            fields("handler", free="overhead scheduling"),
+            fields("handler", untyped="overhead scheduling"),
             (column("Handler", ".handler"), AGE),
             plural="runtimeclasses",
             frozen="handler",
@@ -254,7 +254,7 @@ def _extension_kinds() -> list[Resource]:
     webhook = fields(
         "failurePolicy matchPolicy name reinvocationPolicy sideEffects",
         "timeoutSeconds",
-        free="admissionReviewVersions clientConfig rules",
+        untyped="admissionReviewVersions clientConfig rules",
         matchConditions=keyed_list("name"),
         namespaceSelector=ATOMIC,
         objectSelector=ATOMIC,

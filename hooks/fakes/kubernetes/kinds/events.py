@@ -53,10 +53,10 @@ _SOURCES = {"reportingComponent": "reportingComponent", "source": "source.compon
 
 
 def event_kinds() -> list[Resource]:
-    return [_event_kind("", _CORE, "involvedObject"), _event_kind("events.k8s.io", _newer_fields(), "regarding")]
+    return [_event_kind("", _CORE, "involvedObject"), _event_kind("events.k8s.io", _events_api_fields(), "regarding")]
 
 
-def _newer_fields() -> Object:
+def _events_api_fields() -> Object:
     return {_RENAMED.get(name, name): schema for name, schema in _CORE.items()}
 
 

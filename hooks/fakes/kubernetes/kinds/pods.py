@@ -23,11 +23,11 @@ _CONTAINER = required(
         "image imagePullPolicy name restartPolicy targetContainerName terminationMessagePath terminationMessagePolicy"
         " workingDir",
         flags="stdin stdinOnce tty",
-        free="envFrom lifecycle livenessProbe readinessProbe resizePolicy resources restartPolicyRules securityContext"
+        untyped="envFrom lifecycle livenessProbe readinessProbe resizePolicy resources restartPolicyRules securityContext"
         " startupProbe",
         args=list_of(TEXT),
         command=list_of(TEXT),
-        env=list_of(fields("name value", free="valueFrom"), "name"),
+        env=list_of(fields("name value", untyped="valueFrom"), "name"),
         ports=list_of(_PORT, "containerPort", "protocol"),
         volumeDevices=keyed_list("devicePath"),
         volumeMounts=keyed_list("mountPath"),
@@ -55,6 +55,6 @@ _METADATA = fields("name generateName namespace", labels=TEXT_MAP, annotations=T
 POD_TEMPLATE: Object = record(metadata={**_METADATA, **ANY}, spec=POD_SPEC)
 PVC_SPEC: Object = fields(
     "storageClassName volumeAttributesClassName volumeMode volumeName",
-    free="accessModes dataSource dataSourceRef resources",
+    untyped="accessModes dataSource dataSourceRef resources",
     selector=ATOMIC,
 )

@@ -42,7 +42,7 @@ class Resource:
     fields: Mapping[str, str] = field(default_factory=dict)
     """Paths for field selectors, besides the name and the Namespace, and the field that each one reads."""
     custom: bool = False
-    cleanup: str = ""
+    cleanup_finalizer: str = ""
     """Finalizer that a delete adds. A controller of this API removes it."""
     generations: bool = True
     protected: frozenset[str] = frozenset()
@@ -125,9 +125,9 @@ class ResourceCatalog:
 
     def versions(self) -> dict[str, list[str]]:
         """Returns the versions of each group, the preferred one first."""
-        found: dict[str, list[str]] = {}
+        by_group: dict[str, list[str]] = {}
         for group, version, _ in self._by_path:
-            listed = found.setdefault(group, [])
-            if version not in listed:
-                listed.append(version)
-        return found
+            versions = by_group.setdefault(group, [])
+            if version not in versions:
+                versions.append(version)
+        return by_group

@@ -29,23 +29,23 @@ def path_column(name: str, path: str, kind: str = "string", priority: int = 0, d
     find = compile_path(path)
 
     def read(obj: Object, now: datetime) -> Any:
-        found = find(obj)
-        if not found or found[0] is None:
+        values = find(obj)
+        if not values or values[0] is None:
             return None
-        return format_age(found[0], now) if kind == "date" else _format_cell(found, kind)
+        return format_age(values[0], now) if kind == "date" else _format_cell(values, kind)
 
     return Column(name, "string" if kind == "date" else kind, read, priority, description=description)
 
 
-def _format_cell(found: list[Any], kind: str) -> Any:
-    value = found[0]
+def _format_cell(values: list[Any], kind: str) -> Any:
+    value = values[0]
     if kind == "integer" and not isinstance(value, bool) and isinstance(value, int | float):
         return int(value)
     if kind in ("number", "boolean"):
         return value
     if isinstance(value, bool):
         return "true" if value else "false"
-    return ",".join(str(item) for item in found) if len(found) > 1 else _text(value)
+    return ",".join(str(item) for item in values) if len(values) > 1 else _text(value)
 
 
 def _text(value: Any) -> str:

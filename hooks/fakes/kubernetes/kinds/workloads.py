@@ -87,7 +87,7 @@ def workload_kinds() -> list[Resource]:
                 fields(
                     numbers="minReadySeconds revisionHistoryLimit",
                     flags="paused",
-                    free="strategy",
+                    untyped="strategy",
                     progressDeadlineSeconds=default_to(600),
                     replicas=default_to(1),
                     **_POD_FIELDS,
@@ -111,7 +111,7 @@ def workload_kinds() -> list[Resource]:
                 fields(
                     "podManagementPolicy serviceName",
                     "minReadySeconds revisionHistoryLimit",
-                    free="ordinals persistentVolumeClaimRetentionPolicy updateStrategy volumeClaimTemplates",
+                    untyped="ordinals persistentVolumeClaimRetentionPolicy updateStrategy volumeClaimTemplates",
                     replicas=default_to(1),
                     **_POD_FIELDS,
                 )
@@ -125,7 +125,7 @@ def workload_kinds() -> list[Resource]:
             "DaemonSet",
             "ds",
             _workload_schema(
-                fields(numbers="minReadySeconds revisionHistoryLimit", free="updateStrategy", **_POD_FIELDS)
+                fields(numbers="minReadySeconds revisionHistoryLimit", untyped="updateStrategy", **_POD_FIELDS)
             ),
             (
                 sum_column("Desired", ".status.desiredNumberScheduled"),

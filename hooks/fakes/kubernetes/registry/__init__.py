@@ -1,1 +1,1 @@
-"""Stored objects: reading, writing, patching, applying, listing and watching them."""
+"""Stores, patches, lists and watches objects, for `http` and `controllers`. Start with `lifecycle`."""

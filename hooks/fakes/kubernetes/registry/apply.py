@@ -56,8 +56,8 @@ class ApplyOperation:
         combined = merge_config(live, self.config, self._schema)
         if not self.force:
             self._raise_on_conflicts(combined, live, applied, others)
-        rest: Object = remove_paths(combined, self._schema, dropped, kept)
-        return with_metadata(rest, managedFields=metadata(live).get("managedFields"))
+        pruned: Object = remove_paths(combined, self._schema, dropped, kept)
+        return with_metadata(pruned, managedFields=metadata(live).get("managedFields"))
 
     def _split_managers(self, live: Object | None) -> tuple[FieldManager | None, list[FieldManager]]:
         entry = self._own_entry(set())
@@ -86,9 +86,9 @@ class ApplyOperation:
         own = self._own_entry(applied)
         if previous and previous.fields == own.fields and previous.api_version == own.api_version and not changed:
             own = replace(own, time=previous.time)
-        taken = changed & applied
+        taken_over = changed & applied
         bare = with_metadata(new, managedFields=None)
-        return with_managers(bare, [own, *(owner.without(taken) for owner in others)])
+        return with_managers(bare, [own, *(owner.without(taken_over) for owner in others)])
 
 
 def conflict_error(clashes: list[tuple[FieldManager, FieldPath]]) -> ApiError:

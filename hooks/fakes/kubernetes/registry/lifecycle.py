@@ -184,7 +184,7 @@ class Lifecycle:
         if key[1] in resource.protected:
             raise errors.forbidden(resource, key[1], f"this {resource.singular} may not be deleted")
         self._check_preconditions(resource, old, preconditions)
-        added = [name for name in (resource.cleanup, finalizer) if name and not is_terminating(old)]
+        added = [name for name in (resource.cleanup_finalizer, finalizer) if name and not is_terminating(old)]
         updated = with_metadata(old, finalizers=list(dict.fromkeys([*finalizers(old), *added])) or None)
         if not has_finalizers(updated):
             return self._remove(resource, old, options), True
@@ -220,18 +220,24 @@ def has_finalizers(obj: Object) -> bool:
 def _restore_server_fields(new: Object, old: Object) -> Object:
     """Restores the metadata that only the server sets, and identifying fields that the client omitted."""
     before, after = metadata(old), metadata(new)
-    kept = {name: after.get(name) or before.get(name) for name in ("name", "namespace", "uid")}
-    owned = ("resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds")
-    return with_metadata(new, **kept, **{name: before.get(name) for name in owned})
+    identity = {name: after.get(name) or before.get(name) for name in ("name", "namespace", "uid")}
+    server_set = (
+        "resourceVersion",
+        "generation",
+        "creationTimestamp",
+        "deletionTimestamp",
+        "deletionGracePeriodSeconds",
+    )
+    return with_metadata(new, **identity, **{name: before.get(name) for name in server_set})
 
 
 def _limit_to_subresource(resource: Resource, new: Object, old: Object, subresource: Subresource) -> Object:
     """Keeps only the changes that this write may make, and updates the generation."""
     if subresource == "status":
-        touched = {name: value for name, value in old.items() if name != "status"}
+        result = {name: value for name, value in old.items() if name != "status"}
         if "status" in new:
-            touched["status"] = new["status"]
-        return with_metadata(touched, managedFields=metadata(new).get("managedFields"))
+            result["status"] = new["status"]
+        return with_metadata(result, managedFields=metadata(new).get("managedFields"))
     if resource.status:
         new = {name: value for name, value in new.items() if name != "status"}
         if "status" in old:

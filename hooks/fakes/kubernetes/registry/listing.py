@@ -30,17 +30,20 @@ def list_page(store: Store, resource: Resource, namespace: str, query: Mapping[s
     _check_version(store, query)
     matches = selector_of(resource, query)
     converted = (resource.from_storage(obj) for obj in store.objects(resource.table, namespace))
-    found = sorted((obj for obj in converted if matches(obj)), key=key_of)
+    objects = sorted((obj for obj in converted if matches(obj)), key=key_of)
     version = str(store.version)
     if query.get("continue"):
         version, after = _decode_token(query["continue"])
-        found = [obj for obj in found if key_of(obj) > after]
+        objects = [obj for obj in objects if key_of(obj) > after]
     limit = int_parameter(query, "limit")
     meta: Object = {"resourceVersion": version}
-    if 0 < limit < len(found):
-        meta |= {"continue": _encode_token(version, key_of(found[limit - 1])), "remainingItemCount": len(found) - limit}
-        found = found[:limit]
-    return ListPage(found, meta)
+    if 0 < limit < len(objects):
+        meta |= {
+            "continue": _encode_token(version, key_of(objects[limit - 1])),
+            "remainingItemCount": len(objects) - limit,
+        }
+        objects = objects[:limit]
+    return ListPage(objects, meta)
 
 
 def int_parameter(query: Mapping[str, str], name: str) -> int:

@@ -94,8 +94,8 @@ _KEY_RULE = (
 
 def _is_valid_key(key: str) -> bool:
     prefix, slash, name = key.rpartition("/")
-    plain = re.fullmatch(_WORD, name) and 0 < len(name) <= 63
-    return bool(plain and (not slash or re.fullmatch(_SUBDOMAIN, prefix)))
+    name_ok = re.fullmatch(_WORD, name) and 0 < len(name) <= 63
+    return bool(name_ok and (not slash or re.fullmatch(_SUBDOMAIN, prefix)))
 
 
 def validate_metadata(obj: Object) -> list[FieldError]:
@@ -123,9 +123,11 @@ def validate_metadata(obj: Object) -> list[FieldError]:
 
 def validate_metadata_update(new: Object, old: Object) -> list[FieldError]:
     """Returns the metadata changes that an update must not make."""
-    fixed = ("name", "namespace", "uid")
+    immutable = ("name", "namespace", "uid")
     after, before = metadata(new), metadata(old)
-    errors = [immutable_error(f"metadata.{name}", after[name]) for name in fixed if after.get(name) != before.get(name)]
+    errors = [
+        immutable_error(f"metadata.{name}", after[name]) for name in immutable if after.get(name) != before.get(name)
+    ]
     added = [name for name in finalizers(new) if name not in finalizers(old)]
     if is_terminating(old) and added:
         listed = ", ".join(f'"{name}"' for name in added)

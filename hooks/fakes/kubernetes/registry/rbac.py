@@ -100,8 +100,8 @@ class Authorizer:
             raise forbidden(resource, name, reason)
 
     def _granted_rules(self, namespace: str) -> Iterator[Object]:
-        local = self._store.objects(f"rolebindings.{GROUP}", namespace) if namespace else ()
-        for binding in (*self._store.objects(f"clusterrolebindings.{GROUP}"), *local):
+        bindings = self._store.objects(f"rolebindings.{GROUP}", namespace) if namespace else ()
+        for binding in (*self._store.objects(f"clusterrolebindings.{GROUP}"), *bindings):
             binding_namespace = key_of(binding)[0]
             if any(self._matches_subject(subject, binding_namespace) for subject in binding.get("subjects") or ()):
                 yield from self._rules_of_role(binding.get("roleRef") or {}, binding_namespace) or ()
@@ -114,10 +114,10 @@ class Authorizer:
 
     def _rules_of_role(self, role: Object, namespace: str) -> Iterable[Object] | None:
         """Returns the rules of a `roleRef`; None if the role does not exist."""
-        name, local = role.get("name", ""), role.get("kind") == "Role"
-        if found := self._store.get(f"{_plural(role)}.{GROUP}", (namespace if local else "", name)):
+        name, namespaced = role.get("name", ""), role.get("kind") == "Role"
+        if found := self._store.get(f"{_plural(role)}.{GROUP}", (namespace if namespaced else "", name)):
             return found.get("rules") or ()
-        return None if local else _DEFAULT_ROLES.get(name)
+        return None if namespaced else _DEFAULT_ROLES.get(name)
 
 
 def _plural(role: Object) -> str:

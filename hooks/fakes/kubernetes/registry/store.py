@@ -35,12 +35,12 @@ class Table:
     def __init__(self, history: int) -> None:
         self.objects: dict[Key, Object] = {}
         self.history: deque[StoreEvent] = deque(maxlen=history)
-        self.discarded = 0
+        self.compacted_version = 0
         self.feeds: list[WatchQueue] = []
 
     def record(self, change: StoreEvent) -> None:
         if len(self.history) == self.history.maxlen:
-            self.discarded = self.history[0].version
+            self.compacted_version = self.history[0].version
         self.history.append(change)
         for feed in self.feeds:
             feed.put_nowait(change)
@@ -98,7 +98,7 @@ class Store:
     def subscribe(self, table: str, after: int) -> WatchQueue | None:
         """Returns a queue of all changes after the version `after`; None if the history no longer contains them."""
         rows = self._table(table)
-        if after < rows.discarded:
+        if after < rows.compacted_version:
             return None
         feed: WatchQueue = asyncio.Queue()
         for change in rows.history:

@@ -30,12 +30,12 @@ _GO_TYPES = {str: "string", bool: "bool", dict: "map[string]interface {}", list:
 def check_types(resource: Resource, config: Object) -> None:
     """Raises ApiError 500 if a field is unknown or has a wrong type."""
     schema = schema_of(resource)
-    found = list(_type_errors(config, {**schema, "properties": {**schema["properties"], **_ENVELOPE}}, ()))
-    if found:
+    errors = list(_type_errors(config, {**schema, "properties": {**schema["properties"], **_ENVELOPE}}, ()))
+    if errors:
         meta = metadata(config)
         kind = f"{resource.group}/{resource.version}, Kind={resource.kind}"
         subject = f"{meta.get('namespace', '')}/{meta.get('name', '')}; {kind}"
-        text = found[0] if len(found) == 1 else "\n  ".join(["errors:", *found])
+        text = errors[0] if len(errors) == 1 else "\n  ".join(["errors:", *errors])
         raise ApiError(500, "", f"failed to create typed patch object ({subject}): {text}")
 
 
@@ -73,9 +73,9 @@ def _item_errors(items: list[Any], schema: Object, path: FieldPath) -> Iterator[
     for index, item in enumerate(items):
         step = f"i:{index}"
         if is_granular(schema):
-            missing = _missing_key(item, schema)
-            if missing:
-                yield f"{format_path(path)}: element {index}: {missing}"
+            problem = _missing_key(item, schema)
+            if problem:
+                yield f"{format_path(path)}: element {index}: {problem}"
                 return
             step = item_step(item, schema)
             if step in seen:
@@ -90,6 +90,6 @@ def _missing_key(item: Any, schema: Object) -> str:
         return ""
     if not isinstance(item, dict):
         return "associative list with keys may not have non-map elements"
-    absent = next((name for name, value in item_identity(item, schema).items() if value is None), None)
-    problem = f'associative list with keys has an element that omits key field "{absent}"'
-    return f"{problem} (and doesn't have default value)" if absent else ""
+    key_name = next((name for name, value in item_identity(item, schema).items() if value is None), None)
+    problem = f'associative list with keys has an element that omits key field "{key_name}"'
+    return f"{problem} (and doesn't have default value)" if key_name else ""

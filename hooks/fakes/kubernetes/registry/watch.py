@@ -42,7 +42,7 @@ class WatchRequest:
 
 
 def parse_request(resource: Resource, namespace: str, name: str, query: Mapping[str, str], rng: Random) -> WatchRequest:
-    listing = query.get("sendInitialEvents") in ("true", "1")
+    send_initial = query.get("sendInitialEvents") in ("true", "1")
     version = version_of(query)
     seconds = int_parameter(query, "timeoutSeconds") or DEFAULT_TIMEOUT * (1 + rng.random())
     return WatchRequest(
@@ -50,8 +50,8 @@ def parse_request(resource: Resource, namespace: str, name: str, query: Mapping[
         namespace=namespace,
         matches=selector_of(resource, query, name),
         version=version,
-        initial=listing or (version == 0 and query.get("sendInitialEvents") not in ("false", "0")),
-        mark_initial=listing,
+        initial=send_initial or (version == 0 and query.get("sendInitialEvents") not in ("false", "0")),
+        mark_initial=send_initial,
         bookmarks=query.get("allowWatchBookmarks") in ("true", "1"),
         seconds=seconds,
     )

@@ -1,1 +1,1 @@
-"""Structural schemas: defaults, pruning, validation, CEL rules."""
+"""Structural schemas: defaults, pruning, validation and CEL rules. `registry` applies them; start with `schema`."""

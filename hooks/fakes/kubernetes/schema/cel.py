@@ -34,7 +34,7 @@ class Rule:
 
     program: cel.Program
     source: Object
-    kind: str
+    schema_type: str
 
     @property
     def is_transition(self) -> bool:
@@ -138,54 +138,54 @@ def _correlate_old_items(schema: Object, value: list[Any], old: Any) -> list[Any
 
 
 def _check_node(node: RuleNode, value: Any, old: Any, path: Path) -> Iterator[tuple[Path, bool, FieldError]]:
-    names = {"self": to_cel(value, node.schema, root=not path)}
+    variables = {"self": to_cel(value, node.schema, root=not path)}
     if old is not None:
-        names["oldSelf"] = to_cel(old, node.schema, root=not path)
-    context = cel.Context(variables=names, functions=FUNCTIONS)  # takes longer than a rule, so all rules share it
+        variables["oldSelf"] = to_cel(old, node.schema, root=not path)
+    context = cel.Context(variables=variables, functions=FUNCTIONS)  # takes longer than a rule, so all rules share it
     for rule in node.rules:
-        failure = _evaluate(rule, names, context, path)
+        failure = _evaluate(rule, variables, context, path)
         if failure is not None:
             yield path, rule.is_transition, failure
 
 
-def _evaluate(rule: Rule, names: dict[str, Any], context: cel.Context, path: Path) -> FieldError | None:
+def _evaluate(rule: Rule, variables: dict[str, Any], context: cel.Context, path: Path) -> FieldError | None:
     if rule.is_transition and rule.source.get("optionalOldSelf"):
-        before = cel.OptionalValue.of(names["oldSelf"]) if "oldSelf" in names else cel.OptionalValue.none()
-        names = {**names, "oldSelf": before}
-        context = cel.Context(variables=names, functions=FUNCTIONS)
-    elif rule.is_transition and "oldSelf" not in names:
+        before = cel.OptionalValue.of(variables["oldSelf"]) if "oldSelf" in variables else cel.OptionalValue.none()
+        variables = {**variables, "oldSelf": before}
+        context = cel.Context(variables=variables, functions=FUNCTIONS)
+    elif rule.is_transition and "oldSelf" not in variables:
         return None
     field = dotted_path(path)
     try:
         if rule.program.execute(context):
             return None
     except (ArithmeticError, KeyError, LookupError, RuntimeError, TypeError, ValueError) as error:
-        return invalid_value(field, rule.kind, f"{_error_text(error)} evaluating rule: {rule.explain()}")
+        return invalid_value(field, rule.schema_type, f"{_error_text(error)} evaluating rule: {rule.explain()}")
     reason = rule.source.get("reason") or "FieldValueInvalid"
-    return _rule_error(f"{field}{rule.source.get('fieldPath', '')}".lstrip("."), rule, reason, names)
+    return _rule_error(f"{field}{rule.source.get('fieldPath', '')}".lstrip("."), rule, reason, variables)
 
 
 def _error_text(error: Exception) -> str:
     return f"no such key: {error.args[0]}" if isinstance(error, KeyError) and error.args else str(error)
 
 
-def _rule_error(field: str, rule: Rule, reason: str, names: dict[str, Any]) -> FieldError:
-    text = _message(rule, names)
+def _rule_error(field: str, rule: Rule, reason: str, variables: dict[str, Any]) -> FieldError:
+    text = _message(rule, variables)
     if reason == "FieldValueForbidden":
         return FieldError(field, reason, f"Forbidden: {text}")
     if reason == "FieldValueRequired":
         return FieldError(field, reason, f"Required value: {text}")
     if reason == "FieldValueDuplicate":
-        return FieldError(field, reason, f"Duplicate value: {format_value(rule.kind)}")
-    return invalid_value(field, rule.kind, text)
+        return FieldError(field, reason, f"Duplicate value: {format_value(rule.schema_type)}")
+    return invalid_value(field, rule.schema_type, text)
 
 
-def _message(rule: Rule, names: dict[str, Any]) -> str:
+def _message(rule: Rule, variables: dict[str, Any]) -> str:
     expression = rule.source.get("messageExpression")
     if not expression:
         return rule.explain()
     try:
-        text = cel.compile(expression).execute(cel.Context(variables=names, functions=FUNCTIONS))
+        text = cel.compile(expression).execute(cel.Context(variables=variables, functions=FUNCTIONS))
     except (ArithmeticError, KeyError, LookupError, RuntimeError, TypeError, ValueError):
         return rule.explain()
     return text.strip() if isinstance(text, str) and text.strip() else rule.explain()

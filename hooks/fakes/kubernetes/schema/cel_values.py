@@ -74,6 +74,6 @@ def _escape_name(name: str, schema: Object) -> str:
         return name
     if name in _KEYWORDS:
         return f"__{name}__"
-    for mark, escape in _ESCAPES:
-        name = name.replace(mark, escape)
+    for symbol, escape in _ESCAPES:
+        name = name.replace(symbol, escape)
     return name

@@ -39,10 +39,10 @@ def _duplicates_in_list(schema: Object, items: list[Any], path: Path) -> Iterato
     for index, item in enumerate(items):
         if schema[LIST_TYPE] == "map" and not isinstance(item, dict):
             continue
-        name = item_identity(item, schema)
-        token = json.dumps(name, sort_keys=True)
+        identity = item_identity(item, schema)
+        token = json.dumps(identity, sort_keys=True)
         if token in seen:
             item_path = (*path, index)
-            message = f"Duplicate value: {format_value(name)}"
+            message = f"Duplicate value: {format_value(identity)}"
             yield (item_path, FieldError(dotted_path(item_path), "FieldValueDuplicate", message))
         seen.add(token)

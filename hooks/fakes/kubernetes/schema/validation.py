@@ -72,9 +72,9 @@ def to_json_schema(schema: Object) -> Object:
     """Converts a structural schema to JSON Schema 2020-12."""
     out = {name: schema[name] for name in _COPIED_KEYWORDS if name in schema}
     _translate_type(schema, out)
-    for bound, plain in (("exclusiveMinimum", "minimum"), ("exclusiveMaximum", "maximum")):
-        if schema.get(bound) is True and plain in out:
-            out[bound] = out.pop(plain)
+    for bound, inclusive in (("exclusiveMinimum", "minimum"), ("exclusiveMaximum", "maximum")):
+        if schema.get(bound) is True and inclusive in out:
+            out[bound] = out.pop(inclusive)
     if schema.get("format") in _KNOWN_FORMATS:
         out["format"] = schema["format"]
     if "properties" in schema:
@@ -107,9 +107,9 @@ def dotted_path(path: Path) -> str:
     return text
 
 
-def find_errors(checker: Draft202012Validator, value: Any) -> list[PathError]:
+def find_errors(validator: Draft202012Validator, value: Any) -> list[PathError]:
     """Returns all errors, sorted by field."""
-    found = [_convert_error(error) for error in checker.iter_errors(value)]
+    found = [_convert_error(error) for error in validator.iter_errors(value)]
     return sorted(found, key=lambda pair: pair[1].field)
 
 

@@ -175,7 +175,7 @@ async def test_a_response_that_never_completes_also_ends_at_the_deadline():
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)
     assert failure.text == "cloud did not answer POST within 4 s"
     await asyncio.sleep(60)
-    assert not world.cloud._wire.tasks._tasks
+    assert not world.cloud._transport.tasks._tasks
 
 
 async def test_redirects_are_not_followed():

@@ -85,7 +85,7 @@ def selected(rows: dict[str, FoundResource] | list[FoundResource]) -> ImportResu
 
 def manifests(made: ImportResult) -> dict[str, Object]:
     """Returns the manifests by resource ID."""
-    return {item.found.live.id: item.manifest for item in made.adopted}
+    return {item.found.live.id: item.manifest for item in made.imported}
 
 
 def reasons(made: ImportResult) -> dict[str, str]:

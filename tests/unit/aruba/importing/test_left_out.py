@@ -59,7 +59,7 @@ def test_a_resource_of_another_object_needs_take_over():
 def test_a_resource_that_is_being_updated_is_imported_with_a_remark():
     made = selected(shop() | {"v1": found("VPC", "v1", state="Updating")})
     assert reasons(made) == {}
-    assert "Updating" in next(item.remarks[0] for item in made.adopted if item.found.live.id == "v1")
+    assert "Updating" in next(item.remarks[0] for item in made.imported if item.found.live.id == "v1")
 
 
 def test_a_reference_to_a_missing_resource():

@@ -48,7 +48,7 @@ def test_a_whole_project_is_imported():
 
 def test_every_object_comes_after_the_ones_that_it_refers_to():
     seen = set()
-    for item in selected(dict(reversed(shop().items()))).adopted:
+    for item in selected(dict(reversed(shop().items()))).imported:
         for field in item.found.kind.references:
             value = item.manifest["spec"].get(field.name) or []
             for named in value if isinstance(value, list) else [value]:
@@ -106,7 +106,7 @@ def test_owner_tags_are_not_part_of_the_spec():
     made = build_import(CATALOG, list(rows.values()), ImportTarget("shop", take_over=True))
     assert spec(made, "k1")["tags"] == ["shop", "k8s-other"]
     assert manifests(made)["k1"]["metadata"]["annotations"]["arubacloud.com/adoption-policy"] == "always"
-    remarks = {item.found.live.id: item.remarks for item in made.adopted}
+    remarks = {item.found.live.id: item.remarks for item in made.imported}
     assert tag in remarks["k1"][0]
     assert "tags" not in spec(made, "v1")
     assert "arubacloud.com/adoption-policy" not in manifests(made)["v1"]["metadata"]["annotations"]
@@ -129,8 +129,8 @@ def test_a_region_is_spelt_like_the_one_of_the_owner():
 
 def test_the_tenant_is_set_only_if_it_is_given():
     made = build_import(CATALOG, list(shop().values()), ImportTarget("shop", "ARU-1"))
-    assert {item.manifest["spec"]["tenant"] for item in made.adopted} == {"ARU-1"}
-    assert not any("tenant" in item.manifest["spec"] for item in selected(shop()).adopted)
+    assert {item.manifest["spec"]["tenant"] for item in made.imported} == {"ARU-1"}
+    assert not any("tenant" in item.manifest["spec"] for item in selected(shop()).imported)
 
 
 def test_resources_that_the_platform_creates_get_a_remark():
@@ -140,7 +140,7 @@ def test_resources_that_the_platform_creates_get_a_remark():
         "r1": rule,
         "b1": found("BlockStorage", "b1", BOOT, state="Used", managed="KaaS"),
     }
-    remarks = {item.found.live.id: " / ".join(item.remarks) for item in selected(rows).adopted}
+    remarks = {item.found.live.id: " / ".join(item.remarks) for item in selected(rows).imported}
     assert "the default SecurityGroup" in remarks["g1"]
     assert "it belongs to the default SecurityGroup" in remarks["r1"]
     assert "does not allow its deletion" in remarks["r1"]

@@ -17,7 +17,7 @@ from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.common.parsing.text import decode_text
 from hooks.common.settings import SettingsWatcher
 from hooks.fakes.aruba_cloud import load_timings
-from hooks.kube.config import _Bearer
+from hooks.kube.config import _BearerAuth
 from hooks.kube.kubeconfig import parse_untrusted, read_kubeconfig
 from tests.support.rendering import chart, objects_of, showing
 from tests.support.time import EPOCH
@@ -55,7 +55,7 @@ def test_a_kubeconfig_and_the_files_that_it_names(file, saved):
 
     file("ca.pem", CA), file("token", "example\n")
     access = read_kubeconfig(file("config", text({"certificate-authority": "ca.pem"}, {"tokenFile": "token"})))
-    assert (access.authority, _Bearer(access.token).current()) == (CA, "example")
+    assert (access.authority, _BearerAuth(access.token).current()) == (CA, "example")
     inline = text({"certificate-authority-data": b64encode(saved(CA)).decode()}, {})
     assert parse_untrusted(decode_text(saved(inline))).authority == CA
 

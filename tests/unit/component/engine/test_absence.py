@@ -13,7 +13,7 @@ from hooks.component.engine.decide.pruning import SETTLE_TIME
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
+from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.status import Item
 from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
@@ -68,11 +68,11 @@ async def test_a_read_that_began_too_early_proves_nothing() -> None:
 
     cluster.net.hosts["slow.test"] = slow
     client = AsyncClient(transport=cluster.net, base_url="http://slow.test")
-    kube = KubeClient(client, cluster.clock, GROUP, VERSION, NAME)
+    kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     record = stored(read(config_map(namespace="default"))[0]).model_copy(
         update={"since": cluster.clock.now() - timedelta(seconds=1)}
     )
-    objects = DynamicClient(client, cluster.clock, NAME)
+    objects = DynamicClient(client, cluster.clock, SAP_OPERATOR_NAME)
     plan = await Rollout(objects, kube, cluster.soon(), "").apply_waves(deleted(cluster, record), {})
     assert isinstance(plan, Plan)
     assert [item.name for item in plan.inventory] == ["a"]
@@ -82,7 +82,7 @@ async def test_objects_of_a_kind_that_is_new_are_found() -> None:
     """Another replica has created them. This one still uses its list of the served kinds."""
     cluster = await Cluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
-    kube = KubeClient(client, cluster.clock, GROUP, VERSION, NAME)
+    kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     await cluster.objects.resources(cluster.soon())
     owner = await define_widgets(cluster, kube)
     _, widget = read(crd(), WIDGET)
@@ -97,7 +97,7 @@ async def test_objects_of_a_kind_that_is_new_are_found() -> None:
 async def test_foreign_objects_of_a_kind_that_is_new_are_found() -> None:
     cluster = await Cluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
-    kube = KubeClient(client, cluster.clock, GROUP, VERSION, NAME)
+    kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     await cluster.objects.resources(cluster.soon())
     await define_widgets(cluster, kube)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", WIDGET)

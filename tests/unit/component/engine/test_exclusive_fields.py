@@ -7,7 +7,7 @@ import pytest
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.engine.decide.exclusive_fields import find_displaced, without_displaced
 from hooks.component.engine.decide.managed_fields import prepare_managed_fields
-from hooks.component.model.names import NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import UpdatePolicy
 
 ROLLING = {"strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%"}}}
@@ -71,7 +71,7 @@ def test_the_operator_becomes_the_only_owner_of_a_displaced_field():
     assert prepare_managed_fields(live, thing(ROLLING), UpdatePolicy.SSA_MERGE) is None
     assert prepare_managed_fields(live, thing(RECREATE), UpdatePolicy.SSA_MERGE) == [
         entry("other", {"f:replicas": {}}),
-        entry(NAME, {"f:strategy": {"f:rollingUpdate": {}}}, "Apply"),
+        entry(SAP_OPERATOR_NAME, {"f:strategy": {"f:rollingUpdate": {}}}, "Apply"),
     ]
 
 

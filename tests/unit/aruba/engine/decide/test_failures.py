@@ -14,8 +14,8 @@ ROWS = {
     Cause.CONFLICT: (("Conflict", False, 300.0), ("DeleteRefused", False, 300.0)),
     Cause.TRANSIENT: (("CloudRefused", False, 300.0), ("DeleteRefused", False, 300.0)),
     Cause.ACCOUNT: (("AccountOrBilling", False, 300.0), ("AccountOrBilling", False, 300.0)),
-    Cause.HELD: (("DependencyInUse", False, 30.0), ("InUse", True, 300.0)),
-    Cause.BLIND: (("TenantUnreadable", False, 60.0), ("TenantUnreadable", False, 60.0)),
+    Cause.IN_USE: (("DependencyInUse", False, 30.0), ("InUse", True, 300.0)),
+    Cause.NOT_VISIBLE: (("TenantUnreadable", False, 60.0), ("TenantUnreadable", False, 60.0)),
     Cause.THROTTLED: (("Throttled", False, 60.0), ("Throttled", False, 60.0)),
     Cause.CREDENTIALS: (("CredentialsUnavailable", False, 120.0), ("CredentialsUnavailable", False, 120.0)),
     Cause.FORBIDDEN: (("Forbidden", False, 300.0), ("Forbidden", False, 300.0)),
@@ -41,15 +41,15 @@ def test_the_advice_follows_the_text_of_the_failure() -> None:
 
 
 def test_a_failure_can_override_the_reason_of_its_rule() -> None:
-    held = rule_for(Failure(Cause.HELD, "text", reason="SnapshotsExist"), deleting=True)
-    assert held == DELETE_RULES[Cause.HELD]._replace(reason="SnapshotsExist")
+    held = rule_for(Failure(Cause.IN_USE, "text", reason="SnapshotsExist"), deleting=True)
+    assert held == DELETE_RULES[Cause.IN_USE]._replace(reason="SnapshotsExist")
 
 
 @pytest.mark.parametrize("cause", Cause)
 def test_the_backoff_grows_with_the_elapsed_time_up_to_its_maximum(cause: Cause) -> None:
     failure = Failure(cause, "text")
     row = rule_for(failure, deleting=True)
-    waits = [backoff(failure, row, elapsed, "uid", flat=False) for elapsed in (0.0, 10.0, 100_000.0)]
+    waits = [backoff(failure, row, elapsed, "uid", max_if_invalid=False) for elapsed in (0.0, 10.0, 100_000.0)]
     assert 1.6 <= waits[0] < 2.4
     assert min(5.0, row.max_backoff) * 0.8 <= waits[1] <= min(5.0, row.max_backoff) * 1.2
     assert row.max_backoff * 0.8 <= waits[2] <= row.max_backoff * 1.2
@@ -57,12 +57,12 @@ def test_the_backoff_grows_with_the_elapsed_time_up_to_its_maximum(cause: Cause)
 
 def test_an_invalid_spec_is_retried_only_at_the_maximum_backoff() -> None:
     failure = Failure(Cause.SEMANTIC, "text")
-    assert backoff(failure, rule_for(failure, deleting=False), 0.0, "uid", flat=True) == 3600.0
+    assert backoff(failure, rule_for(failure, deleting=False), 0.0, "uid", max_if_invalid=True) == 3600.0
     other = Failure(Cause.NOT_READY, "text")
-    assert backoff(other, rule_for(other, deleting=False), 0.0, "uid", flat=True) < 2.4
+    assert backoff(other, rule_for(other, deleting=False), 0.0, "uid", max_if_invalid=True) < 2.4
 
 
 @pytest.mark.parametrize(("asked", "least", "most"), [(50.0, 50.0, 50.0), (0.5, 1.6, 2.4), (0.0, 1.6, 2.4)])
 def test_retry_after_can_lengthen_the_backoff_but_not_shorten_it(asked: float, least: float, most: float) -> None:
     failure = Failure(Cause.THROTTLED, "text", retry_after=asked)
-    assert least <= backoff(failure, rule_for(failure, deleting=False), 0.0, "uid", flat=False) <= most
+    assert least <= backoff(failure, rule_for(failure, deleting=False), 0.0, "uid", max_if_invalid=False) <= most

@@ -119,7 +119,7 @@ def test_a_wrong_parent_is_a_violation(strays: Any, wrong: Any, missing: bool, e
 )
 def test_a_backoff_applies_only_to_the_change_that_caused_it(last: Any, until: Any, calls: Any, expected: bool) -> None:
     until = None if until is None else ago(until)
-    assert situation(volume(lastChange=last, nextAttemptTime=until), *calls).due is expected
+    assert situation(volume(lastChange=last, nextAttemptTime=until), *calls).retry_due is expected
 
 
 @pytest.mark.parametrize(("word", "due"), [("taken", False), ("refused", True)])
@@ -131,7 +131,7 @@ def test_a_new_generation_repeats_a_change_only_if_it_was_rejected(word: str, du
     assert item.status is not None
     item.status["conditions"][0]["observedGeneration"] = 0
     assert item.context().retry_due
-    assert situation(item, CALL).due is due
+    assert situation(item, CALL).retry_due is due
 
 
 TOLD = {
@@ -155,13 +155,13 @@ TOLD = {
 def test_an_accepted_change_is_awaited_only_while_the_status_reports_it(reason: str) -> None:
     """With another reason in the status, the user cannot see that the operator waits, so it sends the change again."""
     item = volume(ready=reason, lastChange="digest-a", nextAttemptTime=ago(-30))
-    assert situation(item, CALL).due is TOLD[reason]
+    assert situation(item, CALL).retry_due is TOLD[reason]
 
 
 @pytest.mark.parametrize(("handled", "expected"), [("", True), ("one", True), ("two", False)])
 def test_a_new_reconcile_request_ends_every_backoff(handled: str, expected: bool) -> None:
     status = {"lastChange": "digest-a", "nextAttemptTime": ago(-30), "lastHandledReconcileAt": handled}
-    assert situation(volume({"reconcile_at": "two"}, **status), CALL).due is expected
+    assert situation(volume({"reconcile_at": "two"}, **status), CALL).retry_due is expected
 
 
 # Lost resources

@@ -57,7 +57,7 @@ async def reason_for_doubt(item: Scene, around: ProjectVisibility | Failure, cal
     assert [(what, path, age.total_seconds()) for what, path, age, _ in cloud.asked] == [
         ("around", f"{PATH}/thing-id", 0.0)
     ] * calls
-    assert failure is None or failure.cause is Cause.BLIND
+    assert failure is None or failure.cause is Cause.NOT_VISIBLE
     return None if failure is None else failure.text
 
 

@@ -29,7 +29,7 @@ async def find_user(cloud: FakeCloud, *ids: str, item: Scene | None = None) -> F
 
 
 def in_use(text: str) -> Failure:
-    return Failure(Cause.HELD, text, title="In use", detail=text, sent=False)
+    return Failure(Cause.IN_USE, text, title="In use", detail=text, sent=False)
 
 
 async def test_free_resources_need_one_lookup_each() -> None:
@@ -130,7 +130,7 @@ async def test_a_volume_without_snapshots_can_be_deleted_after_one_new_listing()
 @pytest.mark.parametrize("state", ["Active", "InCreation", "Deleting", "Failed", ""])
 async def test_case_31_a_snapshot_in_any_state_blocks_the_deletion(state: str) -> None:
     text = "it still has snapshots: 'snap-a' (snap-a-id)"
-    expected = Failure(Cause.HELD, text, title="Still needed", detail=text, sent=False, reason="SnapshotsExist")
+    expected = Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason="SnapshotsExist")
     assert await check_with(snapshot("snap-x", of="disk-x"), snapshot("snap-a", of="DISK-A/", state=state)) == expected
 
 
