@@ -44,7 +44,6 @@ class CloudMetrics:
         self._credentials.labels(*self._limit_labels(tenant_mode=tenant_mode, token=outcome)).inc()
 
     def record_listing_age(self, collection: str, seconds: float) -> None:
-        """Records the age of a listing that was used."""
         self._ages.labels(*self._limit_labels(collection=collection)).observe(seconds)
 
 

@@ -50,9 +50,8 @@ async def start(
 ) -> assembly.OperatorApp:
     """Assembles the operator for the groups of kinds that are enabled, and for those that still have objects."""
     enabled, kinds = assembly.settings_reader(settings)().kind_groups, discover()
-    in_use = await find_groups_in_use(
-        kinds, enabled, KubeClient(kube, clock, GROUP, VERSION, NAME, summarize=partial(summarize, kinds))
-    )
+    client = KubeClient(kube, clock, GROUP, VERSION, NAME, summarize=partial(summarize, kinds))
+    in_use = await find_groups_in_use(kinds, enabled, client)
     with_notes = access._replace(notes=lambda: (*access.notes(), *in_use.values()))
     catalog = kinds.only({*enabled, *in_use})
     operator = assemble(settings, kube=kube, clock=clock, access=with_notes, catalog=catalog, **ports)
@@ -118,7 +117,6 @@ def _derive_from_settings(read_settings: Callable[[], Settings], derive: Callabl
 
 
 def engine_settings(settings: Settings) -> EngineSettings:
-    """Returns the settings that the engine needs."""
     return EngineSettings(
         phase_timeout=settings.phase_timeout,
         deletion_delay=settings.deletion_delay,

@@ -93,9 +93,8 @@ class Settings(CommonSettings):
 
     def remarks(self) -> tuple[str, ...]:
         if self.propagation_window < MIN_CREATE_WINDOW:
-            return (
-                f"propagation-window: too short to be safe, so {MIN_CREATE_WINDOW.seconds}s is used: set that or more",
-            )
+            cause = f"propagation-window: too short to be safe, so {MIN_CREATE_WINDOW.seconds}s is used"
+            return (f"{cause}: set that or more",)
         return ()
 
     def conflicts(self) -> tuple[str, ...]:

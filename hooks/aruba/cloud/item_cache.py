@@ -73,9 +73,8 @@ class ItemCache:
         live = _unless_deleted(read.find(resource_id))
         if live is None:
             return ItemRead(None, read.started)
-        return ItemRead(
-            live, read.started, tuple(r for r in read.by_name[live.name] if r is not live and r.id != live.id)
-        )
+        namesakes = tuple(row for row in read.by_name[live.name] if row is not live and row.id != live.id)
+        return ItemRead(live, read.started, namesakes)
 
     async def _fall_back_to_get(
         self, failure: Failure, path: str, resource_id: str, since: timedelta, deadline: Deadline
@@ -134,11 +133,8 @@ class ItemCache:
         body = read_json(response.body)
         path, _, item_id = url.rpartition("/")
         live = self._parser.parse(path, body) if isinstance(body, dict) else None
-        if (
-            live is not None
-            and item_id != live.id
-            and unstamped(item_id).lower() == live.name.lower() != item_id.lower()
-        ):
+        has_other_id = live is not None and item_id != live.id
+        if live is not None and has_other_id and unstamped(item_id).lower() == live.name.lower() != item_id.lower():
             return ItemRead(None, started)  # another resource has this name now
         if live is None or last_segment(url) not in (live.id.lower(), live.name.lower()):
             text = f"the response to GET {url} (HTTP {response.status}) does not contain this resource"

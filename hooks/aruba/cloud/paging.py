@@ -121,9 +121,8 @@ class Pager:
                 return CollectionRead(rows, number, False, started)
             previous_rows = page.rows
             if not _has_next(page, offset):
-                count_ok = totals == {len(rows)} or (
-                    totals == {None} and offset == len(rows) and not page.has_next_link
-                )
+                ends_without_total = totals == {None} and offset == len(rows) and not page.has_next_link
+                count_ok = totals == {len(rows)} or ends_without_total
                 empty_last_page = number > 1 and not page.length and offset < self._size
                 return CollectionRead(rows, number - empty_last_page, count_ok, started, missing=page.missing)
         return CollectionRead(rows, MAX_PAGES, False, started)

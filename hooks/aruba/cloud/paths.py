@@ -20,7 +20,6 @@ def validate(path: str) -> str:
 
 
 def item_path(collection: str, resource_id: str) -> str:
-    """Returns the path of one resource."""
     return f"{validate(collection)}/{segment(resource_id)}"
 
 

@@ -81,9 +81,8 @@ class TokenCache:
     async def _fetch_token(self) -> Token | Failure:
         token = await self._endpoint.request_token()
         if isinstance(token, Failure):
-            backoff = (
-                REJECTED_BACKOFF if token.cause is Cause.CREDENTIALS else max(FAILED_BACKOFF, token.retry_after or 0.0)
-            )
+            rejected = token.cause is Cause.CREDENTIALS
+            backoff = REJECTED_BACKOFF if rejected else max(FAILED_BACKOFF, token.retry_after or 0.0)
             self._failure, self._retry_at = token, self._clock.monotonic() + backoff
         else:
             self._failure, self._token = None, token

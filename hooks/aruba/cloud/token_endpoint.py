@@ -102,9 +102,8 @@ class TokenEndpoint:
             text = f"{self.host} refuses the API key: check client-id and client-secret ({failure.text})"
             return failure._replace(cause=Cause.CREDENTIALS, text=one_line(text), sent=False)
         cause = Cause.THROTTLED if failure.cause is Cause.THROTTLED else Cause.TECHNICAL
-        return failure._replace(
-            cause=cause, text=self.technical_failure(f"{self.host}: {failure.text}").text, sent=False
-        )
+        text = self.technical_failure(f"{self.host}: {failure.text}").text
+        return failure._replace(cause=cause, text=text, sent=False)
 
     @property
     def host(self) -> str:

@@ -133,13 +133,11 @@ class CloudTransport:
             connect = min(CONNECT_TIMEOUT, 2 * setup_time, remaining - 0.1)
             bounds = RequestLimits(connect=connect, respond=remaining - 0.1, max_bytes=MAX_RESPONSE_BYTES)
             return await pool.exchange(message.method, url.removeprefix(origin), headers, content, bounds)
-        timeout = Timeout(
-            remaining - 0.1, connect=min(CONNECT_TIMEOUT, setup_time), pool=min(MAX_SLOT_WAIT, setup_time)
-        )
+        connect = min(CONNECT_TIMEOUT, setup_time)
+        timeout = Timeout(remaining - 0.1, connect=connect, pool=min(MAX_SLOT_WAIT, setup_time))
         extensions = {"timeout": timeout.as_dict()}
-        return await self._send_httpx(
-            Request(message.method, url, headers=headers, content=content, extensions=extensions)
-        )
+        request = Request(message.method, url, headers=headers, content=content, extensions=extensions)
+        return await self._send_httpx(request)
 
     def _setup_timeout(self, message: CloudRequest) -> float:
         """Returns the time limit for each of the three steps before sending: pool, connection, TLS handshake."""

@@ -88,9 +88,8 @@ def _read_latest_version(client: hvac.Client, config: VaultConfig, tenant: str) 
 
 
 def _login_approle(client: hvac.Client, config: VaultConfig) -> Any:
-    return client.auth.approle.login(
-        config.role_id, config.role_secret or None, use_token=False, mount_point=config.auth_path
-    )
+    secret_id = config.role_secret or None
+    return client.auth.approle.login(config.role_id, secret_id, use_token=False, mount_point=config.auth_path)
 
 
 def _login_kubernetes(client: hvac.Client, config: VaultConfig) -> Any:

@@ -192,9 +192,8 @@ class VaultReader:
         lease = self._vault.renew(login.config, login.lease) if login.lease.renewable else None
         if lease is None or (login.expires_at is not None and now + lease.seconds <= login.expires_at + 1):
             return self._log_in(login.config, now)
-        self._login = _build_login(login.config, lease, now)._replace(
-            logged_in_at=login.logged_in_at, has_worked=login.has_worked
-        )
+        new_login = _build_login(login.config, lease, now)
+        self._login = new_login._replace(logged_in_at=login.logged_in_at, has_worked=login.has_worked)
         return self._login
 
 

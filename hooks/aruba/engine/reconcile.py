@@ -92,9 +92,8 @@ async def _run_pass(
     freshness = cache.replies.classify(call.parent)
     if freshness is CallFreshness.BEHIND:
         return RETRY_WHEN_STORED
-    if freshness is CallFreshness.UNKNOWN and (
-        retry := await _reject_stale_deletion(kind, call, ports, settings, deadline)
-    ):
+    may_be_stale = freshness is CallFreshness.UNKNOWN
+    if may_be_stale and (retry := await _reject_stale_deletion(kind, call, ports, settings, deadline)):
         return retry
 
     read = await _read_context(kind, catalog, call, ports, settings, deadline)

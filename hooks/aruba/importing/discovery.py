@@ -52,21 +52,18 @@ async def read_project(
                 if not kind.group:
                     return listing._replace(text=f"{kind.names.plural} at {path}: {listing.text}")
                 unusable = parent is root and listing.status in REFUSAL_STATUSES
-                (refused if unusable else warnings).append(
-                    f"{kind.names.plural} at {path} are left out: {listing.text}"
-                )
+                messages = refused if unusable else warnings
+                messages.append(f"{kind.names.plural} at {path} are left out: {listing.text}")
                 continue
             if not listing.complete:
                 warnings.append(f"the list of {kind.names.plural} at {path} may be incomplete: run the import again")
             for live in listing.rows:
                 if not _is_valid_id(live.id):
-                    warnings.append(
-                        f"{FoundResource(kind, path, live)} is left out: the cloud returns no valid ID for it"
-                    )
+                    resource = FoundResource(kind, path, live)
+                    warnings.append(f"{resource} is left out: the cloud returns no valid ID for it")
                 elif classify_state(kind.states, live.state) is not StateClass.GONE and not live.is_mirror:
-                    rows.setdefault(kind.names.kind, []).append(
-                        FoundResource(kind, path, await _complete_row(kind, path, live, getter))
-                    )
+                    resource = FoundResource(kind, path, await _complete_row(kind, path, live, getter))
+                    rows.setdefault(kind.names.kind, []).append(resource)
     return ProjectContents(tuple(item for items in rows.values() for item in items), tuple(warnings), tuple(refused))
 
 

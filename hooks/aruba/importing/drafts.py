@@ -101,9 +101,7 @@ def _naming_reference(
     field = resource.kind.by_name[by_name.field] if (by_name := resource.kind.collection.by_name) else None
     if field is None or field.to is None:
         return {}
-    same_name = (
-        other for other in resources if (str(other.kind), other.live.name) == (field.to.kind, resource.live.name)
-    )
+    same_name = (res for res in resources if (str(res.kind), res.live.name) == (field.to.kind, resource.live.name))
     keys = tuple(other.key for other in same_name if resource.path.startswith(other.path.rpartition("/")[0] + "/"))
     return {field.name: keys} if keys else {}
 

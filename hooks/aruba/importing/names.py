@@ -25,9 +25,7 @@ def assign_names(resources: Sequence[FoundResource], taken: Collection[tuple[str
     names, length = proposed, MIN_SUFFIX_LENGTH
     while clashing := _find_duplicates(names) | {key for key, name in names.items() if (key[0], name) in taken}:
         longest = max(len(resource_id) for _, resource_id in clashing)
-        names = {
-            key: _append_id(proposed[key], key, length) if key in clashing else name for key, name in names.items()
-        }
+        names |= {key: _append_id(proposed[key], key, length) for key in names if key in clashing}
         if length > longest:
             break
         length += MIN_SUFFIX_LENGTH

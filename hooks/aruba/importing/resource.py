@@ -24,7 +24,6 @@ class FoundResource(NamedTuple):
 
     @property
     def item_path(self) -> str:
-        """The path of the resource."""
         return f"{self.path}/{self.live.id}"
 
     @property

@@ -33,7 +33,6 @@ def with_referenced(
     while queue:
         if item := unmanaged.pop(queue.pop(), None):
             needed.add(item.key)
-            queue += [
-                key for keys in (read_references(item) | find_suppliers(item, resources)).values() for key in keys
-            ]
+            references = read_references(item) | find_suppliers(item, resources)
+            queue += [key for keys in references.values() for key in keys]
     return needed

@@ -121,10 +121,8 @@ def boot_volume_must_be_bootable(volume: Mapping[str, Any]) -> str | None:
 
 def flavor_advice(spec: CloudServerSpec) -> str:
     """Names the refused flavor, because the cloud's message has only an internal ID (api §10.3)."""
-    return (
-        f"This account may not use spec.flavorName {spec.flavorName}: choose another one, "
-        "such as CSO1A2 for a trial account, or ask Aruba to enable it"
-    )
+    advice = "choose another one, such as CSO1A2 for a trial account, or ask Aruba to enable it"
+    return f"This account may not use spec.flavorName {spec.flavorName}: {advice}"
 
 
 CLOUD_SERVER = Kind(

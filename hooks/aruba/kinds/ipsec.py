@@ -63,14 +63,10 @@ def with_defaults(properties: Raw) -> Raw:
 
 _BITS, _GROUP = "(128|192|256)", "(1|2|5|1[4-9]|2[0-9]|3[0-2])"
 _WITH_MODES = f"aes{_BITS}(ctr|gmac|[cg]cm(64|96|128))?|camellia{_BITS}(ctr|ccm(64|96|128))?"
-_CIPHERS = (
-    f"{_WITH_MODES}|(blowfish|serpent|twofish){_BITS}|3des|cast128|chacha20poly1305",
-    "a cipher in lower case, such as aes256 or aes256gcm128",
-)
-_HASHES = (
-    f"md5(_128)?|sha1(_160)?|sha256(_96)?|sha384|sha512|aesxcbc|aescmac|aes{_BITS}gmac",
-    "a hash in lower case, such as sha256 or sha512",
-)
+_CIPHER_REGEX = f"{_WITH_MODES}|(blowfish|serpent|twofish){_BITS}|3des|cast128|chacha20poly1305"
+_CIPHERS = (_CIPHER_REGEX, "a cipher in lower case, such as aes256 or aes256gcm128")
+_HASH_REGEX = f"md5(_128)?|sha1(_160)?|sha256(_96)?|sha384|sha512|aesxcbc|aescmac|aes{_BITS}gmac"
+_HASHES = (_HASH_REGEX, "a hash in lower case, such as sha256 or sha512")
 _ALLOWED_VALUES = MappingProxyType(
     {
         "ike.encryption": _CIPHERS,

@@ -35,9 +35,8 @@ def range_warnings(name: str, *, private: bool = True) -> tuple[Impossible, ...]
         f"has({field}) && !{matches(field, RANGE)}",
         f"spec.{name} is not an IPv4 range such as 10.20.1.0/24: it needs four numbers up to 255, and one up to 32",
     )
-    public = Impossible(
-        f"{cel_is_range(field)} && !{matches(field, _PRIVATE_REGEX)}", f"spec.{name} {_NOT_PRIVATE_TEXT}"
-    )
+    is_public = f"{cel_is_range(field)} && !{matches(field, _PRIVATE_REGEX)}"
+    public = Impossible(is_public, f"spec.{name} {_NOT_PRIVATE_TEXT}")
     host_bits = Impossible(
         f"{cel_is_range(field)} && {cel_range_start(field)} % {cel_range_size(field)} != 0",
         f"spec.{name} must begin with the first address of its range, as in 10.20.1.0/24",

@@ -139,9 +139,8 @@ def hide_basic_settings(live: Live) -> Live:
 def ignored_settings_note(spec: SubnetSpec, live: Live) -> str | None:
     desired: dict[str, Any] = {"cidr": spec.cidr, "dhcp.enabled": spec.dhcp.enabled if spec.dhcp else None}
     actual = {"cidr": live.get("network.address"), "dhcp.enabled": live.get("dhcp.enabled")}
-    names = [
-        key for key in desired if None not in (desired[key], actual[key]) and actual[key] not in ("", desired[key])
-    ]
+    comparable = (key for key in desired if None not in (desired[key], actual[key]))
+    names = [key for key in comparable if actual[key] not in ("", desired[key])]
     if not names or is_advanced(live):
         return None
     values = ", ".join(f"spec.{name} is {desired[name]}, the cloud has {actual[name]}".lower() for name in names)

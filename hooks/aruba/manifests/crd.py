@@ -25,7 +25,6 @@ def crds(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
 
 
 def crd(kind: Kind) -> dict[str, Any]:
-    """Returns the CustomResourceDefinition of one kind."""
     return custom_resource_definition(GROUP, VERSION, describe_kind(kind))
 
 

@@ -38,9 +38,5 @@ def generate_files() -> dict[str, str]:
         "Aruba Cloud operator",
     )
     with_samples = [describe_kind(kind)._replace(samples=stack_samples(catalog, kind)) for kind in catalog]
-    return {
-        **operator_files(BANNER, _FOLDERS, operator),
-        **sample_files(BANNER, _FOLDERS, with_samples),
-        **group_files(_FOLDERS, catalog),
-        **chart_files(catalog),
-    }
+    files = operator_files(BANNER, _FOLDERS, operator) | sample_files(BANNER, _FOLDERS, with_samples)
+    return files | group_files(_FOLDERS, catalog) | chart_files(catalog)

@@ -17,11 +17,8 @@ from hooks.manifests import pages
 from hooks.manifests.pages import join_words, markdown_table, short_names
 from hooks.manifests.schema import Schema, is_required_at, node_at
 
-_TITLES = {
-    "Spec": ["Field", "Type", "Default", "Required", "Can it change?", "Description"],
-    "Status": pages.STATUS_TITLES,
-    "Columns": pages.COLUMN_TITLES,
-}
+_SPEC_TITLES = ["Field", "Type", "Default", "Required", "Can it change?", "Description"]
+_TITLES = {"Spec": _SPEC_TITLES, "Status": pages.STATUS_TITLES, "Columns": pages.COLUMN_TITLES}
 _COMMON_INTRO = (
     f"All [kinds](README.md) are namespaced and belong to `{API_VERSION}`. `kubectl get aruba` lists the objects of all"
     " kinds. The name of a resource in the cloud has 4 to 50 letters, digits and hyphens. All kinds take the same"
@@ -135,10 +132,8 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
     sentences = [enable] if kind.group else []
     if kind.owner is not None:
         sentences.append(f"It is deleted with its owner, the {_owner_link(kind)} in `spec.{kind.owner.name}`.")
-    for others, text in (
-        (catalog.children(kind), f"Deleting a {kind} also deletes its"),
-        (catalog.users(kind), "It is used by"),
-    ):
+    children = (catalog.children(kind), f"Deleting a {kind} also deletes its")
+    for others, text in (children, (catalog.users(kind), "It is used by")):
         if others:
             sentences.append(f"{text} {join_words([_link(other) for other in others])} objects.")
     sentences.append(f"API path: `{kind.collection.path}`.")
@@ -149,9 +144,8 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
         sentences.append("It [runs at most once](../../how-to/manifests.md#overwrite-a-volume-with-a-backup).")
     elif not kind.recreate:
         where = " on this very object" if kind.needs_own_consent else ""
-        sentences.append(
-            f"A lost resource is reported, and created again only with `on-external-delete: recreate`{where}."
-        )
+        consent = f"`on-external-delete: recreate`{where}"
+        sentences.append(f"A lost resource is reported, and created again only with {consent}.")
     return " ".join(sentences)
 
 
@@ -161,25 +155,14 @@ def _spec_rows(kind: Kind) -> Iterable[list[str]]:
         node = node_at(schema, field.name)
         default = f"`{json.dumps(node['default'])}`" if "default" in node else ""
         required = "yes" if is_required_at(schema, field.name) else "no"
-        yield [
-            f"`{field.name}`",
-            _describe_type(node, field),
-            default,
-            required,
-            mutability_of(kind, field),
-            _describe_field(node, field),
-        ]
+        mutability = mutability_of(kind, field)
+        name = f"`{field.name}`"
+        yield [name, _describe_type(node, field), default, required, mutability, _describe_field(node, field)]
         for part in field.parts:
             inner = node_at(node["items"], part.name)
             required = "yes" if is_required_at(node["items"], part.name) else "no"
-            yield [
-                f"`{field.name}[].{part.name}`",
-                _describe_type(inner, part),
-                "",
-                required,
-                mutability_of(kind, field),
-                _describe_field(inner, part),
-            ]
+            name = f"`{field.name}[].{part.name}`"
+            yield [name, _describe_type(inner, part), "", required, mutability, _describe_field(inner, part)]
 
 
 def _describe_type(node: Schema, field: FieldSpec) -> str:

@@ -70,9 +70,5 @@ def _shorten_reference(ref: dict[str, str]) -> dict[str, str]:
 
 
 def _sample_object(kind: Kind, spec: Mapping[str, Any]) -> dict[str, Any]:
-    return {
-        "apiVersion": API_VERSION,
-        "kind": kind.names.kind,
-        "metadata": {"name": f"{kind.names.singular}-sample", "namespace": "default"},
-        "spec": dict(spec),
-    }
+    metadata = {"name": f"{kind.names.singular}-sample", "namespace": "default"}
+    return {"apiVersion": API_VERSION, "kind": kind.names.kind, "metadata": metadata, "spec": dict(spec)}

@@ -257,9 +257,8 @@ def recorded_path(meta: ObjectMeta, collection: Collection) -> str:
 
 def is_copy(meta: ObjectMeta) -> bool:
     """Whether the manifest comes from another object that had a resource: a copy, or a restored backup."""
-    return any(
-        meta.annotations.get(name, meta.uid).rpartition(" ")[2] != meta.uid for name in (CREATED_ID, RESOURCE_PATH)
-    )
+    records = (meta.annotations.get(name, meta.uid) for name in (CREATED_ID, RESOURCE_PATH))
+    return any(record.rpartition(" ")[2] != meta.uid for record in records)
 
 
 def proven_tag(meta: ObjectMeta, tags: Iterable[str]) -> str:
@@ -269,11 +268,8 @@ def proven_tag(meta: ObjectMeta, tags: Iterable[str]) -> str:
     """
     earlier_uid = meta.annotations.get(CREATED_ID, "").rpartition(" ")[2]
     recorded, _, recorded_uid = meta.annotations.get(OWNER_TAG, "").rpartition(" ")
-    own_tags = {
-        tag_of(meta),
-        owner_tag(earlier_uid) if earlier_uid else "",
-        recorded if recorded_uid == earlier_uid else "",
-    }
+    earlier_tag = owner_tag(earlier_uid) if earlier_uid else ""
+    own_tags = {tag_of(meta), earlier_tag, recorded if recorded_uid == earlier_uid else ""}
     return next((tag for tag in tags if is_owner_tag(tag) and tag in own_tags), "")
 
 
@@ -301,7 +297,6 @@ def go_finalizer(singular: str) -> str:
 
 
 def resource_name(meta: ObjectMeta) -> str:
-    """Returns the name of the cloud resource."""
     return meta.annotations.get(RESOURCE_NAME) or meta.name
 
 

@@ -75,9 +75,8 @@ def as_spec(items: Items) -> list[Raw]:
 
 def _spec_items(field: FieldSpec, spec: BaseModel) -> dict[str, Raw]:
     assert field.keyed is not None
-    items = [
-        {part.name: plain(value_at(item, part.name)) for part in field.parts} for item in value_at(spec, field.name)
-    ]
+    spec_items = value_at(spec, field.name)
+    items = [{part.name: plain(value_at(item, part.name)) for part in field.parts} for item in spec_items]
     return {item[field.keyed.key]: {name: value for name, value in item.items() if value is not None} for item in items}
 
 

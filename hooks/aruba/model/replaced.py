@@ -42,9 +42,8 @@ def read_replaced(meta: ObjectMeta, status: Raw) -> tuple[Replaced, ...]:
     listed, entries = status.get("replaces"), (recorded_value(meta, REPLACED) or "").split()
     if not listed and not entries:
         return ()
-    proven = {
-        record.id: record._replace(proven=True) for record in _parse_records(listed if isinstance(listed, list) else ())
-    }
+    status_records = _parse_records(listed if isinstance(listed, list) else ())
+    proven = {record.id: record._replace(proven=True) for record in status_records}
     found = dict(proven)
     for record in _parse_records(entries):
         known = proven.get(record.id)

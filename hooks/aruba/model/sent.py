@@ -41,9 +41,8 @@ def stamp_of(live: Live) -> str:
 def read_attachments(meta: ObjectMeta) -> dict[str, AttachmentRecord]:
     """Reads the annotation, by field. An invalid value counts as missing."""
     with suppress(ValueError, TypeError, AttributeError, RecursionError):
-        return {
-            name: _parse_record(value) for name, value in json.loads(recorded_value(meta, ATTACHMENTS) or "{}").items()
-        }
+        records = json.loads(recorded_value(meta, ATTACHMENTS) or "{}")
+        return {name: _parse_record(value) for name, value in records.items()}
     return {}
 
 

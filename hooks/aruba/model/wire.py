@@ -57,9 +57,8 @@ class Listing(NamedTuple):
     def matching(self, *identifiers: str) -> list[Live]:
         """Returns the rows that have one of these identifiers: an ID, a name or a tag."""
         wanted = set(identifiers)
-        return [
-            row for row in (self.finder(wanted) if self.finder else self.rows) if not wanted.isdisjoint(row.identifiers)
-        ]
+        candidates = self.finder(wanted) if self.finder else self.rows
+        return [row for row in candidates if not wanted.isdisjoint(row.identifiers)]
 
 
 class Reading(NamedTuple):

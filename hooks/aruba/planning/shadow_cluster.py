@@ -161,9 +161,8 @@ class ShadowObjects(KubePort):
     def stamp_deletions(self, now: str) -> list[ObjectKey]:
         """Sets the deletionTimestamps that were asked for. Returns the objects that got one."""
         keys, self._unstamped = self._unstamped, []
-        stamped = [
-            key for key in keys if key in self._items and "deletionTimestamp" not in self._items[key]["metadata"]
-        ]
+        existing = (key for key in keys if key in self._items)
+        stamped = [key for key in existing if "deletionTimestamp" not in self._items[key]["metadata"]]
         for key in stamped:
             self._write(key, self._items[key], {"deletionTimestamp": now})
         return stamped
@@ -197,9 +196,8 @@ class ShadowObjects(KubePort):
         groups: Related = {}
         for rule in related_rules(self._catalog[self._items[key]["kind"]], self._catalog, parent):
             if rule.resource == "namespaces":
-                groups["Namespace.v1"] = {
-                    name: self._namespaces[name] for name in rule.names or () if name in self._namespaces
-                }
+                names = rule.names or ()
+                groups["Namespace.v1"] = {name: self._namespaces[name] for name in names if name in self._namespaces}
                 continue
             for entry in _rule_index_keys(rule):
                 self._watchers[entry][key] = None

@@ -176,9 +176,8 @@ class PlanSimulation:
             if call.method == "DELETE":
                 # The cloud deletes only an empty project, and only the record of a restore.
                 loses_data = not (kind.recreate or kind.inventory or kind.overwrites)
-                self.planned.append(
-                    action(call, PlanVerb.DESTROY, remark=call.path.rpartition("/")[2], irreversible=loses_data)
-                )
+                resource_id = call.path.rpartition("/")[2]
+                self.planned.append(action(call, PlanVerb.DESTROY, remark=resource_id, irreversible=loses_data))
             elif self._resources.last_change is not None:
                 fields = tuple(changed_values(kind, *self._resources.last_change, self._objects.names))
                 if kind.rotation and any(SETS_SECRET in message for message in messages.values()):

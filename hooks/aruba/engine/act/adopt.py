@@ -98,9 +98,8 @@ async def _is_restored_login(assessment: Assessment, ports: Ports, deadline: Dea
         return assessment.policies.restoring
     [server] = assessment.references.for_field(assessment.kind.owner.name)
     path, _, server_id = reference_uri(server).rpartition("/")
-    reading = await ports.cloud.get_resource(
-        assessment.tenant, path, server_id, assessment.now - MaxAge.TO_ADOPT, deadline, proof=True
-    )
+    since = assessment.now - MaxAge.TO_ADOPT
+    reading = await ports.cloud.get_resource(assessment.tenant, path, server_id, since, deadline, proof=True)
     if isinstance(reading, Failure):
         return reading._replace(sent=False)
     tags = reading.live.tags if reading.live is not None else ()

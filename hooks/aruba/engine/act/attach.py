@@ -69,14 +69,11 @@ async def _infer_attached_ids(
     path, _, resource_id = assessment.resource_path.rpartition("/")
     since = ports.clock.now() + timedelta(milliseconds=1)  # after the request, also if the clock has not moved
     reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, deadline, proof=True)
-    if (
-        isinstance(reading, Failure)
-        or reading.live is None
-        or state_of(assessment, reading.live) is not StateClass.READY
-    ):
+    current = None if isinstance(reading, Failure) else reading.live
+    if current is None or state_of(assessment, current) is not StateClass.READY:
         return None  # a gateway may have repeated a request that the cloud had accepted
     if earlier is None:
-        return None if sent.stamp and sent.may_have_run(reading.live) else sent.before
+        return None if sent.stamp and sent.may_have_run(current) else sent.before
     if sent.before == earlier.after:
         return earlier.before
-    return earlier.after if earlier.may_have_run(reading.live) else earlier.before
+    return earlier.after if earlier.may_have_run(current) else earlier.before

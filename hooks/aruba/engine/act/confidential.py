@@ -39,9 +39,8 @@ async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> Confi
         if isinstance(spec_value, SecretKey):
             secret = await read_secret(field, spec_value, ctx.parent.metadata.namespace or "", kube, deadline)
             if secret.error:
-                failure = Failure(
-                    Cause.NOT_READY, secret.error, title="Secret unavailable", detail=secret.error, sent=False
-                )
+                text = secret.error
+                failure = Failure(Cause.NOT_READY, text, title="Secret unavailable", detail=text, sent=False)
                 return failure._replace(reason="SecretUnavailable") if ctx.kind.rotation else failure
             values.by_path[field.confidential.path] = secret.value
             values = values._replace(rotated=secret) if ctx.kind.rotation else values

@@ -99,12 +99,8 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     name = assessment.references.resource_name(kind)
     if name or kind.replace.fields:
         annotations[REQUESTED] = f"{name or create_only_digest(assessment)} {meta.uid}"
-    fence = await patch_self(
-        assessment,
-        ports,
-        deadline,
-        mark_attempt(meta, mark_time, ResourceLocation(tenant, path, account)) | annotations,
-    )
+    mark = mark_attempt(meta, mark_time, ResourceLocation(tenant, path, account))
+    fence = await patch_self(assessment, ports, deadline, mark | annotations)
     if not isinstance(fence, Patched):
         return fence
     if _has_clock_jumped(mark_time, fenced_at, ports):
@@ -157,10 +153,8 @@ async def _check_not_in_use(
 
 def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:
     """Returns what the create request attaches. It is recorded because the spec may change before the next lookup."""
-    ids = {
-        f.name: frozenset() if f.attached_later else as_set(assessment.references.ids(f))
-        for f in assessment.kind.attachments
-    }
+    fields = assessment.kind.attachments
+    ids = {f.name: frozenset() if f.attached_later else as_set(assessment.references.ids(f)) for f in fields}
     return {name: AttachmentRecord(attached, attached) for name, attached in ids.items()}
 
 

@@ -176,9 +176,8 @@ def _after_now(ports: Ports) -> datetime:
 async def _check_already_gone(assessment: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure | None:
     """Checks with a GET whether the resource is gone anyway: the API also refuses a second DELETE."""
     path, _, resource_id = assessment.resource_path.rpartition("/")
-    reading = await ports.cloud.get_resource(
-        assessment.tenant, path, resource_id, ports.clock.now(), deadline, proof=True
-    )
+    now = ports.clock.now()
+    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, now, deadline, proof=True)
     if isinstance(reading, Failure):
         return None
     if reading.live is None:

@@ -36,12 +36,9 @@ StepHandler = Callable[[Assessment, Ports, Deadline], Awaitable[Outcome]]
 async def act(step: Step, assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
     """Carries out the step, unless the webhook call is stale."""
     if step is Step.RELEASE and not has_go_finalizer(assessment):
-        stale = (
-            await check_before_reply(step, assessment, ports.kube, deadline)
-            if only_other_finalizers(assessment)
-            else None
-        )
-        return stale or Done()
+        if not only_other_finalizers(assessment):
+            return Done()
+        return await check_before_reply(step, assessment, ports.kube, deadline) or Done()
     if step not in _CLOUD_WRITES and not _writes_to_kubernetes(step, assessment):
         return await check_before_reply(step, assessment, ports.kube, deadline) or Done()
     if step in _CLOUD_WRITES and (throttled := await ports.cloud.admit_write(assessment.tenant, deadline)):
@@ -70,9 +67,8 @@ async def _write_to_cloud(write: StepHandler, assessment: Assessment, ports: Por
 
 
 async def _patch_ownership(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
-    return await patch_if_fresh(
-        ports.kube, assessment.kind.names.plural, assessment.parent, deadline, *assessment.metadata_patch
-    )
+    plural = assessment.kind.names.plural
+    return await patch_if_fresh(ports.kube, plural, assessment.parent, deadline, *assessment.metadata_patch)
 
 
 _CLOUD_WRITES = MappingProxyType(

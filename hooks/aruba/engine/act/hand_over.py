@@ -62,9 +62,8 @@ def inherited_annotations(assessment: Assessment, old: OtherObject, live: Live) 
     }
     if overwriters := old.annotation(OVERWRITTEN_BY):
         records[OVERWRITTEN_BY] = overwriters
-    if live.name != assessment.name and not (
-        collection.by_name or collection.cloud_names or RESOURCE_NAME in meta.annotations
-    ):
+    name_is_known = collection.by_name or collection.cloud_names or RESOURCE_NAME in meta.annotations
+    if live.name != assessment.name and not name_is_known:
         records[RESOURCE_NAME] = live.name
     return records
 
@@ -95,9 +94,8 @@ def _is_successor_ready(assessment: Assessment, successor: OtherObject) -> bool:
     """
     ready = condition_of(successor.status, "Ready")
     settled = successor.phase == Phase.ACTIVE and ready.get("reason") != "WaitingForSecret"
-    return bool(successor.id) and (
-        settled or assessment.now - (assessment.parent.metadata.deletionTimestamp or assessment.now) > SUCCESSOR_TIMEOUT
-    )
+    deleted_at = assessment.parent.metadata.deletionTimestamp or assessment.now
+    return bool(successor.id) and (settled or assessment.now - deleted_at > SUCCESSOR_TIMEOUT)
 
 
 async def _relabel_dependents(

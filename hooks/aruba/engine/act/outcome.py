@@ -47,9 +47,8 @@ async def patch_self(
     version: str | None = None,
 ) -> Patched | Stale | KubeFailure:
     """Patches the object's metadata, fenced by the version in the webhook call or in a later response."""
-    return await patch_metadata(
-        ports.kube, assessment.kind.names.plural, assessment.parent, deadline, annotations, {}, version
-    )
+    plural = assessment.kind.names.plural
+    return await patch_metadata(ports.kube, plural, assessment.parent, deadline, annotations, {}, version)
 
 
 async def patch_other(

@@ -72,9 +72,8 @@ def change_request(assessment: Assessment, pending: PendingChange, live: Live) -
         effect = (field.name, field.read(live), value)
         return Call("POST", f"{assessment.resource_path}/{pending.change.names[value]}", effect=effect)
     if isinstance(pending.change, Rotate) and pending.change.name:
-        return Call(
-            "PUT", f"{assessment.resource_path}/{pending.change.name}", {}, effect=(pending.change.field, None, None)
-        )
+        path = f"{assessment.resource_path}/{pending.change.name}"
+        return Call("PUT", path, {}, effect=(pending.change.field, None, None))
     put = next(change for change in (pending.change, *assessment.kind.changes) if isinstance(change, Put))
     owned = {field.name: owned_keys(assessment, field, live) for field in assessment.kind.keyed}
     # An adoption may follow a failed create.
@@ -94,11 +93,8 @@ def secret_request(assessment: Assessment, pending: PendingChange, live: Live, v
 def _set_confidential(kind: Kind, properties: Raw, values: Mapping[str, bytes]) -> None:
     for marker in (field.confidential for field in kind.fields):
         if marker is not None and marker.path in values:
-            set_at(
-                properties,
-                marker.path,
-                (values[marker.path] if marker.plain else b64encode(values[marker.path])).decode(),
-            )
+            value = values[marker.path]
+            set_at(properties, marker.path, (value if marker.plain else b64encode(value)).decode())
 
 
 def flag_request(kind: Kind, path: str, put: Put, live: Live, flag: str, value: bool) -> Call:
@@ -126,9 +122,8 @@ def _action_request(assessment: Assessment, pending: PendingChange, action: Acti
     remove = [{"uri": f"{collection_of(assessment, field)}/{resource_id}"} for resource_id in sorted(pending.remove)]
     before = as_set(field.read(live))
     effect = (field.name, before, (before | pending.add) - pending.remove)
-    return Call(
-        "POST", f"{assessment.resource_path}/{action.name}", {action.add: add, action.remove: remove}, effect=effect
-    )
+    path = f"{assessment.resource_path}/{action.name}"
+    return Call("POST", path, {action.add: add, action.remove: remove}, effect=effect)
 
 
 def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live) -> Raw:
@@ -157,9 +152,8 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
             if value is None and field.name in fields:  # the translation derives it from other fields
                 value = desired_values(kind, subject.references)[field.name]
             if changed and field.keyed is not None and (spec := subject.references.spec) is not None:
-                value = keyed.request(
-                    field, spec, keyed.rows(field, live) or {}, subject.owned_keys.get(field.name, ())
-                )
+                cloud_items = keyed.rows(field, live) or {}
+                value = keyed.request(field, spec, cloud_items, subject.owned_keys.get(field.name, ()))
             if value is not None:
                 set_at(properties, field.at.path, value)
         body["properties"] = kind.translation.write(properties) if put.translated and kind.translation else properties

@@ -27,14 +27,12 @@ async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort,
     A reply to a stale call could overwrite a newer status, which would start another pass, and so on without end (mc
     §3.5). The conclusion that an edit needs no request must be true of the live spec, which may have a newer schema.
     """
-    trusted = (assessment.shows_last_reply and not (assessment.edited and step is Step.DONE)) or is_at_rest(
-        step, assessment
-    )
+    is_current = assessment.shows_last_reply and not (assessment.edited and step is Step.DONE)
+    trusted = is_current or is_at_rest(step, assessment)
     if trusted and not assessment.is_flapping:
         return None
-    return await check_fresh(
-        kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=step is Step.DONE
-    )
+    plural = assessment.kind.names.plural
+    return await check_fresh(kube, plural, assessment.parent, deadline, compare_content=step is Step.DONE)
 
 
 def is_at_rest(step: Step, assessment: Assessment) -> bool:
@@ -80,9 +78,8 @@ async def _check_unchanged(other: OtherObject, kube: KubePort, deadline: Deadlin
 def _depends_on_policies(step: Step, assessment: Assessment) -> bool:
     """Whether the step changes the cloud, or which resource the object has. A deletion has read its policies live."""
     forgets_resource = step is Step.RECORD_INTENT and bool(assessment.previous.resource_id)
-    return assessment.goal is Goal.KEEP and (
-        step in (Step.CREATE, Step.UPDATE, Step.DELETE_REPLACED, Step.ADOPT) or forgets_resource
-    )
+    changes_resource = step in (Step.CREATE, Step.UPDATE, Step.DELETE_REPLACED, Step.ADOPT)
+    return assessment.goal is Goal.KEEP and (changes_resource or forgets_resource)
 
 
 def _references_in_use(step: Step, assessment: Assessment) -> list[OtherObject]:

@@ -80,10 +80,8 @@ async def _send_with_secret(
     if isinstance(values, Failure):
         return values
     call = requests.secret_request(assessment, pending, live, values.by_path)
-    recorded, new_version = (
-        current_fingerprint(assessment),
-        values.rotated.fingerprint.version if values.rotated else "",
-    )
+    recorded = current_fingerprint(assessment)
+    new_version = values.rotated.fingerprint.version if values.rotated else ""
     replaces = recorded.digest and new_version not in ("", recorded.version)
     annotations = {SECRET_REPLACED: f"{recorded.digest} {assessment.parent.metadata.uid}"} if replaces else {}
     outcome = await _annotate_and_send(assessment, call, annotations, ports, deadline)

@@ -38,9 +38,8 @@ class Assessment(Context):
     @property
     def conflict_owner(self) -> str:
         """The object that owns the conflicting resource; empty if it is unknown."""
-        return (
-            self.resource_owners.get(self.observation.live.id.lower(), "") if self.observation.live is not None else ""
-        )
+        live = self.observation.live
+        return self.resource_owners.get(live.id.lower(), "") if live is not None else ""
 
     @property
     def name_conflicts(self) -> tuple[str, ...]:

@@ -30,9 +30,8 @@ def may_write(step: Step, assessment: Assessment) -> bool:
     live, state = assessment.observation.live, assessment.situation.resource
     if assessment.violations or live is None or state not in (ResourceState.READY, ResourceState.IN_PROGRESS):
         return False
-    return step is Step.DONE or (
-        bool(recorded_secret(assessment).version) and live.id == assessment.previous.text_of("resourceID")
-    )
+    same_resource = live.id == assessment.previous.text_of("resourceID")
+    return step is Step.DONE or (bool(recorded_secret(assessment).version) and same_resource)
 
 
 def is_obsolete(step: Step, assessment: Assessment, output: Output) -> bool:

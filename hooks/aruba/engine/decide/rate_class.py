@@ -8,9 +8,8 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.phases import Phase
 
-_FAILURE_REASONS = frozenset(
-    {"CreateOutcomeUnknown", *(rule.reason for rule in (*WRITE_RULES.values(), *DELETE_RULES.values()))}
-)
+_FAILURE_RULES = (*WRITE_RULES.values(), *DELETE_RULES.values())
+_FAILURE_REASONS = frozenset({"CreateOutcomeUnknown", *(rule.reason for rule in _FAILURE_RULES)})
 _WAITING_REASONS = frozenset({"DependencyNotReady", "DependencyInUse", "InUse"})
 """Reasons that mean a failure only together with a backoff. Otherwise the object waits for another object."""
 

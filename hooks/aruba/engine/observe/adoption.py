@@ -75,9 +75,8 @@ async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort, dead
 def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
     if not may_adopt(ctx, resource_id):  # the same message as for an ID that exists
         return refuse_adoption(ctx)
-    text = (
-        f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: correct or remove the annotation {RESOURCE_ID}"
-    )
+    advice = f"correct or remove the annotation {RESOURCE_ID}"
+    text = f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: {advice}"
     return Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))
 
 

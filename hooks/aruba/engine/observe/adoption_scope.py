@@ -81,11 +81,10 @@ def refuse_adoption(ctx: Context) -> Observation:
     )
     if ctx.settings.adoption == "none":
         admin_step = "change the setting adoption-scope"
-    rename_hint = (
-        "" if ctx.move.predecessor else f"If this is the new name of another object, set {MOVED_FROM} to the old name. "
-    )
+    move_advice = f"If this is the new name of another object, set {MOVED_FROM} to the old name. "
+    rename_hint = "" if ctx.move.predecessor else move_advice
     text = (
-        f"{cause}, and Namespace {namespace} may not adopt it. {rename_hint}To adopt it, ask a cluster administrator to "
-        f"{admin_step}. Only for a new, empty resource, {advice}"
+        f"{cause}, and Namespace {namespace} may not adopt it. {rename_hint}To adopt it, ask a cluster administrator "
+        f"to {admin_step}. Only for a new, empty resource, {advice}"
     )
     return Observation(ResourceState.NOT_OURS, violation=Violation("AdoptionMustBeAllowed", text, "AdoptionNotAllowed"))

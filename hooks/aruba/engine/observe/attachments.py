@@ -128,11 +128,10 @@ async def _infer_from_gets(
     just_adopted = ctx.origin is not Origin.CREATED and not ctx.previous.was_active
     attached, assumed = set(), False
     for item_id in sorted(filter(is_id, wanted | managed)):
-        result = await cloud.get_resource(ctx.tenant, collection_of(ctx, field), item_id, since, deadline, proof=False)
+        path = collection_of(ctx, field)
+        result = await cloud.get_resource(ctx.tenant, path, item_id, since, deadline, proof=False)
         if not isinstance(result, Failure) and result.live is None:
-            result = await cloud.get_resource(
-                ctx.tenant, collection_of(ctx, field), item_id, since, deadline, proof=True
-            )
+            result = await cloud.get_resource(ctx.tenant, path, item_id, since, deadline, proof=True)
         if isinstance(result, Failure):
             return result
         if result.live is None:

@@ -70,9 +70,8 @@ class Dependents(NamedTuple):
         deferred |= {name for name, source in sources.items() if any(refers(kind, source) for kind in non_copies)}
         if not all(kind.goes_last for kind in kinds.values()):
             deferred |= {name for name, kind in kinds.items() if kind.goes_last}
-        return tuple(
-            c for c in self.children if not c.deleting and c.kind.names.kind not in deferred and _has_finalizer(c)
-        )
+        remaining = (child for child in self.children if not child.deleting)
+        return tuple(child for child in remaining if child.kind.names.kind not in deferred and _has_finalizer(child))
 
 
 def _has_finalizer(child: OtherObject) -> bool:
@@ -100,9 +99,8 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
 
     Each change of a dependent starts another pass. After the timeout, the call is no longer trusted.
     """
-    needs_read = (
-        ctx.policy_failure or ctx.policies.protected or ctx.tenant_violations or ctx.overdue or ctx.reconcile_requested
-    )
+    may_be_blocked = ctx.policy_failure or ctx.policies.protected or ctx.tenant_violations
+    needs_read = may_be_blocked or ctx.overdue or ctx.reconcile_requested
     if ctx.goal is not Goal.DELETE or ctx.previous.deletion_sent or needs_read:
         return None
     cached = _cached_dependents(ctx, related)
@@ -127,9 +125,8 @@ async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> D
     direct += [(user, by_user, users) for user in catalog.outside_users(kind)]
     nested = [(user, by_user, users) for user in catalog.users(kind) if user not in catalog.outside_users(kind)]
     for queries in (direct, nested):
-        results = await kube.gather(
-            kube.list_objects(other.names.plural, query, deadline) for other, query, _ in queries
-        )
+        requests = (kube.list_objects(other.names.plural, query, deadline) for other, query, _ in queries)
+        results = await kube.gather(requests)
         for (other, _, target), found in zip(queries, results, strict=True):
             if isinstance(found, KubeFailure):
                 return Dependents(failure=found)
@@ -178,7 +175,5 @@ async def _list_children(
                     return listed
                 found = [wrap_object(child, raw) for raw in listed]
                 filters = [ctx.relatives.for_target(owner) for owner in batch]
-                children += [
-                    o for o in found if any(relatives.is_child(o) and relatives.may_block(o) for relatives in filters)
-                ]
+                children += [o for o in found if any(family.is_child(o) and family.may_block(o) for family in filters)]
     return children

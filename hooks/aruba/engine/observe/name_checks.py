@@ -51,9 +51,8 @@ async def check_name_not_reused(ctx: Context, live: Live, ports: Ports, deadline
     """Checks before a DELETE that nobody has deleted the resource and reused its name."""
     if ctx.kind.collection.by_name is None:
         return None
-    reading = await ports.cloud.get_resource(
-        ctx.tenant, ctx.path or "", live.id, ports.clock.now(), deadline, proof=True
-    )
+    now = ports.clock.now()
+    reading = await ports.cloud.get_resource(ctx.tenant, ctx.path or "", live.id, now, deadline, proof=True)
     if isinstance(reading, Failure):
         return reading._replace(sent=False)
     return None if reading.live else Stale("the resource has just been deleted")

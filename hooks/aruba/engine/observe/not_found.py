@@ -80,18 +80,14 @@ def _is_missing_long_enough(ctx: Context) -> bool:
 
 
 def _nothing_visible_failure(ctx: Context) -> Failure:
-    text = (
-        f"the API shows neither {_project_label(ctx)} nor any other project, which may be an error: the operator "
-        f"creates and deletes nothing"
-    )
+    cause = f"the API shows neither {_project_label(ctx)} nor any other project, which may be an error"
+    text = f"{cause}: the operator creates and deletes nothing"
     return Failure(Cause.NOT_VISIBLE, text, title="Nothing is visible")
 
 
 def _no_project_failure(ctx: Context) -> Failure:
-    text = (
-        f"the API shows other projects, but not {_project_label(ctx)}: the operator checks again before it treats the "
-        f"project as deleted"
-    )
+    cause = f"the API shows other projects, but not {_project_label(ctx)}"
+    text = f"{cause}: the operator checks again before it treats the project as deleted"
     return Failure(Cause.NOT_VISIBLE, text, title="The project is not found")
 
 

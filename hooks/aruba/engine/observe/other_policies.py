@@ -44,7 +44,6 @@ def as_parent(other: OtherObject) -> Parent:
 def was_recovered(other: OtherObject) -> bool:
     """Whether the object adopted the result of its own create after a lost response. It is deleted with its owner."""
     attempt = create_attempt(other.meta)
-    requested = (
-        attempt.at is not None and not attempt.refused and other.recorded_value(REQUESTED) == unstamped(other.id)
-    )
+    attempted = attempt.at is not None and not attempt.refused
+    requested = attempted and other.recorded_value(REQUESTED) == unstamped(other.id)
     return bool(other.kind.collection.by_name) and requested and other.status.get("origin") == ADOPTED

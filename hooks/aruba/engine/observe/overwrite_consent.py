@@ -27,9 +27,8 @@ def overwriters(target: OtherObject) -> list[str]:
 
 def check_consent(ctx: Context, target: OtherObject) -> Violation | None:
     """Returns a violation if the target has not consented, or if an earlier request may already have run."""
-    if ctx.create_mark is CreateMark.EXPIRED or (
-        own_entry(ctx) in overwriters(target) and ctx.create_mark is not CreateMark.REFUSED
-    ):
+    mark = ctx.create_mark
+    if mark is CreateMark.EXPIRED or (own_entry(ctx) in overwriters(target) and mark is not CreateMark.REFUSED):
         return may_have_run_violation(ctx)
     meta, consent = ctx.parent.metadata, target.annotation(ALLOW_RESTORE).strip()
     name = meta.name if target.namespace == meta.namespace else f"{meta.namespace}/{meta.name}"

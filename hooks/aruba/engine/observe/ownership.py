@@ -87,11 +87,8 @@ def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
     if recorded:
         new = ctx.create_mark is CreateMark.RECENT or _fits_attempt_time(ctx, live)  # RECENT needs no cloud clock
         return Ownership.OURS if recorded == live.name and new else Ownership.UNPROVEN
-    return (
-        Ownership.UNPROVEN
-        if ctx.create_mark is CreateMark.MISSING and ctx.previous.intent_recorded
-        else Ownership.OTHERS
-    )
+    mark_lost = ctx.create_mark is CreateMark.MISSING and ctx.previous.intent_recorded
+    return Ownership.UNPROVEN if mark_lost else Ownership.OTHERS
 
 
 def is_from_lost_request(ctx: Context, live: Live) -> bool:

@@ -47,10 +47,8 @@ def _refuse_unavailable(ctx: Context, old: OtherObject) -> Observation:
         cause = f"does not exist, or has not agreed: delete that object, or set {MOVED_TO}: {meta.path} on it"
     else:
         cause = "does not exist: correct the name" if old.raw is None else "has no resource yet: check that object"
-    return _refuse_move(
-        f"The annotation {MOVED_FROM} names {old}, which {cause}. Nothing was created. If you want a new, empty "
-        "resource, remove the annotation"
-    )
+    advice = "If you want a new, empty resource, remove the annotation"
+    return _refuse_move(f"The annotation {MOVED_FROM} names {old}, which {cause}. Nothing was created. {advice}")
 
 
 def _refuse_move(text: str) -> Observation:

@@ -107,9 +107,8 @@ async def check_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) ->
         return None
     text = "; ".join(f"in the cloud, {place} has {' and '.join(texts)}" for place, texts in missing.items())
     advice = "Add what is missing; the operator sends the create only when it is ready"
-    return Failure(
-        Cause.IN_USE, text, title="Not ready", detail=text, sent=False, reason="DependencyNotReady", advice=advice
-    )
+    reason = "DependencyNotReady"
+    return Failure(Cause.IN_USE, text, title="Not ready", detail=text, sent=False, reason=reason, advice=advice)
 
 
 async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, deadline: Deadline) -> Failure | None:
@@ -122,15 +121,14 @@ async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, dead
         return reading._replace(sent=False)
     if isinstance(reading, Failure) or (reading.live is None and not overwrites):
         return None  # the request itself will show what is wrong
-    if reading.live is None or (
-        overwrites and classify_state(reference.kind.states, reading.live.state) is not StateClass.READY
-    ):
+    live = reading.live
+    if live is None or (overwrites and classify_state(reference.kind.states, live.state) is not StateClass.READY):
         return Failure(Cause.NOT_READY, f"{reference} is not ready in the cloud", sent=False)
-    for holder in linked(reading.live):
+    for holder in linked(live):
         if last_segment(holder) != ctx.previous.resource_id.lower():
             text = f"{reference} is in use by {await _describe_holder(ctx, holder, ports, deadline)}"
             return Failure(Cause.IN_USE, text, title="In use", detail=text, sent=False)
-    if in_use(reading.live) and not linked(reading.live):
+    if in_use(live) and not linked(live):
         text = f"{reference} is in use by a resource that the cloud does not name"
         return Failure(Cause.IN_USE, text, title="In use", detail=text, sent=False)
     return None

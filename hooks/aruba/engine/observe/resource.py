@@ -92,9 +92,8 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
     names_other_id = ctx.annotated_id.lower() not in ("", ctx.previous.resource_id.lower())
     taken = ctx.goal is Goal.KEEP and found.state is ResourceState.NOT_OURS and not ctx.previous.resource_id
     if names_other_id and (missing or taken or found.state is ResourceState.AMBIGUOUS):
-        return await find_annotated_id(
-            ctx, ctx.path, ctx.annotated_id, cloud, deadline
-        )  # a person said which one it is
+        # A person said which resource it is.
+        return await find_annotated_id(ctx, ctx.path, ctx.annotated_id, cloud, deadline)
     return found
 
 
@@ -126,9 +125,8 @@ def _should_skip_lookup(ctx: Context) -> bool:
     tenant_recorded = ctx.previous.resource_id and recorded_value(ctx.parent.metadata, RESOURCE_TENANT) is not None
     if ctx.tenant_violations or (ctx.violations and not tenant_recorded):
         return True
-    if (ctx.create_violations and never_sent) or (
-        ctx.history is History.INVALID and ctx.create_mark is CreateMark.INTENT
-    ):
+    invalid_before_create = ctx.history is History.INVALID and ctx.create_mark is CreateMark.INTENT
+    if (ctx.create_violations and never_sent) or invalid_before_create:
         return True
     return not ctx.retry_due and not ctx.previous.resource_id and ctx.create_mark is CreateMark.INTENT
 
@@ -141,12 +139,8 @@ def _has_go_create_pending(ctx: Context) -> bool:
 def _may_exist(ctx: Context) -> bool:
     """Whether any attempt to create the resource was ever made."""
     mark_lost = ctx.create_mark is CreateMark.MISSING and ctx.history is not History.NEW
-    return (
-        bool(ctx.previous.resource_id)
-        or ctx.create_mark not in UNSENT_MARKS
-        or mark_lost
-        or _has_go_create_pending(ctx)
-    )
+    mark_sent = ctx.create_mark not in UNSENT_MARKS
+    return bool(ctx.previous.resource_id) or mark_sent or mark_lost or _has_go_create_pending(ctx)
 
 
 async def _look_up_by_id(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
@@ -176,9 +170,8 @@ async def _look_up_by_id(ctx: Context, path: str, cloud: CloudPort, deadline: De
         expected = is_deletion_accepted(ctx)
         return Observation(ResourceState.GONE) if expected else await _confirm_absent_by_tag(ctx, path, cloud, deadline)
     found = _classify_resource(ctx, result.live)._replace(account=result.account)
-    return (
-        found._replace(state=ResourceState.DELETING) if delete_accepted and _may_predate_delete(ctx, found) else found
-    )
+    is_deleting = delete_accepted and _may_predate_delete(ctx, found)
+    return found._replace(state=ResourceState.DELETING) if is_deleting else found
 
 
 async def _confirm_absent_by_listing(

@@ -41,11 +41,8 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
         if field.source and desired and unstamped(desired) == actual:
             return False  # a copy shows only the name of a database
         return (desired is not None or field.seen is not None) and as_set(desired) != as_set(actual)
-    if (
-        desired is None
-        or (field.ignores_case and desired == "")
-        or (kind.collection.cloud_names and actual == frozenset())
-    ):
+    unspecified = desired is None or (field.ignores_case and desired == "")
+    if unspecified or (kind.collection.cloud_names and actual == frozenset()):
         return False
     if field.at_least:
         return field.exceeds(desired, actual)

@@ -355,7 +355,6 @@ def _visible_objects(kind: Kind, parent: Parent, related: Related, live: LiveSta
     if not (live.inherited or live.namespaces or live.references or live.successors):
         return related
     inherited = {group: dict(objects) for group, objects in live.inherited.items()}
-    visible = tenancy.permitted_objects(
-        kind, parent, merge_related(related | inherited, live.successors), live.namespaces
-    )
+    candidates = merge_related(related | inherited, live.successors)
+    visible = tenancy.permitted_objects(kind, parent, candidates, live.namespaces)
     return merge_related(visible, live.references)

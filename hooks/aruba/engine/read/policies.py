@@ -156,9 +156,8 @@ def _invalid_values(annotations: Mapping[str, str], prefix: str) -> list[str]:
     ]
     timeout = annotations.get(TIMEOUT)
     if timeout is not None and read_duration(timeout) is None:
-        errors.append(
-            f"{prefix} {TIMEOUT} has the invalid value {timeout[:40]!r}, so the default applies: set for example 30m"
-        )
+        cause = f"{prefix} {TIMEOUT} has the invalid value {timeout[:40]!r}"
+        errors.append(f"{cause}, so the default applies: set for example 30m")
     return errors
 
 

@@ -130,9 +130,7 @@ def resolve_references(
     spec, error = _parse_spec(kind, _with_supplied_values(kind, parent.spec, objects))
     waiting = [reference for reference in objects if reference.problem]
     without_id = [reference for reference in waiting if not reference.id and reference.field in kind.mutable]
-    needed = [
-        reference for reference in waiting if reference.raw is None or not kind.by_name[reference.field].attached_later
-    ]
+    needed = [ref for ref in waiting if ref.raw is None or not kind.by_name[ref.field].attached_later]
     unsupplied = tuple(_missing_supplied_values(kind, spec, objects))
     waits = tuple(dict.fromkeys((*_problems(needed), *unsupplied)))
     return ResolvedRefs(spec, error, objects, waits=waits, update_waits=_problems(without_id) + unsupplied)

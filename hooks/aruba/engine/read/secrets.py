@@ -69,10 +69,8 @@ def _validate_value(mark: Confidential, value: bytes) -> str:
 def retype_command(namespace: str, name: str, secret_type: str) -> str:
     """Returns a command that gives a Secret another type and keeps its values. It must be deleted for that."""
     patch = f'{{"type":"{secret_type}"}}'
-    return (
-        f"kubectl -n {namespace} patch secret {name} --type=merge -p '{patch}' --dry-run=client -o yaml "
-        "| kubectl replace --force -f -"
-    )
+    print_patched = f"kubectl -n {namespace} patch secret {name} --type=merge -p '{patch}' --dry-run=client -o yaml"
+    return f"{print_patched} | kubectl replace --force -f -"
 
 
 def confirm_command(namespace: str, key: SecretKey) -> str:

@@ -159,11 +159,8 @@ def check_tenancy(
     project = _project_reference(references)
     unknown = not in_spec and (project.raw is None if project is not None else bool(omitted(kind, parent.spec)))
     spec_errors = () if in_spec == call_tenant or unknown else _check_tenant(in_spec, meta, own_namespace)
-    for_changes = [
-        *spec_errors,
-        *_check_tenant_required(kind, in_spec, settings),
-        *_check_grants(kind, parent, namespaces),
-    ]
+    for_changes = [*spec_errors, *_check_tenant_required(kind, in_spec, settings)]
+    for_changes += _check_grants(kind, parent, namespaces)
     if settings.references == SAME_TENANT and not (unknown and project is None):
         for_changes += _check_same_tenant(parent, references, in_spec)
     for_calls = () if unknown and not call_tenant else _check_tenant(call_tenant, meta, own_namespace)
@@ -186,17 +183,14 @@ def _invalid_name_violation(tenant: str) -> Violation:
 
 def _check_tenant_required(kind: Kind, tenant: str, settings: EngineSettings) -> Iterator[Violation]:
     if settings.vault and kind.owner is None and not tenant:
-        yield Violation(
-            "TenantRequired", "spec.tenant is required, because each tenant has its own credentials in Vault"
-        )
+        text = "spec.tenant is required, because each tenant has its own credentials in Vault"
+        yield Violation("TenantRequired", text)
 
 
 def _not_allowed_violation(tenant: str, meta: ObjectMeta, grants: Grants) -> Violation:
     cause = f"the tenant {tenant!r} is not allowed" if tenant else "an object without a tenant is not allowed"
-    text = (
-        f"{cause} in Namespace {meta.namespace}{grants.remark}: a cluster administrator must add it to the annotation "
-        f"{ALLOWED_TENANTS} of the Namespace"
-    )
+    advice = f"a cluster administrator must add it to the annotation {ALLOWED_TENANTS} of the Namespace"
+    text = f"{cause} in Namespace {meta.namespace}{grants.remark}: {advice}"
     return Violation("TenantMustBeAllowed", text, NOT_ALLOWED)
 
 

@@ -129,9 +129,8 @@ def _check_within(kind: Kind, references: ResolvedRefs) -> Iterator[Violation]:
             wanted, actual = other.spec.get(field.within.field), ref.spec.get(owner.name)
             same_resource = ref.recorded_ids(owner) & other.recorded_ids(other.kind.by_name[field.within.field])
             if isinstance(wanted, dict) and _leads_elsewhere(wanted, actual) and not same_resource:
-                text = (
-                    f"spec.{field.name} names {ref}, but {other} needs one of {_rule_stem(owner)} {_ref_key(wanted)!r}"
-                )
+                wanted_owner = f"{_rule_stem(owner)} {_ref_key(wanted)!r}"
+                text = f"spec.{field.name} names {ref}, but {other} needs one of {wanted_owner}"
                 yield Violation(f"{_rule_stem(field)}MustBeIn{_rule_stem(owner)}", text)
 
 

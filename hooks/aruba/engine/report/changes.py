@@ -98,9 +98,8 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
 
 
 def _describe_immutable(assessment: Assessment) -> str:
-    values = _format_differences(
-        (field.field, _label_wanted(assessment, field), field.actual) for field in assessment.diff.immutable
-    )
+    differences = ((field.field, _label_wanted(assessment, field), field.actual) for field in assessment.diff.immutable)
+    values = _format_differences(differences)
     return f"The cloud cannot change this: {values}. {_immutable_advice(assessment)}"
 
 
@@ -121,9 +120,8 @@ def _immutable_advice(assessment: Assessment) -> str:
         return f"{text}. Deleting this object deletes the resource, unless {ORPHAN_CLAUSE}"
     if all(field.name in assessment.kind.replace.fields for field in fields):
         return f"{text}, or change it back in the console. A third value in the spec replaces the resource"
-    return (
-        text if assessment.origin is Origin.ADOPTED else f"{text}, or change it back in the console if that is possible"
-    )
+    adopted = assessment.origin is Origin.ADOPTED
+    return text if adopted else f"{text}, or change it back in the console if that is possible"
 
 
 def _label_wanted(assessment: Assessment, field: ImmutableField) -> Any:
@@ -145,9 +143,8 @@ def _describe_differences(assessment: Assessment, names: Iterable[str]) -> str:
     live = assessment.observation.live
     assert live is not None, "only a resource that was seen can differ"
     desired, actual = compared_values(assessment, live)
-    return _format_differences(
-        pair for name in names for pair in value_pairs(assessment.kind.by_name[name], desired[name], actual[name])
-    )
+    pairs = (pair for name in names for pair in value_pairs(assessment.kind.by_name[name], desired[name], actual[name]))
+    return _format_differences(pairs)
 
 
 def _format_differences(fields: Iterable[tuple[str, Any, Any]]) -> str:
@@ -170,12 +167,8 @@ def _kind_notes(assessment: Assessment) -> Iterator[str]:
 
 
 def _recovery_notes(assessment: Assessment) -> Iterator[str]:
-    if (
-        assessment.kind.collection.by_name
-        and assessment.origin is Origin.ADOPTED
-        and assessment.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED)
-        and assessment.attempt.at
-    ):
+    may_be_sent = assessment.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED) and assessment.attempt.at
+    if assessment.kind.collection.by_name and assessment.origin is Origin.ADOPTED and may_be_sent:
         yield (
             "the answer to the create request was lost, and somebody else may have made this resource just then. So it "
             f"stays when only this object is deleted, unless you set {DELETE_POLICY}: delete"
@@ -195,21 +188,17 @@ def _unmanaged_notes(assessment: Assessment) -> Iterator[str]:
     """Reports what somebody else attached. It is left alone, but not hidden."""
     for link in assessment.diff.unmanaged:
         ids = ", ".join(sorted(link.ids))
-        add_verb, remove_verb = (
-            ("make", "delete") if assessment.kind.by_name[link.field].keyed else ("attach", "detach")
-        )
-        yield (
-            f"the cloud also has {ids} at spec.{link.field}, which the operator did not {add_verb}: "
-            f"add it to the spec, or {remove_verb} it in the cloud"
-        )
+        field = assessment.kind.by_name[link.field]
+        add_verb, remove_verb = ("make", "delete") if field.keyed else ("attach", "detach")
+        advice = f"add it to the spec, or {remove_verb} it in the cloud"
+        yield f"the cloud also has {ids} at spec.{link.field}, which the operator did not {add_verb}: {advice}"
 
 
 def _assumption_notes(assessment: Assessment) -> Iterator[str]:
     """Reports attachments that neither the cloud nor a request of the operator confirms."""
     live, sent = assessment.observation.live, read_attachments(assessment.parent.metadata)
-    names = [
-        f.name for f in assessment.kind.attachments if not f.optional and live is not None and f.name in live.assumed
-    ]
+    fields = assessment.kind.attachments
+    names = [field.name for field in fields if not field.optional and live is not None and field.name in live.assumed]
     if unproven := [f"spec.{name}" for name in names if name not in sent]:
         yield f"the cloud does not show {' and '.join(unproven)}: check in the console that the spec is right"
 
@@ -219,7 +208,8 @@ def _annotation_notes(assessment: Assessment) -> Iterator[str]:
     meta, resource_id, live = assessment.parent.metadata, assessment.previous.resource_id, assessment.observation.live
     named_id, name = assessment.annotated_id, meta.annotations.get(RESOURCE_NAME, "")
     if named_id and named_id.lower() not in (resource_id.lower(), unstamped(resource_id).lower()):
-        yield f"the annotation {RESOURCE_ID} is {named_id[:64]}, but the resource is {resource_id}: correct or remove it"
+        cause = f"the annotation {RESOURCE_ID} is {named_id[:64]}, but the resource is {resource_id}"
+        yield f"{cause}: correct or remove it"
     if name and live is not None and live.name and name != live.name:
         yield f"the annotation {RESOURCE_NAME} is {name[:64]!r}, but a name cannot change: it stays {live.name!r}"
 

@@ -32,9 +32,8 @@ def build_conditions(assessment: Assessment, report: PassReport, ended: datetime
     if report.ready_reason == "ChangeRefused" or "ChangeRefused" in previous.conditions:
         by_type["ChangeRefused"] = _change_refused_condition(report, generation)
     if report.ready_reason == "Suspended" or "Suspended" in previous.conditions:
-        by_type["Suspended"] = _build_suspended(
-            report.message if report.ready_reason == "Suspended" else "", generation
-        )
+        suspension = report.message if report.ready_reason == "Suspended" else ""
+        by_type["Suspended"] = _build_suspended(suspension, generation)
     others = [dict(item) for name, item in previous.conditions.items() if name not in by_type]
     now = format_time(ended)
     names = [name for name in CONDITION_ORDER if name in by_type]

@@ -51,9 +51,8 @@ def report_intent(assessment: Assessment, outcome: Outcome) -> PassReport:
     lost_id = assessment.previous.resource_id
     text = f"The resource {lost_id} was deleted in the cloud; the operator creates a new one" if lost_id else "Creating"
     live = assessment.observation.live
-    if old := (
-        live.id if live and assessment.diff.replaced else next((item.id for item in assessment.pending_replaced), "")
-    ):
+    pending_ids = (item.id for item in assessment.pending_replaced)
+    if old := (live.id if live and assessment.diff.replaced else next(pending_ids, "")):
         text = f"Creating a new resource for the edited spec. The present one, {old}, stays until that is ready"
     return PassReport(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "Creating", restart_clock=True, requeue_after=1.0)
 
@@ -106,9 +105,8 @@ def report_listing_incomplete(assessment: Assessment) -> PassReport:
         "The cloud returned an incomplete list, which does not show whether the resource already exists; "
         f"the operator reads it again within {requeue.POLL_INTERVAL:.0f} seconds"
     )
-    return PassReport(
-        Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "ListingIncomplete", requeue_after=requeue.POLL_INTERVAL
-    )
+    delay = requeue.POLL_INTERVAL
+    return PassReport(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "ListingIncomplete", requeue_after=delay)
 
 
 def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | RetryLater:
@@ -150,18 +148,14 @@ def report_not_ready(assessment: Assessment) -> PassReport:
         by_id = f"The resource {assessment.id_to_adopt[:64]} (annotation {RESOURCE_ID})"
         subject = by_id if assessment.id_to_adopt else "A resource with this name"
         text = f"{subject} is being deleted in the cloud; waiting until it is gone"
-        return PassReport(
-            Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "NameTaken", requeue_after=requeue.POLL_INTERVAL
-        )
+        delay = requeue.POLL_INTERVAL
+        return PassReport(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "NameTaken", requeue_after=delay)
     if assessment.situation.resource is ResourceState.FAILED:
         cause = f": {live.failure_reason}" if live.failure_reason else ""
-        text = (
-            f"The cloud reports {live.state}{cause}. Repair the resource in the cloud, or delete this object; "
-            f"the operator keeps checking"
-        )
-        return PassReport(
-            Phase.FAILED, Reason.SYNCHRONIZED, text, "CloudFailed", stalled=True, requeue_after=requeue.POLL_INTERVAL
-        )
+        advice = "Repair the resource in the cloud, or delete this object; the operator keeps checking"
+        text = f"The cloud reports {live.state}{cause}. {advice}"
+        delay = requeue.POLL_INTERVAL
+        return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, "CloudFailed", stalled=True, requeue_after=delay)
     return _report_in_progress(assessment, live)
 
 

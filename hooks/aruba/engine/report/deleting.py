@@ -57,9 +57,8 @@ def report_deleting(step: Step, assessment: Assessment, outcome: Outcome) -> Pas
     if step is Step.DELETE:
         return _report_accepted(assessment)
     if step is Step.DELETE_CHILDREN:
-        return _report_blocked(
-            assessment, "Waiting until these are deleted: ", assessment.dependents.children, "ChildrenExist"
-        )
+        children = assessment.dependents.children
+        return _report_blocked(assessment, "Waiting until these are deleted: ", children, "ChildrenExist")
     return _report_waiting(assessment)
 
 
@@ -148,9 +147,8 @@ def _report_accepted(assessment: Assessment) -> PassReport:
         return _report(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting", restart=True, after=after)
     cause = _describe_cloud_failure(assessment)
     text = f"{cause}. The operator sent the deletion again. Repair the resource in the cloud{ORPHAN_ADVICE}"
-    return _report(assessment, Reason.SYNCHRONIZING, text, "CloudFailed", restart=True, after=after)._replace(
-        stalled=True
-    )
+    report = _report(assessment, Reason.SYNCHRONIZING, text, "CloudFailed", restart=True, after=after)
+    return report._replace(stalled=True)
 
 
 def _describe_cloud_failure(assessment: Assessment) -> str:
@@ -163,9 +161,8 @@ def _describe_cloud_failure(assessment: Assessment) -> str:
 def _report_dependents_unknown(assessment: Assessment, failure: KubeFailure) -> PassReport | RetryLater:
     if failure.permanent:
         refused = report_kubernetes_refusal(assessment, failure)
-        return refused._replace(
-            phase=Phase.DELETING, reason=Reason.SHALL_SYNCHRONIZE, restart_clock=not _has_started(assessment)
-        )
+        restart = not _has_started(assessment)
+        return refused._replace(phase=Phase.DELETING, reason=Reason.SHALL_SYNCHRONIZE, restart_clock=restart)
     return retry_kubernetes(assessment.parent, failure, assessment.now)
 
 

@@ -101,9 +101,8 @@ def _explain_refusal(assessment: Assessment, failure: Failure) -> tuple[Failure,
         return failure, "", False
     like_create = not assessment.previous.resource_id or assessment.kind.rotation is not None
     for refusal in (item for item in assessment.kind.refusals if like_create or item.also_changes):
-        if re.search(refusal.pattern, failure.text, re.IGNORECASE) and (
-            advice := refusal.advice(assessment.references.spec)
-        ):
+        match = re.search(refusal.pattern, failure.text, re.IGNORECASE)
+        if match and (advice := refusal.advice(assessment.references.spec)):
             if refusal.temporary or _dependency_is_new(assessment, refusal.early):
                 failure = failure._replace(cause=Cause.NOT_READY)
             return failure, advice, _dependency_is_new(assessment, refusal.retry_for)
@@ -122,10 +121,8 @@ def _assumption_advice(assessment: Assessment, failure: Failure) -> str:
     live, name = assessment.observation.live, assessment.diff.changes[0].fields[0] if assessment.diff.changes else ""
     if live is None or name not in live.assumed or failure.cause not in ALREADY_APPLIED_CAUSES:
         return ""
-    return (
-        f"The cloud does not show spec.{name}, so the operator assumes {format_value(live.known[name])}: "
-        "if the console shows others, restore these there"
-    )
+    advice = "if the console shows others, restore these there"
+    return f"The cloud does not show spec.{name}, so the operator assumes {format_value(live.known[name])}: {advice}"
 
 
 def _tag_advice(assessment: Assessment) -> str:
@@ -150,10 +147,8 @@ def report_unreachable(assessment: Assessment, failure: Failure) -> PassReport |
     text = describe_lookup_failure(assessment, failure, rule)
     after = min(requeue.MAX_WAIT, failure.retry_after or requeue.POLL_INTERVAL)
     if phase is not Phase.ACTIVE:
-        unknown = not assessment.previous.resource_id and assessment.create_mark in (
-            CreateMark.RECENT,
-            CreateMark.EXPIRED,
-        )
+        may_be_sent = assessment.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+        unknown = not assessment.previous.resource_id and may_be_sent
         ready_reason = "CreateOutcomeUnknown" if unknown else rule.reason
         return PassReport(phase, reason, text, ready_reason, failure=failure, requeue_after=after)
     ready = assessment.previous.condition("Ready")
@@ -212,17 +207,14 @@ def report_kubernetes_refusal(assessment: Assessment, refusal: KubeFailure) -> P
         f"The operator retries within {failures.describe_duration(requeue.MAX_WAIT)}"
     )
     reason = current_reason(assessment, phase)
-    return PassReport(
-        phase, reason, text, "KubernetesRefused", stalled=True, requeue_after=requeue.MAX_WAIT, error=text
-    )
+    delay = requeue.MAX_WAIT
+    return PassReport(phase, reason, text, "KubernetesRefused", stalled=True, requeue_after=delay, error=text)
 
 
 def report_blocked(assessment: Assessment) -> PassReport:
     """Reports what a person must do before the operator can continue."""
-    if assessment.all_violations:
-        return _report_invalid(
-            assessment, validation_message(assessment.all_violations), assessment.all_violations[0].reason
-        )
+    if violations := assessment.all_violations:
+        return _report_invalid(assessment, validation_message(violations), violations[0].reason)
     if assessment.diff.wrong_parents:
         error = validation_message(assessment.diff.wrong_parents)
         text = f"{error}. Nothing was sent to the cloud. Check the resource there, and the references in the spec"
@@ -265,9 +257,8 @@ def _report_lost(assessment: Assessment) -> PassReport:
         f"The resource {assessment.previous.resource_id} {event}. The operator does not create a new one, because "
         f"{cause}: set the annotation {ON_EXTERNAL_DELETE}: recreate{scope}, or delete the object"
     )
-    return PassReport(
-        Phase.FAILED, Reason.SYNCHRONIZED, text, "ExternallyDeleted", stalled=True, requeue_after=requeue.MAX_WAIT
-    )
+    delay = requeue.MAX_WAIT
+    return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, "ExternallyDeleted", stalled=True, requeue_after=delay)
 
 
 def _report_invalid(assessment: Assessment, error: str, reason: str = "IntentionValidationFailed") -> PassReport:
@@ -304,13 +295,10 @@ def _report_not_ours(assessment: Assessment, live: Live) -> PassReport:
             advice = f"set {DELETE_POLICY}: orphan and create this object anew"
         text = f"{describe_ambiguity(assessment, live)}. If not, {advice}"
     elif assessment.previous.resource_id:
-        ownership = (
-            f"belongs to {assessment.conflict_owner}" if assessment.conflict_owner else "has the tag of another object"
-        )
-        text = (
-            f"The recorded resource {live.id} {ownership}, so the operator does not change it. "
-            "Delete this object, which keeps the resource"
-        )
+        owner = assessment.conflict_owner
+        ownership = f"belongs to {owner}" if owner else "has the tag of another object"
+        advice = "Delete this object, which keeps the resource"
+        text = f"The recorded resource {live.id} {ownership}, so the operator does not change it. {advice}"
     else:
         text = _describe_name_conflict(assessment, live)
     reason = "Ambiguous" if ambiguous else "AlreadyExists"

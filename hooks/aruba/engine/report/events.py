@@ -70,10 +70,8 @@ def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iter
     if not isinstance(outcome, Done):
         return
     if step is Step.CREATE:
-        new_id = outcome.live.id if outcome.live is not None else ""
-        yield PassEvent(
-            False, "Created", f"Sent the request to create this {assessment.kind}{f': {new_id}' if new_id else ''}"
-        )
+        id_suffix = f": {outcome.live.id}" if outcome.live is not None and outcome.live.id else ""
+        yield PassEvent(False, "Created", f"Sent the request to create this {assessment.kind}{id_suffix}")
     elif step is Step.ADOPT and not outcome.rival and assessment.observation.live is not None:
         yield _adoption_event(assessment, assessment.observation.live.id)
     elif step is Step.UPDATE and assessment.observation.live is not None:

@@ -80,9 +80,8 @@ def next_poll(assessment: Assessment) -> float:
 def report_unchanged(assessment: Assessment, after: float | None = None) -> PassReport:
     """Returns a report that keeps the previous status, because the pass found nothing new."""
     due = next_poll(assessment) if after is None else after
-    return PassReport(
-        Phase.PENDING, Reason.SYNCHRONIZED, "", "", requeue_after=due, unchanged_status=assessment.previous.raw
-    )
+    status = assessment.previous.raw
+    return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "", "", requeue_after=due, unchanged_status=status)
 
 
 def previous_message(assessment: Assessment) -> str:

@@ -117,12 +117,8 @@ def _is_job_just_started(assessment: Assessment) -> bool:
     running = ResourceState.IN_PROGRESS if assessment.goal is Goal.KEEP else ResourceState.DELETING
     early = (assessment.now - (assessment.previous.phase_start or assessment.now)).total_seconds() < USUAL_FIRST_POLL
     reported = bool(assessment.previous.text_of("resourceID")) and not assessment.edited
-    return (
-        early
-        and reported
-        and assessment.first_poll_delay < USUAL_FIRST_POLL
-        and assessment.situation.resource is running
-    )
+    is_running = assessment.situation.resource is running
+    return early and reported and assessment.first_poll_delay < USUAL_FIRST_POLL and is_running
 
 
 def _build_status(step: Step, assessment: Assessment, outcome: Outcome, report: PassReport, ended: datetime) -> Raw:
@@ -208,11 +204,8 @@ def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> Pa
     start = assessment.previous.phase_start
     phase = report.phase if report.unchanged_status is None else assessment.previous.phase
     blocked = step in _PASSIVE_STEP_REPORTERS or assessment.situation.dependents in _BLOCKING_STATES
-    waits_for_person = (
-        blocked
-        if assessment.goal is not Goal.KEEP
-        else not assessment.previous.resource_id and secret_error(assessment)
-    )
+    keeps = assessment.goal is Goal.KEEP
+    waits_for_person = (not assessment.previous.resource_id and secret_error(assessment)) if keeps else blocked
     if phase not in TIMED or report.restart_clock or waits_for_person or has_progressed(assessment) or start is None:
         return report
     if assessment.now - start <= assessment.timeout:
@@ -239,10 +232,8 @@ def with_secret_readiness(report: PassReport, secret: SecretState | None) -> Pas
         return report
     if not secret.reason:
         return report._replace(message=capitalize("; ".join(filter(None, (report.message, secret.text)))))
-    reason = secret.reason
-    return report._replace(
-        message=capitalize(secret.text), ready_reason=reason, ready="False", stalled=reason != WAITING
-    )
+    stalled = secret.reason != WAITING
+    return report._replace(message=capitalize(secret.text), ready_reason=secret.reason, ready="False", stalled=stalled)
 
 
 def with_connection_status(status: Raw, secret: SecretState | None) -> Raw:

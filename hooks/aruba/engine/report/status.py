@@ -239,11 +239,9 @@ def _kind_fields(assessment: Assessment, live: Live) -> Raw:
 def _owned_item_fields(assessment: Assessment) -> Raw:
     live = assessment.observation.ready
     keyed = assessment.kind.keyed
-    return (
-        {f.owned_items_field: [" ".join(item) for item in item_records(assessment, f, live)] for f in keyed}
-        if live
-        else {}
-    )
+    if not live:
+        return {}
+    return {f.owned_items_field: [" ".join(item) for item in item_records(assessment, f, live)] for f in keyed}
 
 
 def _scalar(value: Any) -> str | int | None:
@@ -268,9 +266,8 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
     fields: Raw = {}
     live = assessment.kind.translated(live)
     in_path = {assessment.kind.parent_field(name).name for name in assessment.kind.collection.placeholders}
-    redirected = {
-        ref.field for ref in redirected_references(assessment.kind, assessment.references, assessment.previous)
-    }
+    redirects = redirected_references(assessment.kind, assessment.references, assessment.previous)
+    redirected = {ref.field for ref in redirects}
     for field in assessment.kind.references:
         if field.name in in_path or field.seed or (field.name in redirected and field.read(live) is None):
             continue
@@ -311,11 +308,8 @@ def _time_fields(assessment: Assessment, report: PassReport, ended: datetime, ch
     if report.phase in TIMED:
         restart = report.restart_clock or assessment.previous.phase_start is None or has_progressed(assessment)
         last_progress = format_precise(ended + TICK) if restart else last_progress
-        phase_start = (
-            last_progress
-            if phase_start is None or (restart and report.phase != assessment.previous.phase)
-            else phase_start
-        )
+        if phase_start is None or (restart and report.phase != assessment.previous.phase):
+            phase_start = last_progress
     due = next_attempt(report, ended)
     lookup_failed = report.failure is not None and not assessment.retry_due
     change_waits = assessment.previous.last_change and report.phase in _CHANGING_PHASES and not changed

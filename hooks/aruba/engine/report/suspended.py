@@ -50,18 +50,16 @@ def report_dry_run(assessment: Assessment) -> PassReport:
     text = f"{describe_step(assessment)}. The operator sends nothing while {cause}"
     if assessment.goal is not Goal.KEEP:
         return _report_deletion_waits(assessment, text, "Observing")
-    exists = bool(assessment.previous.resource_id) and (
-        assessment.decided_step in (Step.UPDATE, Step.DELETE_REPLACED, Step.DONE) or bool(assessment.diff.replaced)
-    )
+    found = assessment.decided_step in (Step.UPDATE, Step.DELETE_REPLACED, Step.DONE) or bool(assessment.diff.replaced)
+    exists = bool(assessment.previous.resource_id) and found
     phase = Phase.ACTIVE if exists else Phase.PENDING
     return PassReport(phase, Reason.SYNCHRONIZED, text, "Observing", requeue_after=requeue.MAX_WAIT)
 
 
 def _report_deletion_waits(assessment: Assessment, text: str, reason: str) -> PassReport:
     first = Phase.DELETING not in assessment.previous.conditions
-    return PassReport(
-        Phase.DELETING, Reason.SHALL_SYNCHRONIZE, text, reason, restart_clock=first, requeue_after=requeue.MAX_WAIT
-    )
+    delay = requeue.MAX_WAIT
+    return PassReport(Phase.DELETING, Reason.SHALL_SYNCHRONIZE, text, reason, restart_clock=first, requeue_after=delay)
 
 
 def describe_step(assessment: Assessment) -> str:

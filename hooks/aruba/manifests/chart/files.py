@@ -96,10 +96,8 @@ def kube_state_metrics(catalog: Iterable[Kind]) -> Raw:
 
     `phase` is 1 for the current phase of an object and 0 for the others, so its sum counts the objects in a phase.
     """
-    return {
-        "kind": "CustomResourceStateMetrics",
-        "spec": {"resources": [_resource_metrics(kind.names.kind, kind.names.plural) for kind in catalog]},
-    }
+    resources = [_resource_metrics(kind.names.kind, kind.names.plural) for kind in catalog]
+    return {"kind": "CustomResourceStateMetrics", "spec": {"resources": resources}}
 
 
 def _resource_metrics(kind: str, plural: str) -> Raw:
