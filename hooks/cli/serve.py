@@ -78,9 +78,8 @@ def run(args: Namespace) -> int:
         print(line, file=sys.stderr)
     if settings.current is None and args.config_dir is None and args.secret_dir is None:
         return 2
-    operator = import_operator_module(
-        args.operator, "operator"
-    )  # a slow import, so errors in the settings are reported before it
+    # This import is slow, so errors in the settings are reported before it.
+    operator = import_operator_module(args.operator, "operator")
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         try:
             code: int = runner.run(operator.serve(settings, args))

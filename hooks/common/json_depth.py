@@ -15,12 +15,8 @@ _TOKEN = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"?|[\[\]{}]')
 def is_too_deep(value: Any, depth: int = MAX_DEPTH) -> bool:
     level = [value] if isinstance(value, dict | list) else []
     for _ in range(depth):
-        level = [
-            child
-            for parent in level
-            for child in (parent.values() if isinstance(parent, dict) else parent)
-            if isinstance(child, dict | list)
-        ]
+        children = (parent.values() if isinstance(parent, dict) else parent for parent in level)
+        level = [child for siblings in children for child in siblings if isinstance(child, dict | list)]
         if not level:
             return False
     return True

@@ -149,9 +149,8 @@ class KubeClient:
             return response
         if response.status_code == 200:
             return to_patched(response)
-        return (
-            to_stale(response) if is_not_found(response) or is_precondition_failed(response) else to_failure(response)
-        )
+        is_stale = is_not_found(response) or is_precondition_failed(response)
+        return to_stale(response) if is_stale else to_failure(response)
 
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Returns the live object, or None if it does not exist."""
@@ -170,9 +169,8 @@ class KubeClient:
         """Returns all objects of a kind in all namespaces that match the label selector, if there is one."""
         if plural not in self._listers:
             path = path_of(self._prefix, plural, "")
-            self._listers[plural] = KindLister(
-                self._transport, self._clock, path, plural, partial(self._summarize, plural)
-            )
+            summarize = partial(self._summarize, plural)
+            self._listers[plural] = KindLister(self._transport, self._clock, path, plural, summarize)
         return await self._listers[plural].read(selector, deadline)
 
     async def delete(
@@ -223,9 +221,8 @@ class KubeClient:
 
     async def is_crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
         """Returns whether the CustomResourceDefinition is deleted or being deleted, and its objects with it."""
-        found = await self._get(
-            CRD_API, ("customresourcedefinitions", "", f"{plural}.{self._group}"), deadline, METADATA_ONLY
-        )
+        crd_name = f"{plural}.{self._group}"
+        found = await self._get(CRD_API, ("customresourcedefinitions", "", crd_name), deadline, METADATA_ONLY)
         if isinstance(found, KubeFailure):
             return found
         return found is None or bool((found.get("metadata") or {}).get("deletionTimestamp"))

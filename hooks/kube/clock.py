@@ -27,7 +27,7 @@ class ServerClock:
         await self._clock.sleep(seconds)
 
     def adjust(self, date: str | None, sent_at: datetime) -> None:
-        """Updates the correction from a response's `Date`; `sent_at` is when the request was sent, by the local clock."""
+        """Updates the correction from a response's `Date`; `sent_at` is the local time when the request was sent."""
         server_time = _parse_date(date)
         if server_time is None:
             return

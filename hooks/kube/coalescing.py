@@ -42,9 +42,8 @@ class ReadCoalescer(Generic[Result]):
         task, callers = self._waiting[key]
         callers.append((query, deadline))
         await wait_for_task(task, remaining)
-        return (
-            task.result() if task.done() else KubeFailure(f"the Kubernetes API did not answer within {remaining:.0f} s")
-        )
+        message = f"the Kubernetes API did not answer within {remaining:.0f} s"
+        return task.result() if task.done() else KubeFailure(message)
 
     async def _send(self, key: Hashable, read: Read[Result]) -> Result:
         try:

@@ -31,9 +31,8 @@ def connect(
 
     `lean`: only `KubeTransport` uses the client, so the cheaper `ApiServerClient` will do. Raises `KubeconfigError`.
     """
-    return client_for(
-        read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster_config(environ, account), user_agent, lean=lean
-    )
+    config = read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster_config(environ, account)
+    return client_for(config, user_agent, lean=lean)
 
 
 def client_for(config: RestConfig, user_agent: str, *, lean: bool = False) -> AsyncClient:

@@ -166,9 +166,8 @@ class DynamicClient:
     async def _post(self, resource: ApiResource, obj: Raw, deadline: Deadline, **extra: str) -> WriteResult:
         namespace = obj["metadata"].get("namespace", "")
         query = {"fieldManager": self._manager, "fieldValidation": "Strict", **extra}
-        return _to_write_result(
-            resource, await self._request("POST", resource, namespace, None, deadline, query=query, content=obj)
-        )
+        response = await self._request("POST", resource, namespace, None, deadline, query=query, content=obj)
+        return _to_write_result(resource, response)
 
     async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         """Replaces the live object, if it still has the given `metadata.resourceVersion`."""
@@ -218,9 +217,8 @@ class DynamicClient:
         if isinstance(response, KubeFailure):
             return response
         # For some kinds, such as ServiceAccount, the response is the object although it is gone.
-        if is_not_found(response) or (
-            response.is_success and "deletionTimestamp" not in json_body(response).get("metadata", {})
-        ):
+        is_deleted = response.is_success and "deletionTimestamp" not in json_body(response).get("metadata", {})
+        if is_not_found(response) or is_deleted:
             return None
         return to_stale(response) if is_precondition_failed(response) else _to_write_result(resource, response)
 

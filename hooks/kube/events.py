@@ -64,9 +64,8 @@ class EventSender:
 
     async def _increment_count(self, event: Raw) -> bool:
         """Increases the count of the Event with the same name."""
-        existing = await _request(
-            self._transport, "PATCH", event, content={}, media=MERGE_PATCH
-        )  # the role has no `get`
+        # The role has no `get`.
+        existing = await _request(self._transport, "PATCH", event, content={}, media=MERGE_PATCH)
         if existing is None or existing.status_code != 200:
             return False
         count = json_body(existing).get("count")
@@ -79,9 +78,8 @@ def build_event(raw: Raw, content: EventContent, source: str, now: datetime, *oc
     """Returns an Event about the object `raw`. The same content on the same `occasion` gets the same name."""
     metadata = raw.get("metadata") or {}
     # Events wait in queues, and another cluster can answer with fields of any size.
-    involved = {
-        field: str(metadata.get(field) or "")[:512] for field in ("namespace", "name", "uid", "resourceVersion")
-    }
+    fields = ("namespace", "name", "uid", "resourceVersion")
+    involved = {field: str(metadata.get(field) or "")[:512] for field in fields}
     severity, message, time = "Warning" if content.warning else "Normal", event_text(content.message), format_time(now)
     key = (involved["uid"], severity, content.reason, message, *occasion)
     stem = involved["name"][:230].rstrip(".-")
@@ -115,7 +113,6 @@ async def _request(transport: KubeTransport, method: str, event: Raw, **request:
         path = path_of(CORE_API, "events", metadata["namespace"], None if method == "POST" else metadata["name"])
     except ValueError:
         return None
-    response = await transport.request(
-        method, path, Deadline(transport.time.monotonic() + TIMEOUT), resource="events", **request
-    )
+    deadline = Deadline(transport.time.monotonic() + TIMEOUT)
+    response = await transport.request(method, path, deadline, resource="events", **request)
     return response if isinstance(response, Response) else None

@@ -118,21 +118,14 @@ class KindLister:
         except ValueError:
             return KubeFailure("the Kubernetes API answered 200 with a list of something other than objects")
         token = str((page.get("metadata") or {}).get("continue") or "")
-        return _Page(
-            selected, token, has_large_items=len(response.content) * PAGE > MAX_PAGE_BYTES * len(page["items"])
-        )
+        has_large_items = len(response.content) * PAGE > MAX_PAGE_BYTES * len(page["items"])
+        return _Page(selected, token, has_large_items=has_large_items)
 
     async def _request(
         self, query: Mapping[str, str], allowance: MemoryAllowance | None, deadline: Deadline
     ) -> Response | KubeFailure:
-        send = partial(
-            self._transport.with_allowance(allowance).request,
-            "GET",
-            self._path,
-            deadline,
-            resource=self._plural,
-            query=query,
-        )
+        transport = self._transport.with_allowance(allowance)
+        send = partial(transport.request, "GET", self._path, deadline, resource=self._plural, query=query)
         if allowance:
             return await send()
         try:

@@ -82,9 +82,8 @@ def to_failure(response: Response) -> KubeFailure:
     refused = 400 <= status < 500 and status not in TEMPORARY_STATUSES
     text = _message(response)
     # A Namespace that is being deleted can soon be created again.
-    permanent = (refused and TERMINATING_CAUSE not in _causes(response, "reason")) or any(
-        phrase in text for phrase in SCHEMA_ERRORS
-    )
+    is_schema_error = any(phrase in text for phrase in SCHEMA_ERRORS)
+    permanent = (refused and TERMINATING_CAUSE not in _causes(response, "reason")) or is_schema_error
     message = event_text(f"the Kubernetes API answered {status}: {text}")
     return KubeFailure(message, retry_after(response), permanent, throttled=status == 429)
 

@@ -17,9 +17,8 @@ class SecretClient:
         self._query = {"fieldManager": manager}
 
     async def get(self, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
-        response = await self._transport.request(
-            "GET", path_of("/api/v1", "secrets", namespace, name), deadline, resource="secrets"
-        )
+        path = path_of("/api/v1", "secrets", namespace, name)
+        response = await self._transport.request("GET", path, deadline, resource="secrets")
         return response if isinstance(response, KubeFailure) else to_object(response)
 
     async def create(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
@@ -46,9 +45,8 @@ class SecretClient:
             return response
         if response.is_success:
             return json_body(response)
-        return (
-            to_stale(response) if is_not_found(response) or is_precondition_failed(response) else to_failure(response)
-        )
+        is_stale = is_not_found(response) or is_precondition_failed(response)
+        return to_stale(response) if is_stale else to_failure(response)
 
 
 def _path(secret: Raw) -> str:

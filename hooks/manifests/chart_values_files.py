@@ -33,9 +33,8 @@ def render_values(banner: str, table: Iterable[ChartValue]) -> str:
 
 def _mapping_lines(previous: list[str], parents: list[str]) -> Iterator[str]:
     """Returns the lines that open new mappings. Values of one mapping must be neighbours in the table."""
-    common = next(
-        (i for i, (a, b) in enumerate(zip(previous, parents, strict=False)) if a != b), min(len(previous), len(parents))
-    )
+    differences = (i for i, (a, b) in enumerate(zip(previous, parents, strict=False)) if a != b)
+    common = next(differences, min(len(previous), len(parents)))
     if not parents or common == 0:
         yield ""
     for depth in range(common, len(parents)):
@@ -66,10 +65,8 @@ def render_schema(banner: str, table: Iterable[ChartValue]) -> str:
         for parent in parents:
             node = node["properties"].setdefault(parent, _closed_object())
         node["properties"][name] = {**value.schema, "description": value.description.replace("**", "")}
-    root["properties"]["global"] = {
-        "type": "object",
-        "description": "values for all charts; this one reads imageRegistry and imagePullSecrets",
-    }
+    description = "values for all charts; this one reads imageRegistry and imagePullSecrets"
+    root["properties"]["global"] = {"type": "object", "description": description}
     # `is_generated` looks for the banner in the first line, and json.dumps writes only the brace there.
     return json.dumps(root, indent=2, ensure_ascii=False).replace("{\n  ", "{", 1) + "\n"
 

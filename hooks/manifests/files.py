@@ -86,10 +86,9 @@ def _metacontroller_files(banner: str, operator: OperatorManifests, crds: str) -
 
 
 def sample_files(banner: str, folders: OutputFolders, kinds: Sequence[ServedKind]) -> dict[str, str]:
+    samples = ((kind.names["plural"], size, sample) for kind in kinds for size, sample in kind.samples.items())
     return {
-        f"{folders.samples}/{kind.names['plural']}-{size}.yaml": render_manifest(banner, [sample])
-        for kind in kinds
-        for size, sample in kind.samples.items()
+        f"{folders.samples}/{name}-{size}.yaml": render_manifest(banner, [sample]) for name, size, sample in samples
     }
 
 

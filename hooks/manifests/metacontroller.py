@@ -61,16 +61,10 @@ METACONTROLLER_VALUES = (
 def subchart_files(chart: str) -> dict[str, str]:
     """Returns the text of each file by its path. `chart` is the folder of the parent."""
     header, folder = banner("hooks/manifests/metacontroller.py"), f"{chart}/charts/metacontroller"
-    metadata = {
-        "apiVersion": "v2",
-        "name": "metacontroller",
-        "description": "CRDs of Metacontroller",
-        "version": VERSION,
-    }
-    return {
-        f"{folder}/Chart.yaml": render_manifest(header, [metadata]),
-        f"{folder}/crds/kinds.yaml": render_manifest(header, [_crd(kind, scope) for kind, scope in _SCOPES]),
-    }
+    description = "CRDs of Metacontroller"
+    metadata = {"apiVersion": "v2", "name": "metacontroller", "description": description, "version": VERSION}
+    crds = render_manifest(header, [_crd(kind, scope) for kind, scope in _SCOPES])
+    return {f"{folder}/Chart.yaml": render_manifest(header, [metadata]), f"{folder}/crds/kinds.yaml": crds}
 
 
 def _crd(kind: str, scope: str) -> Raw:

@@ -60,9 +60,8 @@ def _convert(node: Schema, defs: Schema) -> Schema:
     unknown = set(node) - _DROPPED - set(_SUPPORTED)
     unknown |= {keyword for keyword in ("items", "additionalProperties") if isinstance(node.get(keyword), bool)}
     if unknown or not ("type" in node or node.get(PRESERVE_UNKNOWN) or node.get(INT_OR_STRING)):
-        raise ValueError(
-            f"a CRD does not support {', '.join(sorted(unknown)) or 'a value without a single type'}: {node}"
-        )
+        unsupported = ", ".join(sorted(unknown)) or "a value without a single type"
+        raise ValueError(f"a CRD does not support {unsupported}: {node}")
     supported = {keyword: node[keyword] for keyword in _SUPPORTED if keyword in node}
     if supported.get("default", ...) is None:
         del supported["default"]

@@ -65,10 +65,8 @@ def build_not_ready_app(health: HealthChecks) -> Starlette:
 
 
 def _build_app(routes: list[Route]) -> Starlette:
-    app = Starlette(
-        routes=routes,
-        exception_handlers={HTTPException: responses.handle_http_error, Exception: responses.handle_internal_error},
-    )
+    handlers = {HTTPException: responses.handle_http_error, Exception: responses.handle_internal_error}
+    app = Starlette(routes=routes, exception_handlers=handlers)
     app.router.redirect_slashes = False  # a redirect would double the requests of a caller with a wrong path
     return app
 

@@ -115,10 +115,8 @@ class BodyReader:
                 break
         else:
             raise ClientDisconnect
-        if (
-            self._webhook != "customize"
-            and await self._reserve(self._limiter.small_calls, estimate_memory(bytes(text))) is None
-        ):
+        small_calls = self._limiter.small_calls
+        if self._webhook != "customize" and await self._reserve(small_calls, estimate_memory(bytes(text))) is None:
             return NO_MEMORY
         try:
             return parse_any_depth(_PARSER.decode, text) if self._controller.allows_deep_json else _PARSER.decode(text)
@@ -173,9 +171,8 @@ class BodyReader:
     def _check_size(self, size: int) -> None:
         limit = self._limiter.limits.body
         if size > limit and self._webhook != "finalize":
-            raise BodyTooLargeError(
-                f"the body is larger than {limit} bytes", "raise body-limit, or reference fewer objects"
-            )
+            advice = "raise body-limit, or reference fewer objects"
+            raise BodyTooLargeError(f"the body is larger than {limit} bytes", advice)
 
 
 @asynccontextmanager
@@ -231,6 +228,5 @@ def _describe_errors(error: ValidationError, path: tuple[str, ...]) -> str:
     if error.error_count() > MAX_VALIDATION_ERRORS:
         return f"{error.error_count()} values have a wrong type"
     details = error.errors(include_url=False, include_input=False, include_context=False)[:3]
-    return "; ".join(
-        f"{'.'.join(map(str, path + detail['loc'])) or 'body'}: {detail['msg']}"[:200] for detail in details
-    )
+    faults = (f"{'.'.join(map(str, path + detail['loc'])) or 'body'}: {detail['msg']}"[:200] for detail in details)
+    return "; ".join(faults)

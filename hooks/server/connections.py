@@ -135,9 +135,8 @@ class LimitedConnection(HttpToolsProtocol):
     """uvicorn's HTTP protocol with the limits of `PortLimits`. uvicorn has no such limits itself."""
 
     def __init__(self, listener: Listener, client: socket.socket) -> None:
-        super().__init__(
-            listener.server.config, listener.server.server_state, {TRUST_CALLBACK: lambda: listener.promote(self)}
-        )
+        app_state = {TRUST_CALLBACK: lambda: listener.promote(self)}
+        super().__init__(listener.server.config, listener.server.server_state, app_state)
         self._listener = listener
         self._limits = listener.limits
         self._socket = client

@@ -45,12 +45,10 @@ class WebhookHandler:
             result = self._deny(controller, webhook, reason)
         else:
             trust_connection(request.scope)
-            result = await (self._handle_customize if webhook == "customize" else self._admit_pass)(
-                controller, webhook, request
-            )
-        self._telemetry.metrics.record_webhook(
-            controller.kind, webhook, result.outcome, self._clock.monotonic() - start
-        )
+            handle = self._handle_customize if webhook == "customize" else self._admit_pass
+            result = await handle(controller, webhook, request)
+        duration = self._clock.monotonic() - start
+        self._telemetry.metrics.record_webhook(controller.kind, webhook, result.outcome, duration)
         if self._limiter.stopping:  # otherwise the caller's next call on this connection would fail
             result.response.headers["Connection"] = "close"
         return result.response
@@ -63,9 +61,8 @@ class WebhookHandler:
                 return self._reject(controller, webhook, call)
             try:
                 reply = controller.customize(call)
-                return _Result(
-                    "ok", responses.customize_response(await reply if isinstance(reply, Awaitable) else reply)
-                )
+                rules = await reply if isinstance(reply, Awaitable) else reply
+                return _Result("ok", responses.customize_response(rules))
             except Exception as error:  # noqa: BLE001 - callers get no details of an unexpected exception
                 with log_context(**_log_fields(controller, webhook, call.parent)):
                     return self._report_error(error)
@@ -77,10 +74,8 @@ class WebhookHandler:
                 responses.error_response(503, "this replica is stopping", "call again: another replica will respond"),
             )
         if self._limiter.full:
-            return _Result(
-                "limited",
-                responses.busy_response(1, "this replica already runs as many passes as the setting in-flight allows"),
-            )
+            reason = "this replica already runs as many passes as the setting in-flight allows"
+            return _Result("limited", responses.busy_response(1, reason))
         result = await self._limiter.run(self._run_and_delay(controller, webhook, request))
         return result or _Result("cut off", responses.error_response(503, "the pass was cancelled", "call again"))
 
@@ -101,23 +96,19 @@ class WebhookHandler:
             call = await body.read(SyncCall)
             if isinstance(call, Rejection):
                 return self._reject(controller, webhook, call)
-            with (
-                self._limiter.exclusive(call.parent.metadata.uid) as exclusive,
-                log_context(**_log_fields(controller, webhook, call.parent)),
-            ):
+            fields = _log_fields(controller, webhook, call.parent)
+            with self._limiter.exclusive(call.parent.metadata.uid) as exclusive, log_context(**fields):
                 if body.related_dropped:
                     self._telemetry.log.warning("the related objects do not fit into memory and are left out")
                 if exclusive and controller.stops_on_disconnect:
                     async with watch_disconnect(request) as disconnected:
-                        return await self._run_controller(
-                            controller, webhook, call, deadline._replace(abandoned=disconnected)
-                        )
+                        call_deadline = deadline._replace(abandoned=disconnected)
+                        return await self._run_controller(controller, webhook, call, call_deadline)
                 if exclusive:
                     return await self._run_controller(controller, webhook, call, deadline)
                 self._log_pass(call, "overlap", 0.0)
-                return _Result(
-                    "overlap", responses.busy_response(1, "an earlier pass for this object is still running")
-                )
+                reason = "an earlier pass for this object is still running"
+                return _Result("overlap", responses.busy_response(1, reason))
 
     async def _run_controller(
         self, controller: Controller, webhook: str, call: SyncCall, deadline: Deadline
@@ -156,9 +147,8 @@ class WebhookHandler:
     def _reject(self, controller: Controller, webhook: str, rejection: Rejection) -> _Result:
         if rejection is NO_MEMORY:
             return _Result("limited", responses.busy_response(1, rejection.error))
-        self._telemetry.log.warning(
-            "refused", kind=controller.kind, hook=webhook, status=rejection.status, error=rejection.error
-        )
+        log = self._telemetry.log
+        log.warning("refused", kind=controller.kind, hook=webhook, status=rejection.status, error=rejection.error)
         # Closes the connection, because the rest of the body is not read.
         headers = {"Connection": "close"} if rejection.status == 413 else None
         return _Result("refused", responses.error_response(rejection.status, rejection.error, rejection.hint, headers))

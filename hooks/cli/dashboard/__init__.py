@@ -69,9 +69,8 @@ async def renew_token(
             continue
         try:
             async with (await connect())[0] as new_kube:
-                if (
-                    new_kube.auth and new_kube.base_url == kube.base_url
-                ):  # the current context may be another one by now
+                # The current context may be another one by now.
+                if new_kube.auth and new_kube.base_url == kube.base_url:
                     kube.auth = new_kube.auth
         except KubeconfigError as error:
             print(f"dashboard: {error}", file=sys.stderr)

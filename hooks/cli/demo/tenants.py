@@ -104,14 +104,8 @@ def _with_tenant(node: Any, namespace: str, tenant: str) -> Any:
 
 
 def _namespaces() -> list[Raw]:
-    return [
-        {
-            "apiVersion": "v1",
-            "kind": "Namespace",
-            "metadata": {"name": namespace, "annotations": {"arubacloud.com/tenants": tenant}},
-        }
-        for namespace, tenant in TENANTS.items()
-    ]
+    metadata = [{"name": name, "annotations": {"arubacloud.com/tenants": tenant}} for name, tenant in TENANTS.items()]
+    return [{"apiVersion": "v1", "kind": "Namespace", "metadata": meta} for meta in metadata]
 
 
 def _project_object(name: str, tenant: str, annotations: dict[str, str]) -> Raw:

@@ -150,11 +150,9 @@ def _report_secrets(secrets: Mapping[str, str], bundle: Bundle) -> None:
 
 
 def _spec_fields(args: Namespace) -> Raw:
-    return {
-        "serviceAccountName": args.service_account,
-        "rollback": args.history and {"history": args.history},
-        "timeout": args.ready_within and format_duration(args.ready_within),
-    }
+    timeout = args.ready_within and format_duration(args.ready_within)
+    rollback = args.history and {"history": args.history}
+    return {"serviceAccountName": args.service_account, "rollback": rollback, "timeout": timeout}
 
 
 def _connection_flags(args: Namespace) -> str:

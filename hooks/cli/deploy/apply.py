@@ -86,9 +86,8 @@ async def apply_bundle(
         raise
     await secret_writer.update(owner, blueprint, notify)
     old_values = dig(component, "spec", "values")
-    if removed := sorted(
-        set(old_values if isinstance(old_values, dict) else ()) - set(bundle.component.get("values", ()))
-    ):
+    old_keys = set(old_values if isinstance(old_values, dict) else ())
+    if removed := sorted(old_keys - set(bundle.component.get("values", ()))):
         notify(f"note: these values of the last run are no longer set: {list_first(removed)}")
     return stored
 

@@ -57,10 +57,8 @@ class Bundle(NamedTuple):
 
     def objects(self, namespace: str | None) -> list[Raw]:
         meta = {"name": self.name} | ({"namespace": namespace} if namespace else {})
-        return [
-            _build_object("Blueprint", meta | {"labels": {MANAGED_LABEL: "true"}}, self.blueprint),
-            _build_object("Component", meta, self.component),
-        ]
+        blueprint = _build_object("Blueprint", meta | {"labels": {MANAGED_LABEL: "true"}}, self.blueprint)
+        return [blueprint, _build_object("Component", meta, self.component)]
 
 
 def build_bundle(

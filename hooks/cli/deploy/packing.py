@@ -113,17 +113,15 @@ def _read_templates(reader: FolderReader, names: Sequence[str], sources: Sequenc
 def _pack_with_bases(folder: Path, names: Sequence[str], templates: Mapping[str, bytes] | None = None) -> PackedFiles:
     """Packs from the nearest ancestor folder that contains all bases. They must be in the same git repository."""
     parents = [folder, *folder.parents]
-    git_level = max(
-        (level for level, root in enumerate(parents) if os.path.lexists(root / ".git")), default=len(parents)
-    )
+    git_levels = (level for level, root in enumerate(parents) if os.path.lexists(root / ".git"))
+    git_level = max(git_levels, default=len(parents))
     errors = []
     for root in parents[: git_level + 1]:
         reader, path = FolderReader(root), resolve_path("", as_text(os.fsencode(folder.relative_to(root)))) or ""
         try:
             if templates is None:
-                return PackedFiles(
-                    "a kustomization", _read_kustomization(reader, path, names, {}), path=path, literal=True
-                )
+                kustomization = _read_kustomization(reader, path, names, {})
+                return PackedFiles("a kustomization", kustomization, path=path, literal=True)
             return PackedFiles("templates", _add_includes(reader, path, names, templates), path=path)
         except OutsideSourceError as error:
             errors.append(error)

@@ -179,9 +179,8 @@ def _scan_document(leaves: Sequence[Leaf], is_template: bool) -> str | None:
     for path, value in leaves:
         for depth, field in enumerate(path):
             parent = path[:depth]
-            is_secret = (parent, "Secret") in kinds or (
-                parent[-2:-1] == ("items",) and (parent[:-2], "SecretList") in kinds
-            )
+            in_secret_list = parent[-2:-1] == ("items",) and (parent[:-2], "SecretList") in kinds
+            is_secret = (parent, "Secret") in kinds or in_secret_list
             if field in _DATA_FIELDS and is_secret and _is_secret_value(str(path[-1]), value, is_template):
                 return SECRET_MANIFEST
             in_user = field == "users" and path[depth + 2 : depth + 3] == ("user",)

@@ -110,10 +110,8 @@ def _inventory_rows(live: Raw) -> InventoryRows:
         wave, phase = f"wave {item.get('applyOrder', 0)}", item.get("phase")
         rank = (2 if phase == Phase.DELETING else 1, item.get("applyOrder", 0))
         if hook:
-            wave, phase = (
-                hook.get("event") or "hook",
-                hook.get("result") or ("" if phase in _PENDING_PHASES else "Running"),
-            )
+            wave = hook.get("event") or "hook"
+            phase = hook.get("result") or ("" if phase in _PENDING_PHASES else "Running")
             rank = (0 if wave.startswith("pre-") else 3, rank[1])
         version = dig(hook, "id") or item.get("digest", "")
         rows.append((rank, key, (wave, "" if phase in _PENDING_PHASES else phase, version)))

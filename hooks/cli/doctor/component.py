@@ -43,9 +43,8 @@ async def check_component_operator(
         if loaded and not loaded.default_service_account:
             findings += await _check_without_default_account(cluster, installed.account, items)
     findings.append(await _check_random_key(cluster, settings.namespace))
-    findings += check_sap_operator(
-        installed.workloads, items, bool(installed.controllers.base_urls) and settings.mode == "manage"
-    )
+    is_managing = bool(installed.controllers.base_urls) and settings.mode == "manage"
+    findings += check_sap_operator(installed.workloads, items, is_managing)
     if isinstance(listed, KubeFailure):
         findings.append(not_checked("Components", listed))
     else:
@@ -60,9 +59,8 @@ async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperato
     rules = narrow_rules(names)
     key_role = {"rules": rules["key"], "metadata": {"namespace": settings.namespace}}
     roles: list[Raw] = [{"rules": rules["cluster"]}, key_role]
-    findings = await installed.check_rbac(
-        cluster, permissions_in(roles), permissions_in(metacontroller_watch_rbac(names))
-    )
+    watch_rbac = metacontroller_watch_rbac(names)
+    findings = await installed.check_rbac(cluster, permissions_in(roles), permissions_in(watch_rbac))
     if installed.metacontroller and settings.watched:
         account = (installed.metacontroller.namespace, installed.metacontroller.account)
         subject = "Metacontroller, for the setting watched,"

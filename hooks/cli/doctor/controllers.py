@@ -86,11 +86,8 @@ def webhook_url(hook: Any) -> str:
 
 def _comparable_spec(spec: Any) -> Raw:
     """Returns the parts that must match. Users choose the resync period and the timeouts."""
-    hooks = {
-        name: {"version": dig(hook, "version"), "url": webhook_url(hook)}
-        for name in WEBHOOKS
-        if (hook := dig(spec, "hooks", name)) is not None
-    }
+    hook_specs = {name: hook for name in WEBHOOKS if (hook := dig(spec, "hooks", name)) is not None}
+    hooks = {name: {"version": dig(hook, "version"), "url": webhook_url(hook)} for name, hook in hook_specs.items()}
     parent = dig(spec, "parentResource")
     return {"generateSelector": dig(spec, "generateSelector"), "parentResource": parent, "hooks": hooks}
 

@@ -26,10 +26,8 @@ async def check_crds(cluster: ApiClient, expected: ExpectedManifests) -> CrdRepo
     found = await asyncio.gather(*(cluster.get(path) for path in paths))
     if all(isinstance(live, KubeFailure) for live in found):
         return CrdReport([not_checked("CRDs", next(live for live in found if isinstance(live, KubeFailure)))], False)
-    results = [
-        _check_crd(crd, live, expected.names.version, expected.apply_command("crds"))
-        for crd, live in zip(desired, found, strict=True)
-    ]
+    pairs = zip(desired, found, strict=True)
+    results = [_check_crd(crd, live, expected.names.version, expected.apply_command("crds")) for crd, live in pairs]
     problems = [finding for finding in results if finding is not None]
     local = any(isinstance(crd, dict) and SESSION_ANNOTATION in (meta(crd).get("annotations") or {}) for crd in found)
     matching = len(desired) - len(problems)
@@ -81,8 +79,7 @@ def find_difference(desired: Any, live: Any, path: str = "") -> str:
         return ""
     if isinstance(desired, list) and isinstance(live, list) and len(desired) == len(live):
         pairs = enumerate(zip(desired, live, strict=True))
-        return next(
-            (differing for i, (left, right) in pairs if (differing := find_difference(left, right, f"{path}[{i}]"))), ""
-        )
+        differences = (find_difference(left, right, f"{path}[{i}]") for i, (left, right) in pairs)
+        return next(filter(None, differences), "")
     same = desired == live or (desired in (None, [], "") and live in (None, [], ""))
     return "" if same else path or "the top"

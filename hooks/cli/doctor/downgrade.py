@@ -66,9 +66,8 @@ def _find_incompatibilities(value: Any, schema: Any, old: Any, path: str) -> Ite
         yield from (f"{path}.{name} is required" for name in missing)
         for name, item in value.items() if fields else ():
             if name in fields:
-                yield from _find_incompatibilities(
-                    item, dig(schema, "properties", name), fields[name], f"{path}.{name}"
-                )
+                field_schema = dig(schema, "properties", name)
+                yield from _find_incompatibilities(item, field_schema, fields[name], f"{path}.{name}")
             elif item != dig(schema, "properties", name, "default"):
                 yield f"{path}.{name} is unknown"
     elif dig(old, "type") == "string" and not isinstance(value, str):

@@ -80,10 +80,8 @@ async def check_installation(
     mc_findings, metacontroller = check_metacontroller(workloads)
     if crd_report.local and metacontroller is None:
         mc_findings = [skip("Metacontroller not checked: in local mode, it runs outside the cluster")]
-    servers = [
-        await check_server(cluster, http, base, workloads if isinstance(workloads, list) else [])
-        for base in controller_report.base_urls
-    ]
+    listed_workloads = workloads if isinstance(workloads, list) else []
+    servers = [await check_server(cluster, http, base, listed_workloads) for base in controller_report.base_urls]
     server_findings = [finding for server in servers for finding in server.findings]
     server_findings = server_findings or [skip("hooks not checked: no CompositeController has their URL")]
     operator_namespace = namespace or next(
@@ -103,9 +101,8 @@ async def _check_ambiguous_names(cluster: ApiClient, expected: ExpectedManifests
     """
     own_group = expected.names.group
     groups = dig(await cluster.get("/apis"), "groups") or ()
-    versions = [
-        str(dig(group, "preferredVersion", "groupVersion")) for group in groups if dig(group, "name") != own_group
-    ]
+    other_groups = [group for group in groups if dig(group, "name") != own_group]
+    versions = [str(dig(group, "preferredVersion", "groupVersion")) for group in other_groups]
     served = await asyncio.gather(*(cluster.get(f"/apis/{version}") for version in versions))
     findings = []
     for plural in (crd["spec"]["names"]["plural"] for crd in expected.crds):

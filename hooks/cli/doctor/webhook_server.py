@@ -98,10 +98,8 @@ async def _find_metrics_service(cluster: ApiClient, service: ServiceAddress) -> 
 def _report_missing_service(service: ServiceAddress, failure: KubeFailure | None) -> Finding:
     if failure is not None:
         return not_checked(f"Service {service.path}", failure)
-    return fail(
-        f"Service {service.path}, which the CompositeControllers call, does not exist",
-        "install the hooks there, or correct the URLs in the CompositeControllers",
-    )
+    advice = "install the hooks there, or correct the URLs in the CompositeControllers"
+    return fail(f"Service {service.path}, which the CompositeControllers call, does not exist", advice)
 
 
 def _find_workload(raw: Raw, service: ServiceAddress, workloads: list[Workload]) -> Workload | None:

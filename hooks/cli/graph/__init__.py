@@ -71,9 +71,8 @@ async def build_graph(reader: CachedReader, namespace: str = "") -> ObjectGraph:
 def _phase(key: ObjectKey, item: Raw) -> str:
     if key.group == GROUP or key.is_component:
         return str(dig(item, "status", "state" if key.is_component else "phase") or "no status yet")
-    ready = dig(
-        conditions_by_type(dig(item, "status", "conditions")), "Ready", "status"
-    )  # a source; a Blueprint has no conditions
+    # A source has conditions; a Blueprint has none.
+    ready = dig(conditions_by_type(dig(item, "status", "conditions")), "Ready", "status")
     return "Ready" if ready in (None, "True") else "not ready"
 
 

@@ -21,26 +21,18 @@ aruba-hooks local --state-dir .local-state --ready-file ready.json 2>log.jsonl
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "--operator", choices=(*OPERATORS, BOTH), help="default: all that are installed; with --state-dir, aruba"
+    operator_help = "default: all that are installed; with --state-dir, aruba"
+    parser.add_argument("--operator", choices=(*OPERATORS, BOTH), help=operator_help)
+    state_help = (
+        "directory for kubeconfig, env, endpoints.json (default: ~/.local/state/aruba-hooks/local, with the log)"
     )
-    parser.add_argument(
-        "--state-dir",
-        type=Path,
-        help="directory for kubeconfig, env, endpoints.json (default: ~/.local/state/aruba-hooks/local, with the log)",
-    )
-    parser.add_argument(
-        "--timings",
-        default="fast",
-        help="speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)",
-    )
+    parser.add_argument("--state-dir", type=Path, help=state_help)
+    timings_help = "speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)"
+    parser.add_argument("--timings", default="fast", help=timings_help)
     parser.add_argument("--seed", type=int, default=0, help="seed for the IDs in the simulated cloud (default: 0)")
     parser.add_argument("--kubernetes", default="builtin", help="builtin, or the kubeconfig of an empty test cluster")
-    parser.add_argument(
-        "--kaas",
-        default="builtin",
-        help="the cluster behind each simulated KaaS: builtin, or a test cluster's kubeconfig",
-    )
+    kaas_help = "the cluster behind each simulated KaaS: builtin, or a test cluster's kubeconfig"
+    parser.add_argument("--kaas", default="builtin", help=kaas_help)
     parser.add_argument(
         "--metacontroller",
         choices=("builtin", "external"),

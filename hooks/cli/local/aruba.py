@@ -57,9 +57,8 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
             warn=partial(admission_warnings, warning_rules(discover())),
         )
         variables = _without_earlier_session(environ)
-        settings = load_settings(
-            Settings, variables, _default_variables(cloud) | {"ARUBA_KIND_GROUPS": ",".join(GROUPS)}
-        )
+        all_groups = {"ARUBA_KIND_GROUPS": ",".join(GROUPS)}
+        settings = load_settings(Settings, variables, _default_variables(cloud) | all_groups)
         catalog = discover(settings.kind_groups)
         operator = assemble(
             settings,
@@ -70,9 +69,8 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
             telemetry=assembly.start_telemetry(settings, clock, METRICS_PREFIX),
         )
         urls = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN_PATH}
-        yield await install_operator(
-            stack, cluster, operator, crds(catalog), partial(operator_names, catalog), options, **urls
-        )
+        names_of = partial(operator_names, catalog)
+        yield await install_operator(stack, cluster, operator, crds(catalog), names_of, options, **urls)
         await operator.limiter.drain(2.0)
 
 
@@ -80,9 +78,8 @@ def shell_exports(admin: str, environ: Mapping[str, str]) -> dict[str, str]:
     """Returns the variables that lead commands to the simulated cloud. The user's own values are not among them."""
     variables = _without_earlier_session(environ)
     defaults = _default_variables(admin.removesuffix(ADMIN_PATH))
-    return {name: value for name, value in defaults.items() if variables.get(name) in (None, "", value)} | {
-        ADMIN_VARIABLE: admin
-    }
+    applicable_defaults = {name: value for name, value in defaults.items() if variables.get(name) in (None, "", value)}
+    return applicable_defaults | {ADMIN_VARIABLE: admin}
 
 
 def _without_earlier_session(environ: Mapping[str, str]) -> Mapping[str, str]:

@@ -79,11 +79,8 @@ async def open_cluster(
     """
     options.state_dir.mkdir(parents=True, exist_ok=True)
     refusals = {group: no_orphans}
-    api = (
-        KubernetesApi(clock, system_random(), no_orphans=refusals, warn=warn)
-        if options.kubernetes == "builtin"
-        else None
-    )
+    is_builtin = options.kubernetes == "builtin"
+    api = KubernetesApi(clock, system_random(), no_orphans=refusals, warn=warn) if is_builtin else None
     config = Path(options.kubernetes) if api is None else await _serve_builtin_cluster(stack, options, api)
     kube = await stack.enter_async_context(connect(config, name))
     guard = ClusterGuard(kube, options.state_dir, clock, group)

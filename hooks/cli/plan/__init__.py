@@ -136,11 +136,8 @@ async def _run_aruba(documents: list[tuple[str, Raw]], notes: list[str], args: N
         raise CannotPlan(*settings.faults)
     clock = SystemClock()
     client, namespace = open_client(args, lean=True)
-    async with (
-        client,
-        clients.outbound_client() as http,
-        RetryingCloud(settings.current, http, clock, "", _log) as cloud,
-    ):
+    current = settings.current
+    async with client, clients.outbound_client() as http, RetryingCloud(current, http, clock, "", _log) as cloud:
         cluster = ApiClient(client, clock, args.namespace or namespace)
         with cluster.progress.display():
             prune = args.selector if args.prune else None

@@ -73,9 +73,8 @@ async def _dry_run(cluster: ApiClient, plural: str, obj: Raw, live: Raw | None, 
     path = path_of(ARUBA_API, plural, obj["metadata"]["namespace"], obj["metadata"]["name"] if live else None)
     query = {"dryRun": "All", "fieldValidation": "Strict"}
     if delete:
-        response = await cluster.request(
-            "DELETE", path, query={"dryRun": "All"}, content={"dryRun": ["All"]}, media=JSON
-        )
+        options = {"dryRun": ["All"]}
+        response = await cluster.request("DELETE", path, query={"dryRun": "All"}, content=options, media=JSON)
     elif live:
         patch = _with_removals(obj, {"spec": last_applied(live).get("spec")})
         response = await cluster.request("PATCH", path, query=query, content=patch, media=MERGE_PATCH)

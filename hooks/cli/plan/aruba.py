@@ -24,10 +24,8 @@ def build_report(
     counts = Counter(entry["action"] for entry in entries)
     lines = [line for entry in entries for line in _format_entry(entry)]
     for result in stuck:
-        lines += [
-            f"! {result.kind} {result.path} would be {result.phase or 'Pending'}, not {result.goal}",
-            f"    {result.message}",
-        ]
+        headline = f"! {result.kind} {result.path} would be {result.phase or 'Pending'}, not {result.goal}"
+        lines += [headline, f"    {result.message}"]
     lines += [f"Note: {note}" for note in notes]
     totals = ", ".join(f"{counts[verb]} to {verb}" for verb in PlanVerb if counts[verb] or verb in SIGNS)
     summary = f"Plan: {totals}." if entries else "No changes."

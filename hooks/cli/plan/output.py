@@ -41,10 +41,8 @@ def as_markdown(report: PlanReport) -> str:
 
 
 def as_json(reports: Mapping[str, PlanReport]) -> str:
-    verdict = {
-        "hasChanges": any(report.has_changes for report in reports.values()),
-        "succeeds": all(report.succeeds for report in reports.values()),
-    }
+    has_changes = any(report.has_changes for report in reports.values())
+    verdict = {"hasChanges": has_changes, "succeeds": all(report.succeeds for report in reports.values())}
     return json.dumps(verdict | {name: report.data for name, report in reports.items()}, indent=2)
 
 

@@ -49,9 +49,8 @@ async def probe_cluster(
     if access is not None:
         try:
             async with connect(access) as kube:
-                provisioned = await _probe_from_inside(
-                    session, kube, str(dbaas.found.live.get("privateIpAddress") or "")
-                )
+                database_address = str(dbaas.found.live.get("privateIpAddress") or "")
+                provisioned = await _probe_from_inside(session, kube, database_address)
         except (HTTPError, KubeconfigError, ValueError) as error:
             session.log(f"nothing more is tried inside the cluster: {str(error) or type(error).__name__}")
     await _probe_pools(session, kaas)

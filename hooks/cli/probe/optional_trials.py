@@ -37,10 +37,8 @@ async def _probe_peering(session: ProbeSession, net: TrialNetwork) -> None:
     ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "10.30.1.0/24"}
     route = await session.create("VPCPeeringRoute", "probe-route", ranges, peering, net.vpc, net.project)
     path = peering.found.kind.collection.at(other.found.ids)
-    mirrors = [
-        FoundResource(peering.found.kind, path, row)
-        for row in or_raise(await session.account.cloud.list_resources(path)).rows
-    ]
+    listing = or_raise(await session.account.cloud.list_resources(path))
+    mirrors = [FoundResource(peering.found.kind, path, row) for row in listing.rows]
     session.findings.record("mirror", "" if mirrors else "no mirror")
     for mirror in mirrors:
         session.findings.record_response("mirror", mirror)
@@ -87,10 +85,8 @@ async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
     if (due := parse_time(daily.found.live.get("nextExecution"))) is not None:
         record("job-zone", "" if due.astimezone(UTC).hour == 20 else f"{due.astimezone(UTC):%H:%M} UTC for 20:00")
     await _compare_with_spec(session, net, daily)
-    record(
-        "job-pause",
-        await session.try_change(daily, {"enabled": False}, "enabled", lambda state: state.get("enabled") is False),
-    )
+    paused = await session.try_change(daily, {"enabled": False}, "enabled", lambda state: state.get("enabled") is False)
+    record("job-pause", paused)
     spec = {"action": "PowerOff", "at": format_time(clock.now() + JOB_DELAY)}
     await session.create("ScheduledJob", "probe-once", spec, server, net.project)
     polls = round(JOB_TIMEOUT / POLL_INTERVAL)
@@ -139,9 +135,8 @@ async def _probe_registry(session: ProbeSession, net: TrialNetwork) -> None:
     await session.create("SecurityRule", "probe-out", egress, *net)
     address = await session.create("ElasticIP", "probe-registry", {}, net.project)
     volume = await session.create("BlockStorage", "probe-images", {}, net.project)
-    registry = await session.try_create(
-        "ContainerRegistry", "probe-registry", {"adminUsername": PROBE_NAME}, *net, address, volume
-    )
+    registry_spec = {"adminUsername": PROBE_NAME}
+    registry = await session.try_create("ContainerRegistry", "probe-registry", registry_spec, *net, address, volume)
     if isinstance(registry, Failure):
         if rejection_of(registry) and "password" in registry.text.lower():
             return session.findings.record("registry-create", rejection_of(registry))

@@ -85,9 +85,8 @@ async def release_object(cluster: ApiClient, target: ReleaseTarget, apply: bool)
         result, previous_uid = await _try_release(cluster, target, item, apply), uid
         if result is not None:
             return result
-    return ReleaseResult(
-        False, "it changed twice in the meantime: stop the program that changes it, then run this again"
-    )
+    message = "it changed twice in the meantime: stop the program that changes it, then run this again"
+    return ReleaseResult(False, message)
 
 
 async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, apply: bool) -> ReleaseResult | None:
@@ -99,9 +98,8 @@ async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, app
     if target.operators and not metadata.completes_deletion:
         return ReleaseResult(False, _refusal_message(target.operators[0]), lines)
     if not apply:
-        return ReleaseResult(
-            True, f"would be released; {_describe_effect(metadata)}{_in_flight_warning(target)}", lines
-        )
+        message = f"would be released; {_describe_effect(metadata)}{_in_flight_warning(target)}"
+        return ReleaseResult(True, message, lines)
     response = await cluster.patch(target.path, _build_patch(item, metadata), FIELD_MANAGER)
     if isinstance(response, Patched):
         return ReleaseResult(True, f"released; {_describe_effect(metadata)}{_in_flight_warning(target)}", lines)

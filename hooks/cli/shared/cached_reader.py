@@ -66,10 +66,8 @@ class CachedReader:
 
     async def _list_all(self, namespace: str) -> ObjectListing:
         cloud = [ObjectKey(kind.names.kind, namespace, "") for kind in self.objects.catalog]
-        operators = await asyncio.gather(
-            self._list_operator([component_key(namespace, "")], COMPONENT.api_version),
-            self._list_operator(cloud, API_VERSION),
-        )
+        components = self._list_operator([component_key(namespace, "")], COMPONENT.api_version)
+        operators = await asyncio.gather(components, self._list_operator(cloud, API_VERSION))
         listed = operators[0] | operators[1]
         found = (item for items in listed.values() if isinstance(items, dict) for item in items.items())
         views = {key: parse_object(self.objects.catalog, key, raw) for key, raw in found}

@@ -69,9 +69,8 @@ def select_cluster(args: Namespace, environ: MutableMapping[str, str]) -> str:
     if variables is None:
         return "--local: no local cluster is running. Start it with: aruba-hooks local" if args.local else ""
     if not args.local and _is_configured(args, environ):
-        print(
-            f"{args.command}: note: using your own configuration. For the local cluster, add --local", file=sys.stderr
-        )
+        note = f"{args.command}: note: using your own configuration. For the local cluster, add --local"
+        print(note, file=sys.stderr)
         return ""
     if not args.local:
         print(f"{args.command}: note: there is no kubeconfig, so the local cluster is used", file=sys.stderr)
@@ -81,9 +80,8 @@ def select_cluster(args: Namespace, environ: MutableMapping[str, str]) -> str:
 
 def _is_configured(args: Namespace, environ: Mapping[str, str]) -> bool:
     """Whether the user has configured a cluster, or a cloud, which the fake cloud must not silently replace."""
-    cloud = hasattr(args, "secret_dir") and (
-        args.secret_dir or args.config_dir or any(name.startswith("ARUBA_") for name in environ)
-    )
+    has_cloud_variables = any(name.startswith("ARUBA_") for name in environ)
+    cloud = hasattr(args, "secret_dir") and (args.secret_dir or args.config_dir or has_cloud_variables)
     return bool(cloud or find_kubeconfigs(None, environ) or environ.get("KUBERNETES_SERVICE_HOST"))
 
 

@@ -93,9 +93,8 @@ def _find_terminating(index: OwnerIndex, key: ObjectKey, visited: set[ObjectKey]
 
 
 def _hold_metadata(obj: ObjectView, request: dict[str, str]) -> Raw:
-    originals = obj.annotations.get(UNDELETE) or json.dumps(
-        {name: obj.annotations.get(name) for name in HOLD_ANNOTATIONS}
-    )
+    current_values = {name: obj.annotations.get(name) for name in HOLD_ANNOTATIONS}
+    originals = obj.annotations.get(UNDELETE) or json.dumps(current_values)
     return {"annotations": {**HOLD_ANNOTATIONS, **request, UNDELETE: originals}}
 
 

@@ -42,11 +42,10 @@ async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
 
 async def _copy_status(objects: ObjectClient, old: ObjectView, new: ObjectView) -> None:
     """Copies what only the status knows, if the user may. Without it, the operator acts as after a lost status."""
-    status = {
-        name: value
-        for name, value in old.raw["status"].items()
-        if name in COPIED_STATUS_FIELDS or name.endswith(COPIED_STATUS_SUFFIXES)
-    }
+    copied = [
+        name for name in old.raw["status"] if name in COPIED_STATUS_FIELDS or name.endswith(COPIED_STATUS_SUFFIXES)
+    ]
+    status = {name: old.raw["status"][name] for name in copied}
     for _ in range(MAX_ATTEMPTS):
         live = await objects.wait_until(new.key, lambda obj: obj.suspended)
         if live is None or live.uid != new.uid or live.resource_id:

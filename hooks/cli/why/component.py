@@ -30,10 +30,8 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     elif obj.is_healthy:
         causes = await _source_causes(context, obj)
     elif not (obj.suspended or obj.is_outdated):
-        causes = [
-            *await _source_causes(context, obj),
-            *await _dependency_causes(context, obj),
-        ] or await _dependent_causes(context, obj)
+        causes = [*await _source_causes(context, obj), *await _dependency_causes(context, obj)]
+        causes = causes or await _dependent_causes(context, obj)
     return diagnosis_of(obj, "" if causes else _advice(obj), causes)
 
 

@@ -43,9 +43,8 @@ class _ClusterTransport(AsyncBaseTransport):
     def __init__(
         self, server: URL, tls: ssl.SSLContext | None, headers: Callable[[], Mapping[str, str]], max_bytes: float
     ) -> None:
-        self._pool = ConnectionPool(
-            server, tls, idle=30.0, connections=50
-        )  # the API server keeps a connection for 90 s
+        # The API server keeps a connection for 90 s.
+        self._pool = ConnectionPool(server, tls, idle=30.0, connections=50)
         self._headers = headers
         self._max_bytes = max_bytes
 

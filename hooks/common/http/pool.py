@@ -109,9 +109,8 @@ class ConnectionPool:
             self.close()
         if received.headers.get("content-encoding", "").lower() not in COMPRESSIONS or not received.body:
             return received
-        asked_for_gzip = "gzip" in headers.get(
-            "accept-encoding", ""
-        )  # a hostile server could make us inflate for seconds
+        # A hostile server could make us inflate for seconds.
+        asked_for_gzip = "gzip" in headers.get("accept-encoding", "")
         return _decompress(received, limits) if asked_for_gzip else received._replace(body=b"", complete=False)
 
     def close(self) -> None:
@@ -207,9 +206,8 @@ class _Connection(asyncio.Protocol):
         if self._status:
             self._finish_response(complete=False)
         elif self._response is not None and not self._response.done():
-            self._response.set_exception(
-                ReadTimeout("no response in time") if timed_out else ReadError(BROKEN_RESPONSE)
-            )
+            failure = ReadTimeout("no response in time") if timed_out else ReadError(BROKEN_RESPONSE)
+            self._response.set_exception(failure)
         self._idle_since = -inf
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:

@@ -61,9 +61,8 @@ def find_objects(
         for number, (line, document) in enumerate(documents, 1):
             where = f"{name}, document {number}"
             if separator_fault := find_missing_separator(NOT_UTF8.sub(_UNDECODABLE, document), parse):
-                (on_warning or result.faults.append)(
-                    f"{where}{_line_suffix(separator_fault, line)}: {separator_fault.text}"
-                )
+                report = on_warning or result.faults.append
+                report(f"{where}{_line_suffix(separator_fault, line)}: {separator_fault.text}")
             found = {} if separator_fault and not on_warning else _parse_document(document, parse)
             if on_warning and (reason := _non_object_reason(found)):
                 on_warning(f"{where} is left out, because {reason}")
@@ -126,12 +125,10 @@ def check_separators(name: str, content: bytes, parse: Parse = _parse) -> None:
 
 def _read_maps(name: str, content: Content, parse: Parse, secret: bool) -> list[Raw]:
     """Reads a map from each document. A parser's own words may quote a value, so they are not shown for a `secret`."""
-    found = [
-        (line, _parse_document(document, parse, secret)) for line, document in split_documents(_decode(name, content))
-    ]
-    if faults := [
-        f"{name}{_line_suffix(result, line)}: {result.text}" for line, result in found if isinstance(result, ParseFault)
-    ]:
+    documents = split_documents(_decode(name, content))
+    found = [(line, _parse_document(document, parse, secret)) for line, document in documents]
+    failures = [(line, result) for line, result in found if isinstance(result, ParseFault)]
+    if faults := [f"{name}{_line_suffix(fault, line)}: {fault.text}" for line, fault in failures]:
         raise InvalidFileError(*faults)
     return [result for _, result in found if isinstance(result, dict)]
 
@@ -150,13 +147,11 @@ def _parse_document(document: str, parse: Parse, secret: bool = False) -> Raw | 
     bad_encoding = find_bad_encoding(document)
     parsed = parse(NOT_UTF8.sub(_UNDECODABLE, document) if bad_encoding else document)
     if isinstance(parsed, ParseFault):
-        return explain_syntax_error(parsed, document) or (
-            parsed._replace(text="this is no valid YAML object") if secret else parsed
-        )
+        explanation = explain_syntax_error(parsed, document)
+        return explanation or (parsed._replace(text="this is no valid YAML object") if secret else parsed)
     if bad_encoding and _UNDECODABLE in json.dumps(parsed, ensure_ascii=False):
-        return find_bad_encoding(re.sub(r"(?m)(^|[ \t])#.*", "", document)) or ParseFault(
-            WRONG_ENCODING, bad_encoding.line
-        )
+        uncommented_text = re.sub(r"(?m)(^|[ \t])#.*", "", document)
+        return find_bad_encoding(uncommented_text) or ParseFault(WRONG_ENCODING, bad_encoding.line)
     return parsed
 
 

@@ -46,15 +46,10 @@ def _repeated_keys(parsed: Any, in_list: bool = False) -> Iterator[tuple[int, st
             keys.setdefault(name, []).append((int(position), value))
     duplicates = {name: occurrences for name, occurrences in keys.items() if len(occurrences) > 1}
     # Some charts write the same apiVersion twice, which loses nothing.
-    if any(
-        not isinstance(value, str) or value != occurrences[0][1]
-        for occurrences in duplicates.values()
-        for _, value in occurrences
-    ):
-        yield from (
-            (sorted(position for position, _ in occurrences)[1], name, in_list)
-            for name, occurrences in duplicates.items()
-        )
+    pairs = ((value, occurrences[0][1]) for occurrences in duplicates.values() for _, value in occurrences)
+    if any(not isinstance(value, str) or value != first for value, first in pairs):
+        for name, occurrences in duplicates.items():
+            yield sorted(position for position, _ in occurrences)[1], name, in_list
     if any(str(kind).endswith("List") for _, kind in keys.get("kind", ())):
         for _, items in keys.get("items", ()):
             for item in items if isinstance(items, list) else ():

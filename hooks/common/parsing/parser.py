@@ -28,11 +28,8 @@ def parse(text: str) -> dict[str, Any] | ParseFault:
             return ParseFault(error.reason, text.encode().count(b"\n", 0, error.position) + 1)
         except yaml.MarkedYAMLError as error:
             problem, mark = str(error.problem), _error_mark(error)
-        if (
-            "unknown escape" not in problem
-            or not text.startswith("\\'", mark.index)
-            or text.count("\\'") > _MAX_APOSTROPHE_ESCAPES
-        ):
+        is_apostrophe_escape = "unknown escape" in problem and text.startswith("\\'", mark.index)
+        if not is_apostrophe_escape or text.count("\\'") > _MAX_APOSTROPHE_ESCAPES:
             return ParseFault(builder.trailing_error or problem, mark.line + 1)
         text = text[: mark.index] + text[mark.index + 1 :]  # only Kubernetes knows this escape
 
@@ -83,9 +80,8 @@ class _Builder:
         elif depth >= MAX_DEPTH:
             raise ValueError(words.TOO_DEEP)
         else:
-            value = (
-                self._read_map(depth + 1) if isinstance(event, yaml.MappingStartEvent) else self._read_list(depth + 1)
-            )
+            is_map = isinstance(event, yaml.MappingStartEvent)
+            value = self._read_map(depth + 1) if is_map else self._read_list(depth + 1)
         if event.anchor:
             self._anchors[event.anchor] = value, self._value_count - count_before
         return value

@@ -87,9 +87,8 @@ class CommonSettings:
                 faults.append(_describe_invalid(spec, raw, source, fault))
         loaded = cls(**values)
         faults += [*_describe_missing(loaded, faults), *loaded.conflicts()]
-        return LoadResult(
-            None if faults else loaded, tuple(faults), (*_describe_unknown(cls, files, environ), *loaded.remarks())
-        )
+        remarks = (*_describe_unknown(cls, files, environ), *loaded.remarks())
+        return LoadResult(None if faults else loaded, tuple(faults), remarks)
 
 
 def _key(spec: Field[Any]) -> str:
@@ -102,10 +101,8 @@ def _find_value(
     """Returns the text of a setting and its source. Empty text counts as unset, because ConfigMaps have empty keys."""
     alias, fallback = spec.metadata["alias"], spec.metadata["fallback"]
     variables = [cls.variable(spec.name), *([cls.variable(alias)] if alias else []), *([fallback] if fallback else [])]
-    candidates = [
-        (files.get(_key(spec), ""), f"file {_key(spec)}"),
-        *((environ.get(name, ""), name) for name in variables),
-    ]
+    from_file = (files.get(_key(spec), ""), f"file {_key(spec)}")
+    candidates = [from_file, *((environ.get(name, ""), name) for name in variables)]
     return next(((strip_invisible(raw), source) for raw, source in candidates if strip_invisible(raw)), ("", ""))
 
 

@@ -69,9 +69,8 @@ class _Files(NamedTuple):
 def _entries(directory: Path) -> list[os.DirEntry[str]]:
     """Returns the files of a mounted ConfigMap or Secret, without the kubelet's hidden links."""
     with os.scandir(directory) as found:
-        return sorted(
-            (entry for entry in found if entry.name[0] != "." and entry.is_file()), key=lambda entry: entry.name
-        )
+        files = (entry for entry in found if entry.name[0] != "." and entry.is_file())
+        return sorted(files, key=lambda entry: entry.name)
 
 
 def _fingerprint(directory: Path | None) -> object:

@@ -114,12 +114,8 @@ class _ForwardingHandler(logging.Handler):
         self._log = log
 
     def emit(self, record: logging.LogRecord) -> None:
-        self._log.log(
-            min(record.levelno, logging.ERROR),
-            record.getMessage(),
-            logger=record.name,
-            exc_info=record.exc_info or None,
-        )
+        level = min(record.levelno, logging.ERROR)
+        self._log.log(level, record.getMessage(), logger=record.name, exc_info=record.exc_info or None)
 
 
 def redirect_loggers(log: Log, names: Iterable[str] = ("uvicorn", "asyncio")) -> None:

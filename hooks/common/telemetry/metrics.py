@@ -35,9 +35,8 @@ class Metrics:
         )  # name, labels and buckets are those of the Go operator (go §3.4)
         self._transitions = self.counter("phase_transitions", "Replies with a new phase.", "kind", "from", "to")
         request_labels = ("verb", "resource", "status")
-        self._kube = self.histogram(
-            "kubernetes_request_duration_seconds", "Duration of Kubernetes requests.", *request_labels
-        )
+        description = "Duration of Kubernetes requests."
+        self._kube = self.histogram("kubernetes_request_duration_seconds", description, *request_labels)
 
     def counter(self, name: str, text: str, *labels: str) -> Counter:
         return Counter(f"{self._prefix}_{name}", text, labels, registry=self.registry)

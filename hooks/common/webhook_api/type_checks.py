@@ -11,9 +11,8 @@ from pydantic_core import core_schema as schema
 
 def _mapping_schema(**fields: CoreSchema) -> CoreSchema:
     """Returns the schema of a mapping that may have other fields too. Only `metadata` is required."""
-    return schema.typed_dict_schema(
-        {name: schema.typed_dict_field(field, required=name == "metadata") for name, field in fields.items()}
-    )
+    typed_fields = {name: schema.typed_dict_field(field, required=name == "metadata") for name, field in fields.items()}
+    return schema.typed_dict_schema(typed_fields)
 
 
 _STRING, _NUMBER = schema.str_schema(), schema.int_schema()

@@ -78,10 +78,8 @@ def _build_router(world: World) -> Starlette:
     token = Route(_REALM_ENDPOINT, _token_endpoint(world), methods=["POST"])
     admin = Mount(ADMIN_PATH, routes=AdminApi(world, collections).routes())
     respond_with_error = error_handler(world)
-    app = Starlette(
-        routes=[token, admin, *routes],
-        exception_handlers={ApiError: respond_with_error, HTTPException: respond_with_error},
-    )
+    handlers = {ApiError: respond_with_error, HTTPException: respond_with_error}
+    app = Starlette(routes=[token, admin, *routes], exception_handlers=handlers)
     app.router.redirect_slashes = False
     return app
 

@@ -33,10 +33,8 @@ class Collection:
         if self.rules.put_status is not None:
             item_handlers["PUT"] = self.handle_update
         pattern = self.kind.pattern
-        return [
-            endpoint(self.world, pattern, {"GET": self.handle_list, "POST": self.handle_create}),
-            endpoint(self.world, f"{pattern}/{{{self.kind.name.lower()}}}", item_handlers),
-        ]
+        collection = endpoint(self.world, pattern, {"GET": self.handle_list, "POST": self.handle_create})
+        return [collection, endpoint(self.world, f"{pattern}/{{{self.kind.name.lower()}}}", item_handlers)]
 
     def handle_list(self, request: ApiRequest) -> Response:
         items = self._listed_resources(request)
@@ -174,9 +172,8 @@ class Collection:
             lifecycle.begin_failing(self.world, resource, reason)
             return
         on_created = partial(self.rules.on_created, self.world, resource)
-        lifecycle.begin_transition(
-            self.world, resource, "InCreation", self.rules.create_operation(resource), on_created
-        )
+        operation = self.rules.create_operation(resource)
+        lifecycle.begin_transition(self.world, resource, "InCreation", operation, on_created)
 
     def _find_parent(self, request: ApiRequest) -> Resource | None:
         if self.kind.parent is None:

@@ -74,9 +74,8 @@ class KindRules:
 
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         """Raises an error if the resource cannot be deleted; by default, while it has children or is in use."""
-        if any(
-            self.blocks_deletion(part) for kind in self.blocking_kinds for part in world.store.children(resource, kind)
-        ):
+        parts = (part for kind in self.blocking_kinds for part in world.store.children(resource, kind))
+        if any(self.blocks_deletion(part) for part in parts):
             raise in_use()
         if resource.used:
             raise in_use()

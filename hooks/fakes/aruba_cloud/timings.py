@@ -127,10 +127,8 @@ def _parse_kind(kind: object, entries: object) -> Mapping[str, TransitionDuratio
     if not isinstance(entries, dict):
         raise ValueError(f"timings: {kind}: must be a mapping of operations, not {entries!r}")
     durations = {str(op): _parse_duration(f"{kind}.{op}", op, value) for op, value in entries.items()}
-    return {
-        **{op: duration for op, duration in FAST.durations[kind].items() if _FALLBACK.get(op) not in durations},
-        **durations,
-    }
+    inherited = {op: duration for op, duration in FAST.durations[kind].items() if _FALLBACK.get(op) not in durations}
+    return {**inherited, **durations}
 
 
 def _parse_duration(key: str, operation: object, value: object) -> TransitionDuration:

@@ -41,10 +41,8 @@ class Selector:
         match_labels = fields.get("matchLabels", {})
         check_strings(list(match_labels.values()), f"{location}.matchLabels")
         equal = [_Requirement(key, "In", frozenset({value or ""})) for key, value in match_labels.items()]
-        expressions = [
-            _parse_expression(item, f"{location}.matchExpressions[{n}]")
-            for n, item in enumerate(fields.get("matchExpressions", []))
-        ]
+        items = enumerate(fields.get("matchExpressions", []))
+        expressions = [_parse_expression(item, f"{location}.matchExpressions[{n}]") for n, item in items]
         return cls((*equal, *expressions))
 
     def matches(self, labels: dict[str, str]) -> bool:

@@ -38,13 +38,10 @@ class WebhookClient:
         self._on_call()
         try:
             async with asyncio.timeout(self._webhook.timeout):
+                url = self._webhook.url
+                content = to_json(body)
                 response = await self._client.request(
-                    "POST",
-                    self._webhook.url,
-                    content=to_json(body),
-                    headers=JSON_HEADERS,
-                    timeout=None,
-                    follow_redirects=True,
+                    "POST", url, content=content, headers=JSON_HEADERS, timeout=None, follow_redirects=True
                 )
         except TimeoutError:
             raise WebhookError(

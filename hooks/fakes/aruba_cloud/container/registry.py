@@ -41,12 +41,8 @@ class RegistryRules(KindRules):
         if (user or "").lower() == "admin":
             reader.add_error("AdminUser.Username", "admin is reserved")
         reader.nested("adminUser").text("password", required=world.quirks.registry_needs_password)
-        stored = {
-            "preset": bool(reader.flag("preset")),
-            "billingPlan": read_billing_plan(reader),
-            "adminUser": {"username": user},
-            "size": reader.choice("size", SIZES, "Small"),
-        }
+        stored = {"preset": bool(reader.flag("preset")), "billingPlan": read_billing_plan(reader)}
+        stored |= {"adminUser": {"username": user}, "size": reader.choice("size", SIZES, "Small")}
         for name in _REFERENCE_KINDS:
             reader.uri(name, required=True)
         request.check()

@@ -46,6 +46,5 @@ class DatabaseBackupRules(KindRules):
 def _discovery_lag(world: World) -> timedelta:
     """Returns how long a new database is unknown to this service."""
     duration = world.timings.duration(DATABASE_BACKUP.name, "warmUp")
-    return timedelta(
-        seconds=world.quirks.database_lag or (duration.seconds if isinstance(duration, AfterSeconds) else 0)
-    )
+    default_lag = duration.seconds if isinstance(duration, AfterSeconds) else 0
+    return timedelta(seconds=world.quirks.database_lag or default_lag)

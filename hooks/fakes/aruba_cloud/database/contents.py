@@ -79,11 +79,8 @@ class NamedCollection:
             if world.quirks.second_create == 201:
                 return existing
             message = f"{self.kind.typology} already exists"
-            raise (
-                conflict(message)
-                if world.quirks.second_create == 409
-                else invalid((self.name_field.capitalize(), message))
-            )
+            is_conflict = world.quirks.second_create == 409
+            raise conflict(message) if is_conflict else invalid((self.name_field.capitalize(), message))
         resource = Resource(self.kind, world.ids.resource(), name, parent, parent.owner, world.now(), {}, hidden=hidden)
         resource.enter("Active", world.now())
         world.store.add(resource)
@@ -176,11 +173,9 @@ class GrantCollection(NamedCollection):
 
     def routes(self) -> list[Route]:
         of_user = f"{USER.pattern}/{{name}}/grants"
-        return [
-            *super().routes(),
-            endpoint(self.world, of_user, {"GET": self.handle_list_by_user}),
-            endpoint(self.world, f"{of_user}/{{database}}", {"GET": self.handle_get_by_user}),
-        ]
+        list_route = endpoint(self.world, of_user, {"GET": self.handle_list_by_user})
+        get_route = endpoint(self.world, f"{of_user}/{{database}}", {"GET": self.handle_get_by_user})
+        return [*super().routes(), list_route, get_route]
 
     def handle_list_by_user(self, request: ApiRequest) -> Response:
         grants = _find_in_path(self.world, request, USER).linked(GRANT.name)

@@ -169,11 +169,9 @@ def _read_settings(reader: BodyReader) -> Json:
             value = stored[part][name] = section.text(name)
             if value is not None and not re.fullmatch(pattern, value):
                 section.add_error(f"{part}.{name}", f"'{value}' is not allowed")
-    return {
-        "vpnType": reader.choice("vpnType", ("Site-To-Site",)),
-        "vpnClientProtocol": reader.choice("vpnClientProtocol", ("ikev2",)),
-        "vpnClientSettings": stored,
-    }
+    vpn_type = reader.choice("vpnType", ("Site-To-Site",))
+    protocol = reader.choice("vpnClientProtocol", ("ikev2",))
+    return {"vpnType": vpn_type, "vpnClientProtocol": protocol, "vpnClientSettings": stored}
 
 
 def _read_key(world: World, reader: BodyReader, *, required: bool) -> str | None:

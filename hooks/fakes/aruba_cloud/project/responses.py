@@ -7,14 +7,8 @@ from hooks.fakes.aruba_cloud.world import World
 
 
 def body(world: World, resource: Resource) -> Json:
-    metadata = {
-        "id": resource.id,
-        "name": resource.name,
-        "tags": resource.tags,
-        "createdBy": bodies.ACCOUNT,
-        "creationDate": format_time(resource.created),
-        "ownerId": bodies.ACCOUNT,
-    }
+    metadata = {"id": resource.id, "name": resource.name, "tags": resource.tags, "createdBy": bodies.ACCOUNT}
+    metadata |= {"creationDate": format_time(resource.created), "ownerId": bodies.ACCOUNT}
     return {"metadata": metadata | resource.overrides, "properties": properties(world, resource)}
 
 

@@ -26,12 +26,9 @@ class KeyRules(KindRules):
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         algorithm = request.properties.choice("algorithm", ("Aes", "Rsa"))
         is_pair = algorithm == "Rsa"
-        return {
-            "privateKeyId": world.ids.resource() if is_pair else None,
-            "algorithm": algorithm,
-            "creationSource": "Cmp",
-            "type": "Asymmetric" if is_pair else "Symmetric",
-        }
+        private_key_id = world.ids.resource() if is_pair else None
+        key_type = "Asymmetric" if is_pair else "Symmetric"
+        return {"privateKeyId": private_key_id, "algorithm": algorithm, "creationSource": "Cmp", "type": key_type}
 
     def extra_fields(self, resource: Resource) -> Json:
         return {"keyId": resource.id}

@@ -24,11 +24,9 @@ class BackupRules(CopyRules):
         max_days = world.quirks.retention_limit or MAX_RETENTION_DAYS
         if days is not None and not 1 <= days <= max_days:
             request.properties.add_error("retentionDays", f"1 to {max_days} days are expected")
-        properties = {
-            "type": request.properties.choice("type", TYPES, "Full"),
-            "retentionDays": days,
-            "billingPeriod": request.properties.choice("billingPeriod", self.periods, "Hour"),
-        }
+        backup_type = request.properties.choice("type", TYPES, "Full")
+        period = request.properties.choice("billingPeriod", self.periods, "Hour")
+        properties = {"type": backup_type, "retentionDays": days, "billingPeriod": period}
         backups = responses.copies_of(world, self.require_volume(world, request), "Backup")
         has_full = any(backup.settled and backup.properties["type"] == "Full" for backup in backups)
         if world.quirks.incremental_needs_full and properties["type"] == "Incremental" and not has_full:

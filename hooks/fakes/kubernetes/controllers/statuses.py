@@ -44,13 +44,8 @@ def _deployment_status(deployment: Object, phase: Phase, now: str) -> Object:
     }
     available = ready == desired
     reason = "MinimumReplicasAvailable" if available else "MinimumReplicasUnavailable"
-    counts = _nonzero(
-        replicas=desired,
-        updatedReplicas=desired,
-        readyReplicas=ready,
-        availableReplicas=ready,
-        unavailableReplicas=desired - ready,
-    )
+    counts = _nonzero(replicas=desired, updatedReplicas=desired, readyReplicas=ready)
+    counts |= _nonzero(availableReplicas=ready, unavailableReplicas=desired - ready)
     conditions = [_condition("Available", available, reason), progress[phase]]
     return {**_observed_generation(deployment), **counts, "conditions": conditions}
 
@@ -112,10 +107,8 @@ def _pod_status(pod: Object, phase: Phase, now: str) -> Object:
         }
         for container in pod["spec"].get("containers") or ()
     ]
-    conditions = [
-        _condition("PodScheduled", True, ""),
-        _condition("Ready", phase == "ready", "" if phase == "ready" else "ContainersNotReady"),
-    ]
+    ready_condition = _condition("Ready", phase == "ready", "" if phase == "ready" else "ContainersNotReady")
+    conditions = [_condition("PodScheduled", True, ""), ready_condition]
     pod_phase = "Pending" if phase == "starting" else "Running"
     return {"phase": pod_phase, "startTime": now, "conditions": conditions, "containerStatuses": containers}
 

@@ -58,13 +58,8 @@ def resource_list(catalog: ResourceCatalog, group_name: str, version: str) -> Ob
 
 
 def _entries(resource: Resource) -> list[Object]:
-    entry: Object = {
-        "name": resource.plural,
-        "singularName": resource.singular,
-        "namespaced": resource.namespaced,
-        "kind": resource.kind,
-        "verbs": list(resource.verbs),
-    }
+    entry: Object = {"name": resource.plural, "singularName": resource.singular, "namespaced": resource.namespaced}
+    entry |= {"kind": resource.kind, "verbs": list(resource.verbs)}
     if resource.short_names:
         entry["shortNames"] = list(resource.short_names)
     if resource.categories:

@@ -22,11 +22,8 @@ _METHODS = {"patch": "patch", "put": "update", "get": "get", "delete": "delete"}
 
 def build_index(catalog: ResourceCatalog, version: int) -> Object:
     """Returns the URL of each document. It contains a version, so that kubectl does not use an outdated copy."""
-    paths = {
-        _api_root(group, name): {"serverRelativeURL": f"/openapi/v3/{_api_root(group, name)}?hash={version}"}
-        for group, names in catalog.versions().items()
-        for name in names
-    }
+    roots = [_api_root(group, name) for group, names in catalog.versions().items() for name in names]
+    paths = {root: {"serverRelativeURL": f"/openapi/v3/{root}?hash={version}"} for root in roots}
     return {"paths": paths}
 
 

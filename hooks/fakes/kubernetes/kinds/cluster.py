@@ -128,12 +128,9 @@ def _storage_kinds() -> list[Resource]:
         column("StorageClass", ".spec.storageClassName", ""),
         AGE,
     )
-    storage_class = fields(
-        "provisioner reclaimPolicy volumeBindingMode",
-        flags="allowVolumeExpansion",
-        untyped="allowedTopologies mountOptions",
-        parameters=TEXT_MAP,
-    )
+    untyped = "allowedTopologies mountOptions"
+    text_fields = "provisioner reclaimPolicy volumeBindingMode"
+    storage_class = fields(text_fields, flags="allowVolumeExpansion", untyped=untyped, parameters=TEXT_MAP)
     class_columns = (
         column("Provisioner", ".provisioner"),
         column("ReclaimPolicy", ".reclaimPolicy", "Delete"),
@@ -260,12 +257,9 @@ def _extension_kinds() -> list[Resource]:
         objectSelector=ATOMIC,
     )
     hooks, hook_columns = record(webhooks=list_of(webhook, "name")), (sum_column("Webhooks", ".webhooks[*].name"), AGE)
-    service = fields(
-        "caBundle group version",
-        "groupPriorityMinimum versionPriority",
-        "insecureSkipTLSVerify",
-        service=fields("name namespace", "port"),
-    )
+    reference = fields("name namespace", "port")
+    priorities = "groupPriorityMinimum versionPriority"
+    service = fields("caBundle group version", priorities, "insecureSkipTLSVerify", service=reference)
     available = column("Available", '.status.conditions[?(@.type=="Available")].status', "Unknown")
     service_columns = (column("Service", ".spec.service.name", "Local"), available, AGE)
     group = "admissionregistration.k8s.io/v1"

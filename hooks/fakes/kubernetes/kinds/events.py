@@ -26,12 +26,8 @@ _RENAMED = {
 """Fields of core `v1` and their names in `events.k8s.io/v1`."""
 _TEXT: Object = {"type": "string"}
 _TIME: Object = {"type": "string", "format": "date-time", "nullable": True}
-_REFERENCE: Object = {
-    "type": "object",
-    "properties": dict.fromkeys(
-        ("kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath"), _TEXT
-    ),
-}
+_REFERENCE_FIELDS = ("kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath")
+_REFERENCE: Object = {"type": "object", "properties": dict.fromkeys(_REFERENCE_FIELDS, _TEXT)}
 _CORE: Object = {
     "involvedObject": _REFERENCE,
     "related": _REFERENCE,

@@ -23,8 +23,8 @@ _CONTAINER = required(
         "image imagePullPolicy name restartPolicy targetContainerName terminationMessagePath terminationMessagePolicy"
         " workingDir",
         flags="stdin stdinOnce tty",
-        untyped="envFrom lifecycle livenessProbe readinessProbe resizePolicy resources restartPolicyRules securityContext"
-        " startupProbe",
+        untyped="envFrom lifecycle livenessProbe readinessProbe resizePolicy resources restartPolicyRules"
+        " securityContext startupProbe",
         args=list_of(TEXT),
         command=list_of(TEXT),
         env=list_of(fields("name value", untyped="valueFrom"), "name"),

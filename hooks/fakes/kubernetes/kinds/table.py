@@ -73,13 +73,9 @@ def build_table(
     resource: Resource, objects: Iterable[Object], meta: Object, now: datetime, include: str = "Metadata"
 ) -> Object:
     """Returns the objects as rows. `include` is Metadata, Object or None: what each row contains besides its cells."""
-    return {
-        "kind": "Table",
-        "apiVersion": META,
-        "metadata": meta,
-        "columnDefinitions": column_definitions(resource),
-        "rows": [_build_row(resource, obj, now, include) for obj in objects],
-    }
+    definitions = column_definitions(resource)
+    rows = [_build_row(resource, obj, now, include) for obj in objects]
+    return {"kind": "Table", "apiVersion": META, "metadata": meta, "columnDefinitions": definitions, "rows": rows}
 
 
 def _build_row(resource: Resource, obj: Object, now: datetime, include: str) -> Object:

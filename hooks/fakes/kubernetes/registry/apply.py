@@ -151,9 +151,6 @@ def remove_paths(
     if isinstance(value, list) and is_granular(schema):
         pairs = [(item, (*path, item_step(item, schema))) for item in value]
         item_schema = schema.get("items") or {}
-        return [
-            remove_paths(item, item_schema, dropped, kept, child_path)
-            for item, child_path in pairs
-            if child_path not in dropped
-        ]
+        kept_items = ((item, child_path) for item, child_path in pairs if child_path not in dropped)
+        return [remove_paths(item, item_schema, dropped, kept, child_path) for item, child_path in kept_items]
     return value

@@ -221,13 +221,8 @@ def _restore_server_fields(new: Object, old: Object) -> Object:
     """Restores the metadata that only the server sets, and identifying fields that the client omitted."""
     before, after = metadata(old), metadata(new)
     identity = {name: after.get(name) or before.get(name) for name in ("name", "namespace", "uid")}
-    server_set = (
-        "resourceVersion",
-        "generation",
-        "creationTimestamp",
-        "deletionTimestamp",
-        "deletionGracePeriodSeconds",
-    )
+    deletion_fields = ("deletionTimestamp", "deletionGracePeriodSeconds")
+    server_set = ("resourceVersion", "generation", "creationTimestamp", *deletion_fields)
     return with_metadata(new, **identity, **{name: before.get(name) for name in server_set})
 
 

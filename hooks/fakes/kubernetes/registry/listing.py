@@ -38,10 +38,8 @@ def list_page(store: Store, resource: Resource, namespace: str, query: Mapping[s
     limit = int_parameter(query, "limit")
     meta: Object = {"resourceVersion": version}
     if 0 < limit < len(objects):
-        meta |= {
-            "continue": _encode_token(version, key_of(objects[limit - 1])),
-            "remainingItemCount": len(objects) - limit,
-        }
+        next_token = _encode_token(version, key_of(objects[limit - 1]))
+        meta |= {"continue": next_token, "remainingItemCount": len(objects) - limit}
         objects = objects[:limit]
     return ListPage(objects, meta)
 

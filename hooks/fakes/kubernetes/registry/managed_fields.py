@@ -29,14 +29,8 @@ class FieldManager:
         return replace(self, fields=self.fields - paths) if self.fields & paths else self
 
     def to_entry(self) -> Object:
-        entry: Object = {
-            "manager": self.manager,
-            "operation": self.operation,
-            "apiVersion": self.api_version,
-            "time": self.time,
-            "fieldsType": "FieldsV1",
-            "fieldsV1": encode(self.fields),
-        }
+        entry: Object = {"manager": self.manager, "operation": self.operation, "apiVersion": self.api_version}
+        entry |= {"time": self.time, "fieldsType": "FieldsV1", "fieldsV1": encode(self.fields)}
         return {**entry, "subresource": self.subresource} if self.subresource else entry
 
     def describe(self) -> str:

@@ -115,9 +115,8 @@ def validate_metadata(obj: Object) -> list[FieldError]:
     if size > _MAX_ANNOTATION_BYTES:
         detail = f"may not be more than {_MAX_ANNOTATION_BYTES} bytes"
         errors.append(field_error("metadata.annotations", "FieldValueTooLong", detail))
-    errors += [
-        invalid_value("metadata.finalizers", name, _KEY_RULE) for name in finalizers(obj) if not _is_valid_key(name)
-    ]
+    invalid_finalizers = [name for name in finalizers(obj) if not _is_valid_key(name)]
+    errors += [invalid_value("metadata.finalizers", name, _KEY_RULE) for name in invalid_finalizers]
     return errors
 
 
@@ -125,9 +124,8 @@ def validate_metadata_update(new: Object, old: Object) -> list[FieldError]:
     """Returns the metadata changes that an update must not make."""
     immutable = ("name", "namespace", "uid")
     after, before = metadata(new), metadata(old)
-    errors = [
-        immutable_error(f"metadata.{name}", after[name]) for name in immutable if after.get(name) != before.get(name)
-    ]
+    changed_fields = [name for name in immutable if after.get(name) != before.get(name)]
+    errors = [immutable_error(f"metadata.{name}", after[name]) for name in changed_fields]
     added = [name for name in finalizers(new) if name not in finalizers(old)]
     if is_terminating(old) and added:
         listed = ", ".join(f'"{name}"' for name in added)

@@ -30,12 +30,9 @@ def json_patch(target: Object, operations: Any) -> Object:
             document = _apply_operation(document, operation)
         except (AttributeError, IndexError, KeyError, TypeError, ValueError) as error:
             path = operation.get("path") if isinstance(operation, dict) else operation
-            raise ApiError(
-                422,
-                "Invalid",
-                f"the server rejected our request due to an error in our request: "
-                f"JSON patch operation at {path!r} failed ({error})",
-            ) from error
+            cause = f"JSON patch operation at {path!r} failed ({error})"
+            message = f"the server rejected our request due to an error in our request: {cause}"
+            raise ApiError(422, "Invalid", message) from error
     result: Object = document
     return result
 

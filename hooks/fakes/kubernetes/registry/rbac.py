@@ -36,12 +36,8 @@ def _rules(verbs: Iterable[str], resources: dict[str, str]) -> tuple[Object, ...
 
 _VIEW = _rules(_READ_VERBS, _APP_RESOURCES) + _rules(_READ_VERBS, {"": "limitranges namespaces resourcequotas"})
 _EDIT = _VIEW + _rules(VERBS, _APP_RESOURCES) + _rules(VERBS, {"": "secrets", "coordination.k8s.io": "leases"})
-_DEFAULT_ROLES = {
-    "view": _VIEW,
-    "edit": _EDIT,
-    "admin": _EDIT + _rules(VERBS, {GROUP: "rolebindings roles"}),
-    "cluster-admin": _rules(("*",), {"*": "*"}),
-}
+_ADMIN = _EDIT + _rules(VERBS, {GROUP: "rolebindings roles"})
+_DEFAULT_ROLES = {"view": _VIEW, "edit": _EDIT, "admin": _ADMIN, "cluster-admin": _rules(("*",), {"*": "*"})}
 
 
 class Action(NamedTuple):
