@@ -59,9 +59,8 @@ class _GzipReader:
             raise _ArchiveError(_DAMAGED)
         self._remaining -= size
         if self._remaining < 0:
-            raise _ArchiveError(
-                f"the archive is larger than {MAX_UNPACKED_BYTES // MIB} MiB when it is unpacked: leave files out"
-            )
+            message = f"the archive is larger than {MAX_UNPACKED_BYTES // MIB} MiB when it is unpacked: leave files out"
+            raise _ArchiveError(message)
         content = io.BytesIO()
         while content.tell() < size:
             if self._gzip.eof:  # a gzip file can have several members
@@ -135,9 +134,8 @@ def _read_entry(stream: _GzipReader) -> Generator[None, None, tarfile.TarInfo | 
                 entry.type = tarfile.GNUTYPE_SPARSE
             return entry
         if entry.size > MAX_HEADER_BYTES:
-            raise _ArchiveError(
-                f"the archive has a header of {entry.size} bytes: pack it without long paths and attributes"
-            )
+            message = f"the archive has a header of {entry.size} bytes: pack it without long paths and attributes"
+            raise _ArchiveError(message)
         content = yield from stream.read_content(entry.size)
         if entry.type == tarfile.GNUTYPE_LONGNAME:
             fields["path"] = content.rstrip(b"\0").decode(errors="replace")
@@ -165,15 +163,13 @@ def _validate_path(entry: tarfile.TarInfo) -> str:
     """Returns the path of a plain file or a folder, without the `./` that tar puts in front."""
     name = entry.name
     if len(name) > MAX_PATH_LENGTH:
-        raise _ArchiveError(
-            f"the path {name[:60]!r}... in the archive has more than {MAX_PATH_LENGTH} characters: shorten it"
-        )
+        message = f"the path {name[:60]!r}... in the archive has more than {MAX_PATH_LENGTH} characters: shorten it"
+        raise _ArchiveError(message)
     if entry.issym() or entry.islnk():
         raise _ArchiveError(f"{name!r} in the archive is a link: replace it by a copy, or leave it out")
     if entry.type not in (tarfile.REGTYPE, tarfile.AREGTYPE, tarfile.DIRTYPE):
-        raise _ArchiveError(
-            f"{name!r} in the archive is a device, a pipe or a sparse file: pack only plain files and folders"
-        )
+        message = f"{name!r} in the archive is a device, a pipe or a sparse file: pack only plain files and folders"
+        raise _ArchiveError(message)
     parts = [part for part in name.split("/") if part not in ("", ".")]
     if name.startswith("/") or ".." in parts or "\0" in name or not (parts or entry.isdir()):
         raise _ArchiveError(f"{name!r} in the archive is no valid path: write it relative, and without '..'")

@@ -74,9 +74,8 @@ class FairShareLimiter:
     def _grant(self) -> None:
         while len(self._running) < self._capacity:
             counts = {namespace: len(self._slots_of(namespace)) for namespace in self._waiting}
-            eligible = (
-                item for queue in self._waiting.values() for item in queue if counts[item.namespace] < item.limit
-            )
+            queued = (item for queue in self._waiting.values() for item in queue)
+            eligible = (item for item in queued if counts[item.namespace] < item.limit)
             slot = min(eligible, key=lambda other: counts[other.namespace], default=None)
             if slot is None:
                 return

@@ -88,9 +88,8 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         lambda: current().mode == "manage",
         lambda: current().http_sources,
     )
-    remotes = RemoteClusterCache(
-        connect or partial(untrusted_client, user_agent=SAP_OPERATOR_NAME), clock, counters.count_request
-    )
+    connect_remote = connect or partial(untrusted_client, user_agent=SAP_OPERATOR_NAME)
+    remotes = RemoteClusterCache(connect_remote, clock, counters.count_request)
     renderer = Renderer(workers or worker_pool(current()))
     notifications = FluxNotifier(http, lambda: current().events_address, clock, counters, telemetry.log)
     redactor = MessageRedactor()
@@ -114,10 +113,8 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         await remotes.close_unused(keep=0)
         await renderer.pool.aclose()
 
-    clusters, dependencies = (
-        ClusterResolver(client, kube_client, remotes, current),
-        DependencyChecker(kube_client, current),
-    )
+    clusters = ClusterResolver(client, kube_client, remotes, current)
+    dependencies = DependencyChecker(kube_client, current)
     controllers = build_controllers(
         Ports(
             client,

@@ -171,9 +171,7 @@ class RemoteClusterCache:
 
     def _blocking_slots(self, server: str, namespace: str) -> list[_Slot]:
         """Returns the occupied slots under the first limit that is reached; empty if a slot is free."""
-        limits = (
-            ([slot for slot in self._slots if slot[:2] == (server, namespace)], SLOTS_PER_SERVER),
-            ([slot for slot in self._slots if slot.namespace == namespace], SLOTS_PER_NAMESPACE),
-            (self._slots, TOTAL_SLOTS),
-        )
+        same_server = [slot for slot in self._slots if slot[:2] == (server, namespace)]
+        same_namespace = [slot for slot in self._slots if slot.namespace == namespace]
+        limits = ((same_server, SLOTS_PER_SERVER), (same_namespace, SLOTS_PER_NAMESPACE), (self._slots, TOTAL_SLOTS))
         return next((slots for slots, limit in limits if len(slots) >= limit), [])

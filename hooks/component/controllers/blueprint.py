@@ -73,10 +73,8 @@ class BlueprintController:
             unused = [item for item in superseded if item not in recent and item["metadata"]["name"] not in used_names]
             if failure := await self._delete_versions(unused, deadline):
                 return self._retry(call.parent, failure)
-        return SyncReply(
-            status={"observedGeneration": meta.generation},
-            resyncAfterSeconds=GRACE_PERIOD if edited or recent else CLEANUP_INTERVAL,
-        )
+        resync_after = GRACE_PERIOD if edited or recent else CLEANUP_INTERVAL
+        return SyncReply(status={"observedGeneration": meta.generation}, resyncAfterSeconds=resync_after)
 
     async def finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
         """Waits until no Component uses the Blueprint, then deletes its versions."""
@@ -87,10 +85,8 @@ class BlueprintController:
         if isinstance(components, KubeFailure):
             return self._retry(parent, components)
         if users := sorted(_find_users(components, parent.metadata.namespace or "", parent.metadata.name)):
-            message = (
-                f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. "
-                f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
-            )
+            advice = f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
+            message = f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. {advice}"
             self._warn(parent, "DeletionBlocked", message)
             blocked = {**status, "message": message}
             return FinalizeReply(status=blocked, resyncAfterSeconds=BLOCKED_INTERVAL, finalized=False)

@@ -56,9 +56,8 @@ class HealthChecker:
         found = {key: self._results[name] for key, name in cache_keys.items() if name in self._results}
         uncached = [key for key in texts if key not in found]
         if uncached or rules_digest not in self._valid_rules:
-            results = await self._evaluate(
-                component, rules, [(rule_index[key[:2]], texts[key]) for key in uncached], deadline
-            )
+            checks = [(rule_index[key[:2]], texts[key]) for key in uncached]
+            results = await self._evaluate(component, rules, checks, deadline)
             if isinstance(results, Fault):
                 self._faults[component.uid, rules_digest] = results
             if not isinstance(results, list):

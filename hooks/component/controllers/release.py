@@ -56,10 +56,8 @@ async def roll_out(
     outcome = await _run_operation(component, desired, rollout, ports)
     if isinstance(outcome, KubeFailure) or outcome.inventory is None:
         return outcome
-    correcting_keys = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
-    return outcome._replace(
-        location=target.location, corrects_drift=correcting_keys, fingerprint=desired.seed_fingerprint
-    )
+    drift_keys = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
+    return outcome._replace(location=target.location, corrects_drift=drift_keys, fingerprint=desired.seed_fingerprint)
 
 
 async def _admit_new_objects(
@@ -67,9 +65,7 @@ async def _admit_new_objects(
 ) -> tuple[Component, Desired] | Result:
     """Checks the objects that are new to the inventory against those that exist, before anything is written."""
     recorded = {item.key for item in component.status.inventory if item.is_needed}
-    new = {
-        key: dependent for key, dependent in desired.objects.items() if key not in recorded and not dependent.given_up
-    }
+    new = {key: obj for key, obj in desired.objects.items() if key not in recorded and not obj.given_up}
     if not new:
         return component, desired
     existing = await rollout.find_existing(component, new)
@@ -213,10 +209,8 @@ class _StageRunner:
         if isinstance(plan, KubeFailure) or _are_waves_ready(plan):
             return plan if isinstance(plan, KubeFailure) else None
         hooks = list_first([str(hook.key) for hook in self._post.hooks])
-        held_back = (
-            f"Held back until all objects are ready, as {self._post.name} hooks: {hooks}. "
-            f"If an object needs one of them, patch the annotation {APPLY_ORDER} of that hook to 0"
-        )
+        advice = f"If an object needs one of them, patch the annotation {APPLY_ORDER} of that hook to 0"
+        held_back = f"Held back until all objects are ready, as {self._post.name} hooks: {hooks}. {advice}"
         return rollout_outcome(plan._replace(held_back=". ".join(filter(None, (plan.held_back, held_back)))))
 
     async def _run_post_hooks(self) -> Result | None:

@@ -58,18 +58,12 @@ class SapTakeover:
             return await self._observe(call, deadline)
         reply = await webhook(call, deadline)
         meta = call.parent.metadata
-        if (
-            isinstance(reply, FinalizeReply)
-            and reply.finalized
-            and meta.deleting
-            and SAP_OPERATOR_NAME in meta.finalizers
-        ):
+        is_finalized = isinstance(reply, FinalizeReply) and reply.finalized
+        if is_finalized and meta.deleting and SAP_OPERATOR_NAME in meta.finalizers:
             live = await self._read_live(call, deadline)
-            return (
-                live
-                if isinstance(live, RetryLater)
-                else await self._remove_finalizer(SAP_OPERATOR_NAME, live, deadline) or reply
-            )
+            if isinstance(live, RetryLater):
+                return live
+            return await self._remove_finalizer(SAP_OPERATOR_NAME, live, deadline) or reply
         return reply
 
     async def _observe(self, call: SyncCall, deadline: Deadline) -> RetryLater:

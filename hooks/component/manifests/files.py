@@ -21,12 +21,8 @@ FOLDERS = (*_FOLDERS, *chart.FOLDERS)
 def generate_files() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     names, kinds = operator_names(), served_kinds()
-    operator = OperatorManifests(
-        names,
-        kinds,
-        operator_rbac(names),
-        metacontroller_watch_rbac(names),
-        generate_pages(BANNER, kinds),
-        "Component operator",
-    )
+    rbac = operator_rbac(names)
+    watch_rbac = metacontroller_watch_rbac(names)
+    pages = generate_pages(BANNER, kinds)
+    operator = OperatorManifests(names, kinds, rbac, watch_rbac, pages, "Component operator")
     return operator_files(BANNER, _FOLDERS, operator) | chart.generate_files()

@@ -21,10 +21,7 @@ def crds() -> list[Raw]:
 
 
 def served_kinds() -> tuple[ServedKind, ...]:
-    """Returns the description of each kind.
-
-    Blueprints need a status subresource: without one, Metacontroller does not start their controller.
-    """
+    """Describes each kind. Blueprints need a status subresource, or Metacontroller does not start their controller."""
     component = ServedKind(
         names=_crd_names("Component"),
         columns=[
@@ -37,18 +34,14 @@ def served_kinds() -> tuple[ServedKind, ...]:
         status=_component_status(),
         samples=samples.COMPONENTS,
     )
+    spec = structural_schema(BlueprintSpec)
+    status = structural_schema(BlueprintStatus)
     blueprint = ServedKind(
-        names=_crd_names("Blueprint"),
-        columns=[_AGE],
-        spec=structural_schema(BlueprintSpec),
-        status=structural_schema(BlueprintStatus),
-        samples=samples.BLUEPRINTS,
+        names=_crd_names("Blueprint"), columns=[_AGE], spec=spec, status=status, samples=samples.BLUEPRINTS
     )
+    version_spec = structural_schema(BlueprintVersionSpec)
     version = ServedKind(
-        names=_crd_names("BlueprintVersion"),
-        columns=[_AGE],
-        spec=structural_schema(BlueprintVersionSpec),
-        selectable=[".spec.blueprint"],
+        names=_crd_names("BlueprintVersion"), columns=[_AGE], spec=version_spec, selectable=[".spec.blueprint"]
     )
     return component, blueprint, version
 

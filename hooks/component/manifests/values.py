@@ -26,11 +26,8 @@ _RESOURCES = {"requests": {"cpu": "200m", "memory": "384Mi"}, "limits": {"memory
 _NAME_LIST: Schema = {"type": "array", "uniqueItems": True, "items": {**NAME, "minLength": 1}}
 _ADDRESS: Schema = {"type": "string", "pattern": r"^(https?://[^\s/?#@]+(/[^\s?#]*)?)?$"}
 
-_HTTP_SOURCES: Schema = {
-    "type": "array",
-    "minItems": 1,
-    "items": {"type": "string", "pattern": r"^(any|none|https?://[^\s,/?#@]+(/[^\s,?#]*)?)$"},
-}
+_HTTP_SOURCE_PATTERN = r"^(any|none|https?://[^\s,/?#@]+(/[^\s,?#]*)?)$"
+_HTTP_SOURCES: Schema = {"type": "array", "minItems": 1, "items": {"type": "string", "pattern": _HTTP_SOURCE_PATTERN}}
 """An empty list is refused: it would look like `none`, but mean the default."""
 
 

@@ -149,9 +149,8 @@ class Redactor:
             return
         self._seen_texts.add(text)
         scalars = _yaml_scalars(text) if levels and ":" in text else []
-        lines = [
-            line for line in text.splitlines() if len(line.strip()) >= MIN_SUBSTRING_LENGTH and not line.endswith(":")
-        ]
+        long_lines = (line for line in text.splitlines() if len(line.strip()) >= MIN_SUBSTRING_LENGTH)
+        lines = [line for line in long_lines if not line.endswith(":")]
         forms = _spellings(text)
         self._values.update(forms, *(_spellings(line) for line in lines if line != text))
         for _, value in scalars:

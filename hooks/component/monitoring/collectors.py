@@ -33,13 +33,8 @@ class RenderMonitor(Collector):
 
     def view(self) -> dict[str, Any]:
         pool = self._renderer.pool
-        return {
-            "state": "ok",
-            "workers": pool.running,
-            "restarts": pool.restarts,
-            "refusals": self._renderer.refusals,
-            "landlock": sandbox.landlock_version(),
-        }
+        counts = {"workers": pool.running, "restarts": pool.restarts, "refusals": self._renderer.refusals}
+        return {"state": "ok", **counts, "landlock": sandbox.landlock_version()}
 
     def collect(self) -> Iterator[Metric]:
         renderer, pool = self._renderer, self._renderer.pool
@@ -98,9 +93,8 @@ class StateCollector(Collector):
         listed.add_metric((), self._summaries is not None)
         states = _gauge(f"{SAP_PREFIX}_component_state", "Whether the Component is in this state.", *LABELS, "state")
         dependents = _gauge(f"{SAP_PREFIX}_dependents_total", "Objects in the inventory.", *LABELS)
-        unready = _gauge(
-            f"{SAP_PREFIX}_unready_dependents_total", "Those that are neither Ready nor Completed.", *LABELS
-        )
+        unready_help = "Those that are neither Ready nor Completed."
+        unready = _gauge(f"{SAP_PREFIX}_unready_dependents_total", unready_help, *LABELS)
         suspended = _gauge("suspended", "Whether spec.suspend stops the Component.", "namespace", "name")
         for summary in self._summaries or ():
             labels = (CONTROLLER, COMPONENT.group, COMPONENT.kind, *summary["names"])

@@ -46,9 +46,8 @@ class ComponentEventRecorder:
         if not is_new and not (content.warning and repeats and uid not in self._last_event):
             return
         # All replicas find the same name, also if the status could not be stored and the pass is repeated.
-        event = build_event(
-            component, content, SAP_OPERATOR_NAME, now, annotations, stored.get("lastObservedAt"), repeats
-        )
+        observed_at = stored.get("lastObservedAt")
+        event = build_event(component, content, SAP_OPERATOR_NAME, now, annotations, observed_at, repeats)
         if self._last_event.get(uid) == event["metadata"]["name"]:
             return
         self._last_event[uid] = event["metadata"]["name"]
@@ -67,7 +66,5 @@ def _event_content(uid: str, status: Raw) -> tuple[EventContent, dict[str, str]]
     """Returns the Event for a status, and its annotations. By the token, Flux tells rollouts of a revision apart."""
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     content = EventContent(status.get("state") == State.ERROR, ready.get("reason", ""), ready.get("message", ""))
-    return content, {
-        f"{GROUP}/revision": status.get("lastAttemptedRevision") or "",
-        f"{GROUP}/token": f"{uid}:{status.get('processingDigest') or ''}",
-    }
+    token = f"{uid}:{status.get('processingDigest') or ''}"
+    return content, {f"{GROUP}/revision": status.get("lastAttemptedRevision") or "", f"{GROUP}/token": token}

@@ -27,8 +27,6 @@ class Recorder:
     async def drain(self, seconds: float) -> None:
         """Sends what is queued for at most this time, and drops the rest."""
         seconds = min(seconds, DRAIN_TIME)
-        await asyncio.gather(
-            self.components.outbox.drain(seconds),
-            self.components.notifications.outbox.drain(seconds),
-            *(outbox.drain(seconds) for outbox in self.dependents.outboxes.values()),
-        )
+        components = self.components
+        drains = (outbox.drain(seconds) for outbox in self.dependents.outboxes.values())
+        await asyncio.gather(components.outbox.drain(seconds), components.notifications.outbox.drain(seconds), *drains)

@@ -45,10 +45,8 @@ async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObje
         live = {}
         with suppress(NoPlanError):  # a user without permission to read a Secret can give it as a file
             live = await own.get(resource, key.namespace, key.name, deadline) or {}
-    server_meta = {
-        "uid": str(uuid5(NAMESPACE_URL, str(key))),
-        "creationTimestamp": format_time(own.transport.time.now()),
-    }
+    uid = str(uuid5(NAMESPACE_URL, str(key)))
+    server_meta = {"uid": uid, "creationTimestamp": format_time(own.transport.time.now())}
     meta = dict(live.get("metadata") or obj["metadata"] | server_meta | {"resourceVersion": "planned"})
     for part in ("labels", "annotations"):
         last_applied = _last_applied(live, part)

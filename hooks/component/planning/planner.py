@@ -102,12 +102,9 @@ class ComponentPlanner:
         managing, kube = replace(settings, mode="manage"), dry_run_client(kube)
         self._client = OperatorObjects(DynamicClient(kube, clock, SAP_OPERATOR_NAME), self.redactor)
         self._kube = PlannedKube(kube, clock, self._client)
+        client = self._client
         self._sources = PlannedSources(
-            self._client,
-            http,
-            clock,
-            lambda: settings.cross_namespace_sources,
-            http_sources=lambda: settings.http_sources,
+            client, http, clock, lambda: settings.cross_namespace_sources, http_sources=lambda: settings.http_sources
         )
         self._remotes = RemoteClusterCache(lambda access: dry_run_client(connect(access)), clock)
         self._cluster_id = ""
@@ -192,9 +189,8 @@ class ComponentPlanner:
             planned.changes += [change async for change in self._find_orphans(planned.name, dropped, observed.target)]
         planned.notes += [outcome.consent_message] if outcome.consent_message else []
         changed = {change.key for change in planned.changes if change.verb is not ChangeVerb.ADOPT or change.differs}
-        waits = (
-            f"{key}, which does not change: {text}" for key, text in observed.unready.items() if key not in changed
-        )
+        unready = observed.unready
+        waits = (f"{key}, which does not change: {text}" for key, text in unready.items() if key not in changed)
         planned.obstacles += [f"Would wait for {text}" for text in waits]
         planned.acting_as = self._describe_identity(raw, observed.server)
         # A takeover keeps the passwords.

@@ -35,10 +35,8 @@ def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets
     if not enabled:
         return objects
     if invalid := sorted(name for name in variables if not _VARIABLE_NAME.fullmatch(name)):
-        raise BadInput(
-            f'spec.postBuild: "{invalid[0]}" is not a valid variable name: '
-            "use only letters, digits and _, and do not begin with a digit"
-        )
+        advice = "use only letters, digits and _, and do not begin with a digit"
+        raise BadInput(f'spec.postBuild: "{invalid[0]}" is not a valid variable name: {advice}')
     values = {name: value.replace("\n", "") for name, value in variables.items()}
     secrets += [values[name] for name, value in variables.items() if "\n" in value.strip("\n")]
     pending = {index: obj for index, obj in enabled.items() if "$" in json.dumps(obj)}

@@ -18,13 +18,8 @@ from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, FileColl
 from hooks.component.render.manifest_files import find_resources
 from hooks.component.render.sandbox import kubectl_path
 
-_OFFLINE_ENV = {
-    "PATH": "",
-    "HTTP_PROXY": "127.0.0.1:1",
-    "HTTPS_PROXY": "127.0.0.1:1",
-    "KUBERC": "off",
-    "GOMAXPROCS": "2",
-}
+_NULL_PROXY = "127.0.0.1:1"
+_OFFLINE_ENV = {"PATH": "", "HTTP_PROXY": _NULL_PROXY, "HTTPS_PROXY": _NULL_PROXY, "KUBERC": "off", "GOMAXPROCS": "2"}
 """Without git, and with a proxy that does not exist: another barrier if the kernel has no Landlock."""
 BATCH_SIZE = 400
 """Names of objects for one run with patches. Kustomize compares each object with all others."""
@@ -137,10 +132,9 @@ def _identity(item: dict[str, Any]) -> tuple[str, ...]:
 
 
 def _patch_objects(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]]:
-    tree = {
-        "objects.yaml": b"".join(b"---\n" + _to_yaml(item) for item in objects),
-        KUSTOMIZATION_FILES[0]: _to_yaml({"resources": ["objects.yaml"], "sortOptions": {"order": "fifo"}, **changes}),
-    }
+    manifests = b"".join(b"---\n" + _to_yaml(item) for item in objects)
+    kustomization = {"resources": ["objects.yaml"], "sortOptions": {"order": "fifo"}, **changes}
+    tree = {"objects.yaml": manifests, KUSTOMIZATION_FILES[0]: _to_yaml(kustomization)}
     return _build_objects(tree, "", "spec.postBuild")
 
 

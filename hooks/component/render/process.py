@@ -204,11 +204,9 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             flags = bool(message.get("blank")), tuple(message.get("unavailable", ()))
             fault = message.get("fault", "")
             result = RenderResult(message.get("objects", []), fault, queries, expires, len(reply), *flags)
-            crds = message.get("crds")
-            return result._replace(
-                secrets=tuple(map(str, message.get("secrets", ()))),
-                inputs=str(message.get("inputs", "")),
-                values=str(message.get("values", "")),
-                crds=None if crds is None else tuple(map(str, crds)),
-            )
+            secrets = tuple(map(str, message.get("secrets", ())))
+            inputs = str(message.get("inputs", ""))
+            values = str(message.get("values", ""))
+            crds = None if (names := message.get("crds")) is None else tuple(map(str, names))
+            return result._replace(secrets=secrets, inputs=inputs, values=values, crds=crds)
     raise ValueError("no reply of a worker")

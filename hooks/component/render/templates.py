@@ -76,9 +76,8 @@ class FolderRenderer(NamedTuple):
             readable |= {posixpath.relpath(f"/{name}", f"/{folder}"): content for name, content in found.items()}
         for path in config.get("includedKustomizations", ()):
             ancestors = (*parents, folder)
-            base, found = self._load_included(
-                folder, path, f'{config_path}: "{path}" in includedKustomizations', ancestors
-            )
+            subject = f'{config_path}: "{path}" in includedKustomizations'
+            base, found = self._load_included(folder, path, subject, ancestors)
             # Where one folder lies in the other, each file follows the settings of the inner one.
             inner = [parent for parent in ancestors if is_inside(base, parent)]
             found = {name: found[name] for name in found if not any(is_inside(parent, name) for parent in inner)}
@@ -87,10 +86,8 @@ class FolderRenderer(NamedTuple):
                     name: own_files[name] for name in own_files if not is_inside(base, posixpath.join(folder, name))
                 }
             tree |= with_kustomization(self.render(base, found, values, ancestors), base)
-        included = apply_ignore_file(own_files, IGNORE_FILE)
-        used = {
-            name: own_files[name] for name in included if posixpath.basename(name) not in (CONFIG_FILE, IGNORE_FILE)
-        }
+        names = apply_ignore_file(own_files, IGNORE_FILE)
+        used = {name: own_files[name] for name in names if posixpath.basename(name) not in (CONFIG_FILE, IGNORE_FILE)}
         rendered = self._render_files(folder, used, readable, config, merge_values(config.get("values", {}), values))
         return tree | {posixpath.join(folder, name): content for name, content in rendered.items()}
 
@@ -188,9 +185,8 @@ def _without_unrelated(files: Mapping[str, bytes], left: bytes) -> dict[str, byt
         return left in files[name] and (bool(_DOCUMENTATION.search(name)) or (settings and not helper))
 
     unrelated = set(filter(is_unrelated, files))
-    users = (
-        name for name in files if name not in unrelated and (left in files[name] or name.endswith(KUSTOMIZATION_FILES))
-    )
+    related = (name for name in files if name not in unrelated)
+    users = (name for name in related if left in files[name] or name.endswith(KUSTOMIZATION_FILES))
     mentions = b"\n".join(files[name] for name in users)
     unused = {name for name in unrelated if as_bytes(posixpath.basename(name)) not in mentions}
     return {name: content for name, content in files.items() if name not in unused}

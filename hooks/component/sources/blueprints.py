@@ -39,10 +39,7 @@ class BlueprintFiles(NamedTuple):
 async def read_current(
     namespace: str, name: str, tenant: str, spec: ComponentSpec, client: DynamicClient, deadline: Deadline, store: bool
 ) -> ResolveResult:
-    """Returns the files that the Blueprint has now, for a Component in the Namespace `tenant`.
-
-    With `store`, it makes sure that their version is stored.
-    """
+    """Returns the Blueprint's current files for a Component in the Namespace `tenant`. `store` saves their version."""
     live = await client.get(BLUEPRINT, namespace, name, deadline)
     if isinstance(live, KubeFailure):
         return live

@@ -63,16 +63,13 @@ class Downloader:
             request = send_request(self._client, "GET", address.url, allowed=address.allowed)
             try:
                 async with asyncio.timeout(DOWNLOAD_TIMEOUT), request as chain:
-                    data = _check_response(address, chain) or await self._read_body(
-                        address, chain[-1], slots, namespace
-                    )
+                    fault = _check_response(address, chain)
+                    data = fault or await self._read_body(address, chain[-1], slots, namespace)
             except ForbiddenUrlError as failure:
                 return refused(str(failure))
             except REQUEST_ERRORS as failure:
-                return Fault(
-                    FaultCause.SOURCE_UNREACHABLE,
-                    f"the download failed ({describe_error(failure)}): check the server and the network policies",
-                )
+                message = f"the download failed ({describe_error(failure)}): check the server and the network policies"
+                return Fault(FaultCause.SOURCE_UNREACHABLE, message)
             return await self._unpack(data, namespace) if isinstance(data, bytes) else data
 
     async def _read_body(

@@ -37,11 +37,9 @@ def is_allowed(text: str, allowed: AllowedUrls) -> bool:
     path = unquote(url.path).replace("\\", "/")
     if any(part.partition(";")[0] == ".." for part in path.split("/")):
         return False
-    return any(
-        (url.scheme, url.host, url.port) == (base.scheme, base.host, base.port)
-        and f"{url.path}/".startswith(f"{base.path.rstrip('/')}/")
-        for base in map(URL, allowed)
-    )
+    origin = (url.scheme, url.host, url.port)
+    bases = (base for base in map(URL, allowed) if origin == (base.scheme, base.host, base.port))
+    return any(f"{url.path}/".startswith(f"{base.path.rstrip('/')}/") for base in bases)
 
 
 def is_url(text: str) -> bool:
@@ -66,9 +64,8 @@ async def send_request(
         if not is_url(url):
             raise InvalidURL("the address, or that of a redirect, is no HTTP URL")
         if not is_allowed(url, allowed):
-            raise ForbiddenUrlError(
-                "the server redirects to a URL that the operator's setting http-sources does not allow"
-            )
+            message = "the server redirects to a URL that the operator's setting http-sources does not allow"
+            raise ForbiddenUrlError(message)
         headers = {"Accept-Encoding": "identity", "User-Agent": client.headers["User-Agent"]}
         request = Request(method, url, headers=headers, extensions={"timeout": Timeout(None).as_dict()})
         async with aclosing(await client.send(request, stream=True, follow_redirects=False)) as response:

@@ -108,9 +108,8 @@ class QueryResolver(NamedTuple):
         limit = MAX_LIST_ITEMS + 1
         found = await client.list(resource, self.deadline, selector=selector, namespace=namespace, limit=limit)
         if isinstance(found, list) and len(found) > MAX_LIST_ITEMS:
-            raise BadInput(
-                f"there are more than {MAX_LIST_ITEMS} objects of the kind {kind}: name a Namespace or a selector"
-            )
+            message = f"there are more than {MAX_LIST_ITEMS} objects of the kind {kind}: name a Namespace or a selector"
+            raise BadInput(message)
         return found
 
     async def _find_resource(self, client: DynamicClient, api_version: str, kind: str) -> ApiResource | KubeFailure:

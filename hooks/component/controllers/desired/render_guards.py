@@ -40,10 +40,8 @@ def check_complete(
         if not confirmation.is_given(component):
             path = component.spec.path if component.spec else None
             subject = f'spec.path "{path}" of the source' if path else "the source"
-            return refused(
-                f"{subject} has no manifest, so {_format_keys(dropped)} would be removed: restore the files, or correct "
-                f"spec.path. If this is intended, {confirmation.advice}"
-            )
+            advice = f"restore the files, or correct spec.path. If this is intended, {confirmation.advice}"
+            return refused(f"{subject} has no manifest, so {_format_keys(dropped)} would be removed: {advice}")
     changed = [item for item in needed if item.key in desired and desired[item.key].digest != item.digest]
     if rendered.unavailable and (dropped or changed):
         return refused(
@@ -100,8 +98,8 @@ async def check_overwrites(
     if not at_risk or confirmation.is_given(component):
         return None
     return refused(
-        f"newly generated values would overwrite those in {list_first([str(key) for key in at_risk])}. To keep those of "
-        "a Helm release, pass them to the chart in spec.valuesFrom. To keep them after a "
+        f"newly generated values would overwrite those in {list_first([str(key) for key in at_risk])}. To keep those "
+        "of a Helm release, pass them to the chart in spec.valuesFrom. To keep them after a "
         f"restore, restore the Secret {KEY_SECRET} too, and set the annotation {CONFIRM} of the Component to "
         f"{RESTORED_PREFIX}<status.keyFingerprint in the backup>. Or, to replace them, {confirmation.advice}"
     )

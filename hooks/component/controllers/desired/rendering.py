@@ -131,10 +131,8 @@ async def _read_stored_hooks(
     component: Component, operation: Operation, ports: Ports, deadline: Deadline
 ) -> list[Raw] | KubeFailure | None:
     """Returns the Helm hooks as they were rendered when the operation began, or when a failed hook was last retried."""
-    retrying = any(
-        item.hook and item.hook.operation == operation.revision and item.failedIn not in (None, operation.version)
-        for item in component.hooks
-    )
+    own_hooks = (item for item in component.hooks if item.hook and item.hook.operation == operation.revision)
+    retrying = any(item.failedIn not in (None, operation.version) for item in own_hooks)
     if not operation.storedHooks or retrying or (component.spec and component.spec.skipHooks):
         return None
     stored = await ports.hook_store.read(component, operation.storedHooks, deadline)
@@ -170,9 +168,8 @@ async def render_source(
     except BadInput as fault:
         return invalid(str(fault))
     except NamespaceBusyError:
-        return KubeFailure(
-            "slow templates of other Components in this Namespace occupy its render workers", RETRY_DELAY / 2
-        )
+        message = "slow templates of other Components in this Namespace occupy its render workers"
+        return KubeFailure(message, RETRY_DELAY / 2)
     except TimeoutError:
         return KubeFailure("the render workers are busy with other Components")
     if isinstance(result, KubeFailure):

@@ -42,24 +42,21 @@ async def render_desired(
     """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords."""
     # Templates see the status with the version that they are rendered for, also in the first pass.
     stored_status, seed = component.raw["status"], RandomSeed(component, ports, deadline)
-    status = stored_status | attempt_fields(
-        stored_status, Attempt(inputs.digest, inputs.source.status), ports.clock.now()
-    )
+    attempt = Attempt(inputs.digest, inputs.source.status)
+    status = stored_status | attempt_fields(stored_status, attempt, ports.clock.now())
 
     async def render(continued: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
         """Renders once. `continued` is an operation that continues even if the values or files have changed."""
-        extra = (
-            {"operation": continued.model_dump(mode="json") | {"processingDigest": inputs.digest}} if continued else {}
-        )
+        digest_field = {"processingDigest": inputs.digest}
+        extra = {"operation": continued.model_dump(mode="json") | digest_field} if continued else {}
         for_templates = component._replace(raw=component.raw | {"status": status | extra})
         return await render_and_validate(for_templates, inputs, target, ports, deadline, seed)
 
     last = last_operation(component.status)
     if last is None:
         render_seeded = partial(render, seed=seed.read)
-        desired = await _render_first_operation(
-            component, status["revision"], render_seeded, inputs, target, ports, deadline
-        )
+        revision = status["revision"]
+        desired = await _render_first_operation(component, revision, render_seeded, inputs, target, ports, deadline)
     else:
         desired = await render(last if inputs.only_resumed else None, seed.read)
     if not isinstance(desired, Desired):
@@ -68,11 +65,8 @@ async def render_desired(
         return fault
     if not uses_seed(desired.rendered):
         return desired
-    if (
-        seed.expected_fingerprint is None
-        and ports.has_random_key()
-        and find_unknown_seed_objects(component, _password_holders(desired))
-    ):
+    lacks_fingerprint = seed.expected_fingerprint is None and ports.has_random_key()
+    if lacks_fingerprint and find_unknown_seed_objects(component, _password_holders(desired)):
         desired = await _preserve_passwords(component, desired, render, seed, target, deadline)
     return desired._replace(seed_fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
 
@@ -133,9 +127,8 @@ async def _preserve_passwords(
         seed_bytes = await seed.read()
         if isinstance(seed_bytes, KubeFailure):
             return seed_bytes
-        values = await find_helm_passwords(
-            _password_holders(desired).values(), reseeded, seed_bytes, target.client, deadline
-        )
+        holders = _password_holders(desired).values()
+        values = await find_helm_passwords(holders, reseeded, seed_bytes, target.client, deadline)
         if isinstance(values, KubeFailure):
             return values
         takeover = operation.takeover.model_copy(update={"values": values})

@@ -73,17 +73,13 @@ async def trim_history(component: Component, result: Result, ports: Ports, deadl
         return result
     rollback = result.operation.rollback if result.operation else None
     rollback_target = rollback and find_revision(component.status.history, rollback.to)
-    deleted = [
-        entry
-        for entry in surplus_revisions(component)
-        if entry is not rollback_target
-        and not (entry.secret and await ports.history.remove(component, entry.secret, deadline))
-    ]
+    surplus = (entry for entry in surplus_revisions(component) if entry is not rollback_target)
+    remove = ports.history.remove
+    deleted = [entry for entry in surplus if not (entry.secret and await remove(component, entry.secret, deadline))]
     history = component.status.history if result.history is None else result.history
     remaining = tuple(entry for entry in history if not any(entry is old for old in deleted))
     has_grown = any(entry.secret and entry not in component.status.history for entry in remaining)
-    if has_grown and surplus_revisions(
-        component._replace(status=component.status.model_copy(update={"history": remaining}))
-    ):
+    update = {"history": remaining}
+    if has_grown and surplus_revisions(component._replace(status=component.status.model_copy(update=update))):
         result = result._replace(requeue_after=REQUEUE_NOW)
     return result._replace(history=remaining) if deleted else result

@@ -37,7 +37,7 @@ async def roll_back(
 ) -> Result | None:
     """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
     operation, request = component.status.operation, pending_rollback(component)
-    assert operation is not None, "`should_roll_back` has checked that"
+    assert operation is not None, "`wants_rollback` has checked that"
     new_render: Desired | Fault | KubeFailure | None = None if isinstance(inputs, Inputs) else inputs
     if isinstance(inputs, Inputs) and operation.processingDigest != inputs.digest:
         new_render = await render_desired(component, inputs, target, ports, deadline)
@@ -48,7 +48,7 @@ async def roll_back(
         if is_superseded(operation, component, new_render.rendered.inputs):
             return None
         operation = operation.model_copy(update={"processingDigest": component.status.processingDigest})
-    assert operation.rollback is not None, "without a request, `should_roll_back` has checked that"
+    assert operation.rollback is not None, "without a request, `wants_rollback` has checked that"
     outcome = await _apply_revision(component, operation, operation.rollback, target, ports, deadline)
     if isinstance(outcome, KubeFailure):
         return outcome
@@ -56,10 +56,8 @@ async def roll_back(
     if isinstance(new_render, Fault | KubeFailure):
         text = f"{outcome.message}. The present version cannot be applied: {new_render.text}"
         finished = outcome.reason is Reason.ROLLED_BACK
-        return outcome._replace(
-            message=text,
-            requeue_after=min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if finished else outcome.requeue_after,
-        )
+        delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if finished else outcome.requeue_after
+        return outcome._replace(message=text, requeue_after=delay)
     return outcome
 
 

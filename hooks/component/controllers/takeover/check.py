@@ -80,10 +80,8 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
     """Describes how the update would change the object, without field values. Returns an empty text for no change."""
     key, owner = dependent.key, existing.owner
     resource = existing.resources.find(key.group, key.kind, dependent.version)
-    is_skipped = (
-        dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)
-    )
-    if is_skipped or check_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
+    must_skip = dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)
+    if must_skip or check_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
         return ""
     if resource is None or live["apiVersion"] != resource.api_version:
         return f"move {key} to the API version {dependent.version}"

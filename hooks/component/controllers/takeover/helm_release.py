@@ -144,9 +144,8 @@ async def find_helm_passwords(
             if text != other_data.get(key) and ((live or {}).get("data") or {}).get(key, text) != text:
                 with suppress(ValueError, TypeError):  # the API server will name the value that is not base64
                     digest = value_fingerprint(seed, b64decode(text))
-                    values.append(
-                        KeptValue(replaces=digest, namespace=secret.key.namespace, name=secret.key.name, key=key)
-                    )
+                    holder = secret.key
+                    values.append(KeptValue(replaces=digest, namespace=holder.namespace, name=holder.name, key=key))
     return tuple(values)
 
 

@@ -74,10 +74,8 @@ async def _allocation_advice(
             text = f"{Key.of(other)} holds {' and '.join(shared)}"
             if not is_owned_by(other, owner):
                 return f"{text}: choose another value, or change that Service"
-            return (
-                f"{text}, and nothing is pruned before all objects are applied. "
-                "If this Service replaces that one, delete that one with kubectl. Otherwise choose another value"
-            )
+            advice = "If this Service replaces that one, delete that one with kubectl. Otherwise choose another value"
+            return f"{text}, and nothing is pruned before all objects are applied. {advice}"
     return "another Service holds its node port or cluster IP: choose another value, or delete that Service"
 
 

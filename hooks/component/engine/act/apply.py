@@ -217,9 +217,8 @@ class DependentWriter:
         if step.dependent is not None:
             dry_run = await self._client.try_create(resource, self._with_ownership(step.dependent), self._deadline)
             if isinstance(dry_run, KubeFailure) and not any(phrase in dry_run.text for phrase in HELD_BY_PREDECESSOR):
-                return dry_run._replace(
-                    text=f"it stays, because its new manifest does not pass a dry run: {dry_run.text}"
-                )
+                text = f"it stays, because its new manifest does not pass a dry run: {dry_run.text}"
+                return dry_run._replace(text=text)
         if item.managedTypes:
             return await check_crd(item, live, self._resources, self._client, self._deadline)
         if item.key[:2] != NAMESPACE:

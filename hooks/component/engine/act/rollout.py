@@ -86,9 +86,7 @@ class Rollout(NamedTuple):
         needed = [item for item in component.hooks if item.key in hooks or not is_settled(item)]
         if not hooks and not needed:
             return Plan(component.hooks)
-        plan = await self._converge(
-            component, needed, hooks, lambda items, snapshot: plan_hooks(items, event, snapshot)
-        )
+        plan = await self._converge(component, needed, hooks, lambda items, state: plan_hooks(items, event, state))
         if isinstance(plan, KubeFailure):
             return plan
         return plan._replace(inventory=tuple({item.key: item for item in (*component.hooks, *plan.inventory)}.values()))
@@ -119,10 +117,8 @@ class Rollout(NamedTuple):
         if self.listener:
             self.listener.on_read(len(live))
         spec = component.spec
-        create_namespaces = (
-            spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
-        )
-        writer = DependentWriter(client, resources, owner, create_namespaces, kube, deadline)
+        adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
+        writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline)
         pvc_finder = PvcFinder(owner, dependents, resources, client, deadline)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         snapshot = Snapshot(dependents, live, owner, component.deleting, component.additional_types, now)
@@ -143,15 +139,13 @@ class Rollout(NamedTuple):
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
             snapshot = snapshot._replace(live=_merge_live(snapshot.live, applied))
             write_counts.update((step.item.key, step.action) for step in planned.steps)
-            reverted = (
-                f"{key} {REVERTED_MESSAGE}" for (key, _), count in write_counts.items() if count > MAX_REPEATED_WRITES
-            )
+            repeated = (key for (key, _), count in write_counts.items() if count > MAX_REPEATED_WRITES)
+            reverted = (f"{key} {REVERTED_MESSAGE}" for key in repeated)
             faults = (*applied.faults, *reverted)
             if faults or applied.waits:
                 waits, throttled = (*planned.waits, *applied.waits), writer.throttled
-                return Plan(
-                    tuple(inventory), waits=waits, faults=faults, throttled=throttled, waves_ready=planned.waves_ready
-                )
+                items = tuple(inventory)
+                return Plan(items, waits=waits, faults=faults, throttled=throttled, waves_ready=planned.waves_ready)
 
     async def _next_plan(
         self,

@@ -98,10 +98,8 @@ def _reachable(start: ComponentName, edges: Edges) -> dict[ComponentName, Compon
 def dependency_summary(_plural: str, component: Raw) -> Raw:
     """Returns what `DependencyGraph` reads of a listed Component. Its values and its inventory can take megabytes."""
     meta, spec = component["metadata"], component.get("spec") or {}
-    return {
-        "metadata": {name: meta.get(name) for name in ("namespace", "name", "uid", "deletionTimestamp")},
-        "spec": {"dependencies": spec.get("dependencies")},
-    }
+    metadata = {name: meta.get(name) for name in ("namespace", "name", "uid", "deletionTimestamp")}
+    return {"metadata": metadata, "spec": {"dependencies": spec.get("dependencies")}}
 
 
 class DependencyGraph:

@@ -173,9 +173,8 @@ class _HookPlanner:
         for position, hook in enumerate(self._event.hooks):
             item, live = self._records[hook.key], self._snapshot.live.get(hook.key)
             if _run_of(item).result is HookResult.FAILED:
-                return self._apply_delete_policies(self._event.hooks[: position + 1]) or self._build_plan(
-                    faults=(self._failure_message(item),)
-                )
+                cleanup = self._apply_delete_policies(self._event.hooks[: position + 1])
+                return cleanup or self._build_plan(faults=(self._failure_message(item),))
             if _run_of(item).result is HookResult.SUCCEEDED:
                 if live and has_own_finalizer(live) and self._object_of_run(item):
                     return self._plan_step(WriteAction.RELEASE, item, live)

@@ -118,11 +118,8 @@ def manual_protections(live: Raw, part: str) -> dict[str, str]:
     """Returns the `labels` or `annotations` that protect the object, and that no manifest has given it."""
     meta = live["metadata"]
     entries = meta.get("managedFields") or ()
-    field_sets = [
-        _fields_at(item, "metadata", part)
-        for item in entries
-        if item.get("manager") not in (SAP_OPERATOR_NAME, FLUX_MANAGER)
-    ]
+    foreign_entries = (item for item in entries if item.get("manager") not in (SAP_OPERATOR_NAME, FLUX_MANAGER))
+    field_sets = [_fields_at(item, "metadata", part) for item in foreign_entries]
     values = meta.get(part) or {}
     names = (name for name in values if name in (DELETE_POLICY, *PROTECTING_KEYS))
     manual = (name for name in names if any(f"f:{name}" in fields for fields in field_sets))
@@ -148,9 +145,8 @@ def reclaim_fields(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
         fields = merge_fields(fields, without_empty_metadata(entry.get("fieldsV1") or {}))
     if live.get("kind") == "Secret" and "f:stringData" in fields:  # what an apply has put there is stored in `data`
         string_data = fields["f:stringData"]
-        fields = merge_fields(
-            {name: value for name, value in fields.items() if value is not string_data}, {"f:data": string_data}
-        )
+        other_fields = {name: value for name, value in fields.items() if value is not string_data}
+        fields = merge_fields(other_fields, {"f:data": string_data})
     merged = {**(own or reclaimed[-1]), "manager": SAP_OPERATOR_NAME, "operation": "Apply", "fieldsV1": fields}
     others = [entry for entry in entries if entry is not own and entry not in reclaimed]
     # An apply removes no field that another manager shares.
@@ -182,11 +178,8 @@ def _preserve_scale_and_restart(entries: list[Raw], live: Raw) -> list[Raw]:
 
 def without_empty_metadata(fields: Raw) -> Raw:
     """Drops the empty `metadata` that Flux applies in templates. Owning it would remove a Job's generated labels."""
-    return {
-        step: without_empty_metadata(children)
-        for step, children in fields.items()
-        if step != "f:metadata" or children.keys() - {".", "f:creationTimestamp"}
-    }
+    steps = (step for step in fields if step != "f:metadata" or fields[step].keys() - {".", "f:creationTimestamp"})
+    return {step: without_empty_metadata(fields[step]) for step in steps}
 
 
 def _fields_at(entry: Raw, *path: str) -> Raw:
@@ -198,9 +191,8 @@ def _fields_at(entry: Raw, *path: str) -> Raw:
 
 
 def is_own_entry(entry: Raw) -> bool:
-    return (
-        entry.get("manager") == SAP_OPERATOR_NAME and entry.get("operation") == "Apply" and not entry.get("subresource")
-    )
+    is_own_apply = entry.get("manager") == SAP_OPERATOR_NAME and entry.get("operation") == "Apply"
+    return is_own_apply and not entry.get("subresource")
 
 
 def _should_reclaim(entry: Raw, policy: UpdatePolicy, live: Raw) -> bool:
@@ -224,9 +216,7 @@ def without_reclaimed(applied: Raw, remaining: Sequence[Raw]) -> Raw:
     """
     ids = {_manager_id(entry) for entry in remaining}
     entries = applied["metadata"].get("managedFields") or ()
-    lost_sets = [
-        without_empty_metadata(entry.get("fieldsV1") or {}) for entry in entries if _manager_id(entry) not in ids
-    ]
+    lost_sets = [without_empty_metadata(item.get("fieldsV1") or {}) for item in entries if _manager_id(item) not in ids]
     kept_sets = [entry.get("fieldsV1") or {} for entry in entries if _manager_id(entry) in ids]
     preserving = (PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER)
     kept_sets += [entry["fieldsV1"] for entry in remaining if entry.get("manager") in preserving]

@@ -119,11 +119,8 @@ def _is_kept(
     adopted = reason is DeleteReason.PRUNE and policies.rolls_back and item.adopted  # it existed before the upgrade
     if adopted or (kind == NAMESPACE and not says_delete and _existed_before(item, live, policies)):
         return True
-    return (
-        reason is DeleteReason.RECREATE
-        and not explicit
-        and any(policy is not DeletePolicy.DELETE for policy in own_policies)
-    )
+    is_implicit_recreate = reason is DeleteReason.RECREATE and not explicit
+    return is_implicit_recreate and any(policy is not DeletePolicy.DELETE for policy in own_policies)
 
 
 def loses_data(live: Raw, pvcs: OwnedPvcs = NO_PVCS) -> bool:

@@ -99,10 +99,7 @@ class PrunePlanner(PlanBuilder):
         return handover_patch(live) if is_shared and not is_deleting(live) else None
 
     def _is_left_alone(self, item: Item, live: Raw) -> bool:
-        """Says whether the operator leaves the object as it is.
-
-        The Component's own Namespace can only disappear after the Component.
-        """
+        """Says whether the object is left as it is. The Component's own Namespace must outlast the Component."""
         snapshot = self._snapshot
         if snapshot.deleting and is_deleting(live) and item.key == (*NAMESPACE, "", snapshot.owner.namespace):
             return True

@@ -82,9 +82,7 @@ class _WavePlanner(PlanBuilder):
         super().__init__(records, snapshot)
         self._conflicts: list[Raw] = []
         self._unready: list[Item] = []
-        self._in_scope = [
-            dependent for dependent in snapshot.dependents.values() if is_within_waves(dependent, snapshot.last_wave)
-        ]
+        self._in_scope = [obj for obj in snapshot.dependents.values() if is_within_waves(obj, snapshot.last_wave)]
         until = snapshot.last_wave
         self.stops_for_hooks = until is not None and (until < 0 or len(self._in_scope) < len(snapshot.dependents))
         """Hooks must run before the other waves, and before anything is pruned."""
@@ -108,11 +106,8 @@ class _WavePlanner(PlanBuilder):
                 unready = tuple(self._unready) if len(self._unready) == len(self._waits) else ()
                 held_back = self._describe_held_back(ordered[len(reached) :], order)
                 return self.build()._replace(held_back=held_back, unready=unready)
-        return (
-            self.build(store=True)
-            if self._schedule_purges(reached, last_order, final=not self.stops_for_hooks)
-            else None
-        )
+        has_new_purges = self._schedule_purges(reached, last_order, final=not self.stops_for_hooks)
+        return self.build(store=True) if has_new_purges else None
 
     def _describe_held_back(self, later: Sequence[Dependent], order: int) -> str:
         """Names the next objects that are still unwritten, because the unready objects may be waiting for them."""
@@ -126,10 +121,8 @@ class _WavePlanner(PlanBuilder):
             return f"Held back until wave {order} is ready: {names}"
         needs_server = next_stage[1] is WaveStage.API_SERVICES
         cause = "an APIService needs its server" if needs_server else "this Component defines the kind"
-        return (
-            f"Held back until then, because {cause}: {names}. "
-            f"If an object needs one of them to become ready, give that object a higher {APPLY_ORDER}"
-        )
+        advice = f"If an object needs one of them to become ready, give that object a higher {APPLY_ORDER}"
+        return f"Held back until then, because {cause}: {names}. {advice}"
 
     def _record_job_results(self) -> bool:
         """Records the results of finished Jobs with a TTL. A Job keeps its finalizer until its result is stored."""

@@ -73,9 +73,7 @@ async def read_live_objects(
     if isinstance(by_name, KubeFailure):
         return by_name
     live |= by_name
-    gone_types = [
-        managed for item in inventory if _is_deleted(item, live.get(item.key)) for managed in item.managedTypes
-    ]
+    gone_types = [entry for item in inventory if _is_deleted(item, live.get(item.key)) for entry in item.managedTypes]
     for (group, kind), version in versions.items():
         api_down = group in resources.unavailable and (group, kind) not in served
         if api_down and not covers_kind(gone_types, group, version, kind):
@@ -164,11 +162,7 @@ class _LiveReader(NamedTuple):
 
 
 async def find_instance(
-    types: Sequence[ManagedType],
-    resources: ApiResources,
-    client: DynamicClient,
-    deadline: Deadline,
-    selector: str = "",
+    types: Sequence[ManagedType], resources: ApiResources, client: DynamicClient, deadline: Deadline, selector: str = ""
 ) -> Key | KubeFailure | None:
     """Returns an object of one of these types that matches the label selector, or None if there is none."""
     for resource in resources:

@@ -70,9 +70,8 @@ class Component(NamedTuple):
     def foreign_finalizers(self) -> tuple[str, ...]:
         """The finalizers other than Metacontroller's and SAP's, both of which are removed when finalizing ends."""
         found = self.raw["metadata"].get("finalizers") or ()
-        return tuple(
-            name for name in found if name not in (SAP_OPERATOR_NAME, finalizer_name(COMPONENT.plural, COMPONENT.group))
-        )
+        own_finalizers = (SAP_OPERATOR_NAME, finalizer_name(COMPONENT.plural, COMPONENT.group))
+        return tuple(name for name in found if name not in own_finalizers)
 
     @property
     def requeue_interval(self) -> timedelta:

@@ -107,9 +107,8 @@ class KnownKinds:
             if version in definition.versions:
                 return definition.scope
             served = " and ".join(definition.versions) or "no version"
-            return UnknownKind(
-                f"its CustomResourceDefinition in these manifests serves {served}, not {version}: correct one"
-            )
+            message = f"its CustomResourceDefinition in these manifests serves {served}, not {version}: correct one"
+            return UnknownKind(message)
         found = self._resources.find(group, kind, version)
         if found is not None:
             return Scope.NAMESPACED if found.namespaced else Scope.CLUSTER
@@ -121,7 +120,5 @@ class KnownKinds:
         other = self._resources.find(group, kind)
         if other is not None:
             return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}: write {other.api_version}")
-        return UnknownKind(
-            f"the cluster has no {kind} in apiVersion {api_version}: correct apiVersion and kind, "
-            "or install the CustomResourceDefinition, which can be in these manifests"
-        )
+        advice = "correct apiVersion and kind, or install the CustomResourceDefinition, which can be in these manifests"
+        return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}: {advice}")

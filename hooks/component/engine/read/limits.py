@@ -17,11 +17,8 @@ ETCD_MAX_BYTES = 3 * MIB // 2
 """The default size limit of one object in etcd."""
 RESERVED_BYTES = 32 * 2**10
 """Bytes for the rest of the status, with its longest message, and for etcd's own needs."""
-_IN_PROGRESS_FIELDS = {
-    "phase": Phase.UPDATING,
-    "status": Readiness.IN_PROGRESS,
-    "lastAppliedAt": "2000-01-01T00:00:00.000000Z",
-}
+_SAMPLE_TIME = "2000-01-01T00:00:00.000000Z"
+_IN_PROGRESS_FIELDS = {"phase": Phase.UPDATING, "status": Readiness.IN_PROGRESS, "lastAppliedAt": _SAMPLE_TIME}
 """The additional fields of a record while its object is being applied."""
 
 
@@ -47,10 +44,8 @@ def _referenced_names(spec: ComponentSpec) -> Iterator[tuple[str, str]]:
     for kind, source in spec.sourceRef:
         if isinstance(source, ObjectRef):
             yield from ((f"spec.sourceRef.{kind}.{part}", name or "") for part, name in source)
-    lists: dict[str, Sequence[DataRef] | None] = {
-        "valuesFrom": spec.valuesFrom,
-        "postBuild.substituteFrom": spec.postBuild.substituteFrom if spec.postBuild else None,
-    }
+    variables = spec.postBuild.substituteFrom if spec.postBuild else None
+    lists: dict[str, Sequence[DataRef] | None] = {"valuesFrom": spec.valuesFrom, "postBuild.substituteFrom": variables}
     for field, refs in lists.items():
         yield from ((f"spec.{field}[{index}].name", ref.name) for index, ref in enumerate(refs or ()))
     for field, part in (("decryption", spec.decryption), ("kubeConfig", spec.kubeConfig)):

@@ -95,10 +95,8 @@ def _metadata_faults(meta: object) -> Iterator[str]:
         name = format_value(meta.get("name"))
         yield f"metadata.name is {name}: write a text without / and %, in quotes if it is a number"
     if meta.get("namespace") not in (None, "") and not _has_namespace(meta):
-        yield (
-            f"metadata.namespace is {format_value(meta['namespace'])}: "
-            "write up to 63 lower-case letters, digits and hyphens, in quotes if it is a number"
-        )
+        advice = "write up to 63 lower-case letters, digits and hyphens, in quotes if it is a number"
+        yield f"metadata.namespace is {format_value(meta['namespace'])}: {advice}"
     for field in ("labels", "annotations"):
         yield from _string_map_faults(f"metadata.{field}", meta.get(field))
 

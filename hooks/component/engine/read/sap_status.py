@@ -87,7 +87,7 @@ def effective_digest(component: Raw, status: ComponentStatus, references: Mappin
 def inherit_digests(
     dependents: Iterable[Dependent], inventory: Iterable[Item], parent_digest: str
 ) -> dict[Key, Dependent]:
-    """Returns the dependents by key, the unchanged ones with their stored digest. `parent_digest` is the current digest."""
+    """Returns the dependents by key, with the stored digest if unchanged. `parent_digest` is the current digest."""
     wanted = {obj.key: obj for obj in dependents}
     for item in inventory:
         if item.digest and (obj := wanted.get(item.key)) and item.standsFor in (parent_digest, obj.digest):

@@ -88,9 +88,8 @@ def read_dependents(
     `others` are applied apart from them, and may define their kinds.
     """
     if len(objects) > MAX_OBJECTS:
-        return invalid(
-            f"the manifests have {len(objects)} objects: use several Components with at most {MAX_OBJECTS} each"
-        )
+        message = f"the manifests have {len(objects)} objects: use several Components with at most {MAX_OBJECTS} each"
+        return invalid(message)
     manifests, faults = _read_manifests(objects)
     defining, _ = _read_manifests([obj for obj in others if obj.get("kind") in (CRD[1], API_SERVICE[1])])
     definitions = [definition for _, definition in (*defining, *manifests) if definition]
@@ -132,10 +131,8 @@ def check_pruning(inventory: Sequence[Item], dependents: Sequence[Dependent], ow
                 f"add it again, with the annotation {names.DELETE_POLICY} set to orphan if you want to remove it later"
             )
         elif members:
-            faults.append(
-                f"{item.key} is no longer in the manifests, but objects that need it are: "
-                f"add it again, or remove {list_first(members)}"
-            )
+            advice = f"add it again, or remove {list_first(members)}"
+            faults.append(f"{item.key} is no longer in the manifests, but objects that need it are: {advice}")
     if len(wanted) + len(dropped) > MAX_OBJECTS:
         faults.append(
             f"{len(wanted)} objects in the manifests and {len(dropped)} that are still to be deleted are too many: "
@@ -238,15 +235,11 @@ def _order_faults(dependents: Sequence[Dependent]) -> Iterator[str]:
     for container in dependents:
         for member in index.members_of(container.key, container.managed_types):
             if member.apply_order < container.apply_order:
-                yield (
-                    f"{member.key} needs {container.key}, but has apply order {member.apply_order}: "
-                    f"set its annotation {names.APPLY_ORDER} to at least {container.apply_order}"
-                )
+                advice = f"set its annotation {names.APPLY_ORDER} to at least {container.apply_order}"
+                yield f"{member.key} needs {container.key}, but has apply order {member.apply_order}: {advice}"
             if member.delete_order > container.delete_order:
-                yield (
-                    f"{member.key} needs {container.key}, but has delete order {member.delete_order}: "
-                    f"set its annotation {names.DELETE_ORDER} to at most {container.delete_order}"
-                )
+                advice = f"set its annotation {names.DELETE_ORDER} to at most {container.delete_order}"
+                yield f"{member.key} needs {container.key}, but has delete order {member.delete_order}: {advice}"
 
 
 class _MemberIndex:

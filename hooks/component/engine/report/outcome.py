@@ -71,15 +71,12 @@ class Outcome(NamedTuple):
 Result = Outcome | KubeFailure
 
 SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, "Nothing is applied while spec.suspend is true")
-RESTARTING = Outcome(
-    State.PROCESSING, Reason.RESTARTING, "The Component or something that it refers to has changed", REQUEUE_NOW
-)
-CLUSTER_CHANGED = RESTARTING._replace(
-    message="The objects in the previous cluster are left behind", inventory=(), hooks=()
-)
-MUST_STORE = Outcome(
-    State.PROCESSING, Reason.PROCESSING, "The list of objects is stored before they are written", REQUEUE_NOW
-)
+_RESTARTING_MESSAGE = "The Component or something that it refers to has changed"
+RESTARTING = Outcome(State.PROCESSING, Reason.RESTARTING, _RESTARTING_MESSAGE, REQUEUE_NOW)
+_CLUSTER_CHANGED_MESSAGE = "The objects in the previous cluster are left behind"
+CLUSTER_CHANGED = RESTARTING._replace(message=_CLUSTER_CHANGED_MESSAGE, inventory=(), hooks=())
+_MUST_STORE_MESSAGE = "The list of objects is stored before they are written"
+MUST_STORE = Outcome(State.PROCESSING, Reason.PROCESSING, _MUST_STORE_MESSAGE, REQUEUE_NOW)
 DELETED = Outcome(State.DELETING, Reason.DELETION_PROCESSING, "All objects are deleted")
 
 
@@ -109,10 +106,8 @@ def with_stale_source(outcome: Outcome, cause: str, revision: str, outdated: boo
     if outdated and outcome.state is State.READY:
         outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
     must_poll = outdated and outcome.state is not State.PROCESSING
-    return outcome._replace(
-        message=message,
-        requeue_after=min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if must_poll else outcome.requeue_after,
-    )
+    delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if must_poll else outcome.requeue_after
+    return outcome._replace(message=message, requeue_after=delay)
 
 
 def check_cluster_change(component: Component, location: ClusterLocation) -> Outcome | None:
@@ -193,9 +188,8 @@ def _unfinished_outcome(state: State, reason: Reason, plan: Plan) -> Outcome:
     if plan.waits:
         text = ". ".join(filter(None, (capitalize(join_messages(plan.waits)).rstrip("."), plan.held_back)))
         return Outcome(state, reason, text, waits_for_objects=True, unready=plan.unready)
-    return Outcome(
-        state, reason, "Waiting until the deleted objects are certain to stay away", requeue_at=plan.settled_at
-    )
+    text = "Waiting until the deleted objects are certain to stay away"
+    return Outcome(state, reason, text, requeue_at=plan.settled_at)
 
 
 def join_messages(texts: tuple[str, ...]) -> str:

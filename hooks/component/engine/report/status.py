@@ -130,13 +130,10 @@ def _ready_condition(stored: Raw, outcome: Outcome, now: datetime) -> Raw:
     old = conditions_by_type(stored.get("conditions")).get("Ready", {})
     status = _READY_STATUS.get(outcome.state, "Unknown")
     since = old.get("status") == status and old.get("lastTransitionTime")
-    return {
-        "type": "Ready",
-        "status": status,
-        "reason": str(outcome.reason),
-        "message": one_line(outcome.message, MAX_MESSAGE_LENGTH),
-        "lastTransitionTime": since or format_time(now),
-    }
+    reason = str(outcome.reason)
+    message = one_line(outcome.message, MAX_MESSAGE_LENGTH)
+    changed_at = since or format_time(now)
+    return {"type": "Ready", "status": status, "reason": reason, "message": message, "lastTransitionTime": changed_at}
 
 
 def _applied_fields(raw: Raw, status: Raw) -> Raw:

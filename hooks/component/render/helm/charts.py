@@ -164,10 +164,8 @@ def _check_installable(meta: dict[str, Any], subcharts: set[str], file: str) -> 
     declared = meta.get("dependencies")
     for entry in declared if isinstance(declared, list) else ():
         if isinstance(entry, dict) and str(entry.get("name")) not in subcharts:
-            raise BadInput(
-                f'{file}: the dependency "{entry.get("name")}" is not in the folder charts: add it with '
-                "`helm dependency build`, or use a HelmChart of Flux as the source"
-            )
+            advice = "add it with `helm dependency build`, or use a HelmChart of Flux as the source"
+            raise BadInput(f'{file}: the dependency "{entry.get("name")}" is not in the folder charts: {advice}')
 
 
 def _without_external_refs(path: str, content: bytes) -> bytes:

@@ -29,11 +29,9 @@ class BadTemplate(BadInput):
 class HelmEngine:
     def __init__(self, gateway: Gateway) -> None:
         self._gateway = gateway
-        kubeconfig = {
-            "current-context": "gateway",
-            "contexts": [{"name": "gateway", "context": {"cluster": "gateway"}}],
-            "clusters": [{"name": "gateway", "cluster": {"server": gateway.url}}],
-        }
+        contexts = [{"name": "gateway", "context": {"cluster": "gateway"}}]
+        clusters = [{"name": "gateway", "cluster": {"server": gateway.url}}]
+        kubeconfig = {"current-context": "gateway", "contexts": contexts, "clusters": clusters}
         self._config = Config(kubeconfig_content=json.dumps(kubeconfig))
 
     def render(
@@ -91,9 +89,7 @@ def _simplify_error(error: str, origin: Callable[[str], str | None]) -> str:
     """Reduces the engine's stack of calls to the user's innermost and outermost place, and the cause."""
     found = list(_ERROR_LOCATION.finditer(error))
     cause = " ".join(_ERROR_NOISE.sub("", error[found[-1].end() :] if found else error).split())
-    locations = [
-        f"{name}, line {match[2]}" for match in found if match[1] != HELPERS_PATH and (name := origin(match[1]))
-    ]
-    if not locations:
+    places = [f"{name}, line {match[2]}" for match in found if match[1] != HELPERS_PATH and (name := origin(match[1]))]
+    if not places:
         return cause
-    return f"{locations[-1]}: {cause}" + (f" (called from {locations[0]})" if locations[0] != locations[-1] else "")
+    return f"{places[-1]}: {cause}" + (f" (called from {places[0]})" if places[0] != places[-1] else "")

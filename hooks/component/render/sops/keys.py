@@ -29,9 +29,8 @@ def decrypt_data_key(metadata: Mapping[str, str], keys: Mapping[str, bytes]) -> 
         return shares[0]
     needed = int(metadata.get("shamir_threshold", 0)) or len(groups)
     if len(shares) < needed:
-        raise BadInput(
-            f"the file needs keys of {needed} key groups, but {_SECRET_LABEL} has {len(shares)}; add the others"
-        )
+        message = f"the file needs keys of {needed} key groups, but {_SECRET_LABEL} has {len(shares)}; add the others"
+        raise BadInput(message)
     return _combine_shares(shares)
 
 
