@@ -5,11 +5,11 @@ import sys
 
 PROGRAM = """
 import sys
-from hooks.aruba.operator import Settings, sources
+from hooks.aruba.operator import Settings, credential_source
 from hooks.common.clock import SystemClock
 
 for enabled in (False, True):
-    sources(lambda: Settings(vault_enabled=enabled), SystemClock())
+    credential_source(lambda: Settings(vault_enabled=enabled), SystemClock())
     print("hvac" in sys.modules)
 """
 

@@ -126,5 +126,5 @@ def _crd_kind() -> Resource:
         namespaced=False,
         categories=("api-extensions",),
         check=crd.validate_crd,
-        cleanup=crd.CLEANUP_FINALIZER,
+        cleanup_finalizer=crd.CLEANUP_FINALIZER,
     )
