@@ -38,8 +38,9 @@ def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
         return False
     if _was_rejected(component):
         return True
-    if _will_remediate(component):
-        return False
+    if _needs_remediation(component):
+        # If no retry or rollback is left, the operator says why after its grace period. Wait for that explanation.
+        return not _can_remediate(component) and unchanged_for >= 2 * min(FAILURE_GRACE, component.timeout)
     # An object that still starts may be the webhook that refuses another one.
     starting = any(item.status is Readiness.IN_PROGRESS for item in component.status.inventory)
     return reason == Reason.TIMEOUT or (unchanged_for >= FAILURE_GRACE and not starting)
@@ -51,10 +52,16 @@ def _was_rejected(component: Component) -> bool:
     return digest is not None and not (operation and operation.processingDigest == digest)
 
 
-def _will_remediate(component: Component) -> bool:
-    """Whether the operator will try the upgrade again or roll it back, if the error lasts."""
-    policy, status = component.spec.rollback if component.spec else None, component.status
-    if not (policy and policy.automatic and (operation := status.operation) and is_upgrading(operation)):
+def _needs_remediation(component: Component) -> bool:
+    """Whether an upgrade that has changed something is running under an automatic rollback policy."""
+    policy, operation = component.spec.rollback if component.spec else None, component.status.operation
+    if not (policy and policy.automatic and operation):
         return False
-    can_roll_back = bool(status.history and status.history[-1].secret)
-    return (operation.retries < policy.retries or can_roll_back) and not has_nothing_to_undo(component, operation)
+    return is_upgrading(operation) and not has_nothing_to_undo(component, operation)
+
+
+def _can_remediate(component: Component) -> bool:
+    """Whether a retry is left, or the history has the manifests for a rollback."""
+    policy, status = component.spec.rollback if component.spec else None, component.status
+    has_retry = policy is not None and status.operation is not None and status.operation.retries < policy.retries
+    return has_retry or bool(status.history and status.history[-1].secret)
