@@ -160,7 +160,9 @@ def _call_checked(function: Callable[..., Any], arguments: tuple[Any, ...]) -> A
     if len(parameters) != len(arguments):
         raise BadInput(f"got {len(arguments)} arguments, but needs {len(parameters)}")
     for number, (parameter, value) in enumerate(zip(parameters, arguments, strict=True), 1):
-        kind, type_name = _ARGUMENT_TYPES.get(parameter.annotation, (object, ""))
+        # The annotation is a string if the function's module postpones annotations, and a class otherwise.
+        annotation = getattr(parameter.annotation, "__name__", parameter.annotation)
+        kind, type_name = _ARGUMENT_TYPES.get(annotation, (object, ""))
         if not isinstance(value, kind):
             raise BadInput(f"argument {number} must be {type_name}")
     return function(*arguments)
