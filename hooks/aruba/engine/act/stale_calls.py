@@ -24,8 +24,8 @@ StaleCheck = Stale | KubeFailure | SchemaChanged | None
 async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
     """Checks a call whose step only writes the status.
 
-    A reply to a stale call could overwrite a newer status, which would start another pass, and so on without end (mc
-    §3.5). The conclusion that an edit needs no request must be true of the live spec, which may have a newer schema.
+    A reply to a stale call could overwrite a newer status, which would start another pass, and so on without end
+    (mc §3.5). That an edit needs no request must be true of the live spec, which may have a newer schema.
     """
     is_current = assessment.shows_last_reply and not (assessment.edited and step is Step.DONE)
     trusted = is_current or is_at_rest(step, assessment)
