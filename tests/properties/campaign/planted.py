@@ -55,9 +55,9 @@ PLANTED = {
         "cloud.errors:classify_response", lambda failure, *_: failure._replace(sent=False), HARM, "done_but_refused lag"
     ),
     "the client repeats any failed write": Planted(
-        "cloud.retry:is_connect_error", lambda *_: True, HARM, "done_but_refused"
+        "cloud.errors:is_connect_error", lambda *_: True, HARM, "done_but_refused"
     ),
-    "a rejected token is kept": Planted("cloud.retry:is_unauthorized", lambda *_: False, "not all", "revoked"),
+    "a rejected token is kept": Planted("cloud.errors:is_unauthorized", lambda *_: False, "not all", "revoked"),
     "nobody looks for the owner tag": Planted(
         "engine.observe.resource:_match_by_tag", lambda *_: None, HARM, "done_but_refused"
     ),
