@@ -180,9 +180,9 @@ class Lacking:
 
 sys.meta_path.insert(0, Lacking())
 import hooks.cli.serve, hooks.aruba.operator
-rooms = "aruba.cloud aruba.credentials aruba.engine contract edge kube meta settings telemetry"
-for room in rooms.split():
-    for found in pkgutil.walk_packages(import_module(f"hooks.{room}").__path__, f"hooks.{room}."):
+packages = "aruba.cloud aruba.credentials aruba.engine common kube server"
+for package in packages.split():
+    for found in pkgutil.walk_packages(import_module(f"hooks.{package}").__path__, f"hooks.{package}."):
         import_module(found.name)
 """
 """Imports everything that `serve` can need. Other commands run on a person's machine."""
