@@ -163,7 +163,7 @@ def test_a_package_missing_in_the_answer_counts_as_not_checked(capsys):
 def test_problems_of_an_installed_package_are_reported(capsys, change, words):
     def odd(name):
         found = here(name)
-        kept = {"version": found.version, "licence": found.licence, "python": found.python, "needs": ()}
+        kept = {"version": found.version, "licence": found.licence, "python": found.python, "requirements": ()}
         return found if name != "h11" else change if change is None else InstalledPackage(**{**kept, **change})
 
     code, lines, _ = run_audit(capsys, [answer()], look=odd)
