@@ -1,4 +1,4 @@
 """What the passes of both operators need: the Kubernetes port, fenced patches, freshness checks and requeue times.
 
-Nothing here makes requests or reads a clock by itself. Start with `ports`.
+Requests and the time come through the ports that the caller passes. Start with `ports`.
 """

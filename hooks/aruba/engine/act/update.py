@@ -93,7 +93,7 @@ async def _send_with_secret(
 async def _rediff_and_put(
     assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Diffs again against the new GET before the PUT, because the cloud also changes this resource by itself."""
+    """Compares the spec with a fresh GET before the PUT, because the cloud also changes this resource."""
     remaining = next((item for item in compute_diff(assessment, live).changes if item.change == pending.change), None)
     if remaining is None:
         return Done()

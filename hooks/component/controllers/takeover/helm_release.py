@@ -96,7 +96,7 @@ def _unpack_record(secret: Raw) -> Raw:
 
 
 def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bool) -> Operation:
-    """Returns the first operation. If nothing changes, it stands for the release's last one, and no Helm hook runs."""
+    """Returns the first operation. If nothing changes, it continues the Helm release, and no Helm hook runs."""
     last = release.revision if release else 1
     return Operation(
         type=OperationType.UPGRADE,

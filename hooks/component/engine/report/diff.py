@@ -41,7 +41,7 @@ def diff_lines(before: Raw, after: Raw, redactor: Redactor) -> Iterator[str]:
             yield f"{sign} {path}: {_format_value(new if old is None else old, redactor)}"
         else:
             new_text = _format_value(new, redactor)
-            # If the new value is a secret, so is the old value, even if no Secret has it any more.
+            # Treat the old value as secret if the new value is, even if no Secret contains it any more.
             old_text = REDACTED if REDACTED in new_text else _format_value(old, redactor)
             line = f"~ {path}: {old_text} → {new_text}"
             fits = len(line) <= _MAX_LINE_LENGTH

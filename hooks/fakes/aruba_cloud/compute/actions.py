@@ -1,6 +1,6 @@
 """The actions of a server: power, and attaching or detaching other resources (api §8.9).
 
-During an action the server is `Updating`, and so are the volumes and elastic IPs that it attaches or detaches. Both
+An action sets the server, and the volumes and elastic IPs that it attaches or detaches, to `Updating`. Both
 sides show the new link when the action is complete.
 """
 
