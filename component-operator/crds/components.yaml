@@ -17,6 +17,13 @@ spec:
       storage: true
       subresources:
         status: {}
+      selectableFields:
+        - jsonPath: .spec.sourceRef.blueprint.name
+        - jsonPath: .spec.sourceRef.fluxGitRepository.name
+        - jsonPath: .spec.sourceRef.fluxOciRepository.name
+        - jsonPath: .spec.sourceRef.fluxBucket.name
+        - jsonPath: .spec.sourceRef.fluxHelmChart.name
+        - jsonPath: .status.sourceRef.artifact.url
       additionalPrinterColumns:
         - name: State
           type: string
@@ -845,6 +852,9 @@ spec:
                         description: When the object stopped being needed.
                         type: string
                         format: date-time
+                      settled:
+                        description: The object is no longer needed, and no earlier request can create it again.
+                        type: boolean
                       vanished:
                         description: The object left the manifests although no values or files changed. If it holds data,
                           pruning needs confirmation.
@@ -907,6 +917,20 @@ spec:
                       - applyOrder
                       - deleteOrder
                       - digest
+                existingObjects:
+                  description: Shows that no object was created recently, so that a deletion need not wait for late requests.
+                  type: object
+                  properties:
+                    digest:
+                      description: Digest of their UIDs.
+                      type: string
+                    since:
+                      description: When the operator first found exactly these objects.
+                      type: string
+                      format: date-time
+                  required:
+                    - digest
+                    - since
                 cluster:
                   description: 'Where the objects are: local, or the URL of another API server.'
                   type: string

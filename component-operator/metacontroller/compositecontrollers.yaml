@@ -25,7 +25,7 @@ spec:
     customize:
       version: v2
       webhook:
-        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
         timeout: 5s
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1
@@ -53,5 +53,67 @@ spec:
     customize:
       version: v2
       webhook:
-        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize
+        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
         timeout: 5s
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: DecoratorController
+metadata:
+  name: wake.core.cs.sap.com
+spec:
+  resources:
+    - apiVersion: apps/v1
+      resource: deployments
+      labelSelector:
+        matchExpressions:
+          - key: component-operator.cs.sap.com/owner-id
+            operator: Exists
+    - apiVersion: apps/v1
+      resource: statefulsets
+      labelSelector:
+        matchExpressions:
+          - key: component-operator.cs.sap.com/owner-id
+            operator: Exists
+    - apiVersion: apps/v1
+      resource: daemonsets
+      labelSelector:
+        matchExpressions:
+          - key: component-operator.cs.sap.com/owner-id
+            operator: Exists
+    - apiVersion: batch/v1
+      resource: jobs
+      labelSelector:
+        matchExpressions:
+          - key: component-operator.cs.sap.com/owner-id
+            operator: Exists
+    - apiVersion: core.cs.sap.com/v1alpha1
+      resource: components
+      labelSelector:
+        matchExpressions:
+          - key: component-operator.cs.sap.com/has-dependers
+            operator: Exists
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/wake
+        timeout: 30s
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: DecoratorController
+metadata:
+  name: wake-leases.core.cs.sap.com
+spec:
+  resources:
+    - apiVersion: coordination.k8s.io/v1
+      resource: leases
+      labelSelector:
+        matchExpressions:
+          - key: component-operator.cs.sap.com/watches-deletion
+            operator: Exists
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/wake
+        timeout: 30s

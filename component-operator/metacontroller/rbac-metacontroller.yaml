@@ -79,6 +79,14 @@ rules:
       - list
       - watch
   - apiGroups:
+      - coordination.k8s.io
+    resources:
+      - leases
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
       - source.toolkit.fluxcd.io
     resources:
       - gitrepositories

@@ -125,6 +125,14 @@ rules:
     - list
     - watch
   - apiGroups:
+    - coordination.k8s.io
+    resources:
+    - leases
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
     - source.toolkit.fluxcd.io
     resources:
     - gitrepositories
@@ -416,7 +424,7 @@ spec:
             namespace: component-system
           type: Bearer
         timeout: 5s
-        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
     finalize:
       version: v2
       webhook:
@@ -468,7 +476,7 @@ spec:
             namespace: component-system
           type: Bearer
         timeout: 5s
-        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize
+        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
     finalize:
       version: v2
       webhook:
@@ -496,3 +504,89 @@ spec:
     ignoreStatusChanges: true
     resource: blueprints
   resyncPeriodSeconds: 300
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: DecoratorController
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: component-operator
+    app.kubernetes.io/name: component-operator
+    app.kubernetes.io/part-of: component-operator
+    app.kubernetes.io/version: 0.1.0
+  name: wake.core.cs.sap.com
+spec:
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: component-hook-token
+            namespace: component-system
+          type: Bearer
+        timeout: 30s
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/wake
+  resources:
+  - apiVersion: apps/v1
+    labelSelector:
+      matchExpressions:
+      - key: component-operator.cs.sap.com/owner-id
+        operator: Exists
+    resource: deployments
+  - apiVersion: apps/v1
+    labelSelector:
+      matchExpressions:
+      - key: component-operator.cs.sap.com/owner-id
+        operator: Exists
+    resource: statefulsets
+  - apiVersion: apps/v1
+    labelSelector:
+      matchExpressions:
+      - key: component-operator.cs.sap.com/owner-id
+        operator: Exists
+    resource: daemonsets
+  - apiVersion: batch/v1
+    labelSelector:
+      matchExpressions:
+      - key: component-operator.cs.sap.com/owner-id
+        operator: Exists
+    resource: jobs
+  - apiVersion: core.cs.sap.com/v1alpha1
+    labelSelector:
+      matchExpressions:
+      - key: component-operator.cs.sap.com/has-dependers
+        operator: Exists
+    resource: components
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: DecoratorController
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: component-operator
+    app.kubernetes.io/name: component-operator
+    app.kubernetes.io/part-of: component-operator
+    app.kubernetes.io/version: 0.1.0
+  name: wake-leases.core.cs.sap.com
+spec:
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: component-hook-token
+            namespace: component-system
+          type: Bearer
+        timeout: 30s
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/wake
+  resources:
+  - apiVersion: coordination.k8s.io/v1
+    labelSelector:
+      matchExpressions:
+      - key: component-operator.cs.sap.com/watches-deletion
+        operator: Exists
+    resource: leases

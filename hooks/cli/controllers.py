@@ -1,4 +1,4 @@
-"""`controllers`: prints CompositeControllers for webhooks that use TLS or authenticate their callers.
+"""`controllers`: prints Metacontroller's controllers for webhooks that use TLS or authenticate their callers.
 
 They replace those in metacontroller/, which call a Service inside the cluster by plain HTTP.
 """
@@ -16,7 +16,7 @@ from hooks.cli.shared.operators import add_operator, import_operator_module
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file
 from hooks.common.parsing.text import read_pem
-from hooks.manifests import composite_controllers, metacontroller_secrets
+from hooks.manifests import all_controllers, metacontroller_secrets
 from hooks.manifests.controllers import RESYNC_PERIOD, SecretLocation, WebhookAuth
 from hooks.manifests.yaml_writer import render_manifest
 
@@ -58,7 +58,7 @@ def run(args: Namespace) -> int:
     bearer = args.bearer_secret and args.bearer_secret._replace(key=args.bearer_secret.key or TOKEN_KEY)
     auth = WebhookAuth(ca, bearer, args.client_secret, quote(args.edition, safe=""))
     names = manifests.names(base_url, args.kind_groups) if args.kind_groups else manifests.names(base_url)
-    items = composite_controllers(names, resync_period=args.resync_period, auth=auth)
+    items = all_controllers(names, resync_period=args.resync_period, auth=auth)
     if bearer or args.client_secret:
         items.append(metacontroller_secrets(names))
     sys.stdout.write(render_manifest(manifests.BANNER, items))

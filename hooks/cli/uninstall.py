@@ -23,6 +23,7 @@ EXAMPLES = """
 %(prog)s
 %(prog)s --operator component
 """
+_CONTROLLER_KINDS = ("CompositeController", "DecoratorController")
 _KEPT_FOR_ARUBA = (
     "all cloud resources, which are still billed, and their objects and CRDs",
     "the Namespace {namespace}, with the API key and the token",
@@ -79,13 +80,13 @@ async def _uninstall(cluster: ApiClient, args: Namespace) -> int:
 
 
 async def _stop_controllers(cluster: ApiClient, installation: ChartInstallation) -> None:
-    """Deletes the release's CompositeControllers first. Helm would begin with the webhooks' permissions.
+    """Deletes the release's controllers first. Helm would begin with the webhooks' permissions.
 
     A pass without them would leave an error in the status of a healthy object. If this step fails, Helm deletes them.
     """
     for item in installation.release.objects if installation.release else ():
-        if item["kind"] == "CompositeController":
-            await cluster.request("DELETE", f"{METACONTROLLER_API}/compositecontrollers/{meta(item)['name']}")
+        if item["kind"] in _CONTROLLER_KINDS:
+            await cluster.request("DELETE", f"{METACONTROLLER_API}/{item['kind'].lower()}s/{meta(item)['name']}")
 
 
 async def _check_safe(cluster: ApiClient, installed: list[ChartInstallation]) -> None:
@@ -98,7 +99,7 @@ async def _check_safe(cluster: ApiClient, installed: list[ChartInstallation]) ->
         )
     if not any(map(_has_metacontroller, installed)):
         return
-    own = {meta(item).get("name") for item in objects if item["kind"] == "CompositeController"}
+    own = {meta(item).get("name") for item in objects if item["kind"] in _CONTROLLER_KINDS}
     others = [
         name
         for plural in ("compositecontrollers", "decoratorcontrollers")

@@ -92,26 +92,30 @@ class DynamicClient:
         *,
         selector: str = "",
         namespace: str = "",
-        name: str = "",
+        field: tuple[str, str] = ("", ""),
         metadata_only: bool = False,
         limit: int | None = None,
         summary: Callable[[Raw], Raw] | None = None,
     ) -> list[Raw] | KubeFailure:
         """Returns the objects that match the label selector, in all Namespaces by default.
 
-        With a `name`, the API server may leave out all others. `limit` ends the list early, for callers that only ask
-        whether there are any. `summary` replaces each object, so that only a few whole ones are in memory at a time.
+        With the path and value of a `field`, the API server may leave out all others. `limit` ends the
+        list early, for callers that only ask whether there are any. `summary` replaces each object, so that only a few
+        whole ones are in memory at a time.
         """
         found: list[Raw] = []
         size = SMALL_PAGE if summary else PAGE
         query = {"limit": str(min(size, limit or size)), **({"labelSelector": selector} if selector else {})}
-        if name and set(name).isdisjoint("\\,="):  # a selector would need escapes for such names, which Roles can have
-            query["fieldSelector"] = f"metadata.name={name}"
+        path, value = field
+        if value and set(value).isdisjoint("\\,="):  # a selector would need escapes, as for the names of some Roles
+            query["fieldSelector"] = f"{path}={value}"
         headers = {"Accept": METADATA_LIST} if metadata_only else {}
         while True:
             response = await self._request("GET", resource, namespace, None, deadline, query=query, headers=headers)
             if isinstance(response, KubeFailure):
                 return response
+            if response.status_code == 400 and query.pop("fieldSelector", ""):
+                continue  # Kubernetes 1.30, or an older CRD, cannot select by this field
             page = json_body(response)
             if response.status_code != 200 or "items" not in page:
                 return to_failure(response)

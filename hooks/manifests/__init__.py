@@ -3,7 +3,13 @@
 Each operator's own `manifests` package calls it with what is specific to that operator. Start with `files`.
 """
 
-from hooks.manifests.controllers import CUSTOMIZE_TIMEOUT, RESYNC_PERIOD, WEBHOOK_TIMEOUT, composite_controllers
+from hooks.manifests.controllers import (
+    CUSTOMIZE_TIMEOUT,
+    RESYNC_PERIOD,
+    WEBHOOK_TIMEOUT,
+    all_controllers,
+    composite_controllers,
+)
 from hooks.manifests.crd import custom_resource_definition
 from hooks.manifests.names import OperatorNames
 from hooks.manifests.rbac import metacontroller_rbac, metacontroller_secrets, webhooks_rbac
@@ -15,6 +21,7 @@ __all__ = [
     "WEBHOOK_TIMEOUT",
     "OperatorNames",
     "ServedKind",
+    "all_controllers",
     "composite_controllers",
     "custom_resource_definition",
     "metacontroller_rbac",

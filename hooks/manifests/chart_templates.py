@@ -12,7 +12,7 @@ from pathlib import Path
 
 from hooks.common.kube_types.objects import Raw
 from hooks.manifests.chart_values_files import ChartValue, template_defaults
-from hooks.manifests.controllers import composite_controllers
+from hooks.manifests.controllers import all_controllers
 from hooks.manifests.metacontroller import subchart_files
 from hooks.manifests.names import OperatorNames
 from hooks.manifests.rbac import metacontroller_secrets, rule
@@ -46,7 +46,7 @@ def shared_chart_files(
         },
         f"{chart}/generated/compositecontrollers.yaml": render_manifest(
             header,
-            [{"items": composite_controllers(names._replace(base_url=""), resync_period=0)}],
+            [{"items": all_controllers(names._replace(base_url=""), resync_period=0)}],
             "The template adds host and credentials, and the resync period where it is 0.",
         ),
         f"{chart}/generated/rbac.yaml": render_manifest(header, [rules]),

@@ -1,4 +1,4 @@
-"""Builds the CompositeControllers that make Metacontroller call the webhooks, one for each kind.
+"""Builds the controllers that make Metacontroller call the webhooks.
 
 Called for the generated manifests, and by local mode with its own base URL. Never change the names of the controllers:
 finalizers contain them.
@@ -6,7 +6,8 @@ finalizers contain them.
 
 from typing import Any, NamedTuple
 
-from hooks.manifests.names import OperatorNames
+from hooks.common.webhook_api.controller import DECORATED_PARAMETER
+from hooks.manifests.names import Decorator, OperatorNames
 
 WEBHOOK_TIMEOUT = 30
 """Seconds that Metacontroller waits for sync and finalize. A pass must end earlier."""
@@ -38,8 +39,39 @@ class WebhookAuth(NamedTuple):
     """Secret with Metacontroller's client certificate, `tls.crt` and `tls.key`."""
     edition: str = ""
 
+    @property
+    def query(self) -> str:
+        return f"?edition={self.edition}" if self.edition else ""
+
 
 NO_AUTH = WebhookAuth()
+
+
+def all_controllers(
+    names: OperatorNames, resync_period: int = RESYNC_PERIOD, auth: WebhookAuth = NO_AUTH
+) -> list[dict[str, Any]]:
+    """Returns the CompositeControllers and the DecoratorControllers. The former tell the webhooks about the latter."""
+    composites = composite_controllers(names, resync_period=resync_period, auth=auth)
+    for controller in composites if names.decorated else ():
+        webhook = controller["spec"]["hooks"]["customize"]["webhook"]
+        url, _, edition = webhook["url"].partition("?")
+        webhook["url"] = f"{url}?{DECORATED_PARAMETER}={','.join(names.decorated)}" + f"&{edition}" * bool(edition)
+    return [*composites, *(decorator_controller(names, decorator, auth) for decorator in names.decorators)]
+
+
+def decorator_controller(names: OperatorNames, decorator: Decorator, auth: WebhookAuth = NO_AUTH) -> dict[str, Any]:
+    """Returns a DecoratorController without the hook `finalize`, so that the objects get no finalizer."""
+    resources: list[dict[str, Any]] = []
+    for kind in decorator.kinds:
+        selector = {"labelSelector": {"matchExpressions": [{"key": kind.label, "operator": "Exists"}]}}
+        resources.append({"apiVersion": kind.api_version, "resource": kind.plural} | (selector if kind.label else {}))
+    url = f"{names.base_url}/v2/{decorator.plural}/wake{auth.query}"
+    return {
+        "apiVersion": "metacontroller.k8s.io/v1alpha1",
+        "kind": "DecoratorController",
+        "metadata": {"name": f"{decorator.name}.{names.group}"},
+        "spec": {"resources": resources, "hooks": {"sync": _webhook(url, WEBHOOK_TIMEOUT, auth)}},
+    }
 
 
 def composite_controllers(
@@ -61,7 +93,6 @@ def _controller(
     parent: dict[str, Any] = {"apiVersion": f"{group}/{version}", "resource": plural}
     if names.ignore_status_changes:
         parent["ignoreStatusChanges"] = True
-    query = f"?edition={auth.edition}" if auth.edition else ""
     return {
         "apiVersion": "metacontroller.k8s.io/v1alpha1",
         "kind": "CompositeController",
@@ -71,7 +102,7 @@ def _controller(
             "resyncPeriodSeconds": DAY if plural in names.own_interval else resync_period,
             "parentResource": parent,
             "hooks": {
-                name: _webhook(f"{base_url}/v2/{plural}/{name}{query}", timeout, auth)
+                name: _webhook(f"{base_url}/v2/{plural}/{name}{auth.query}", timeout, auth)
                 for name, timeout in timeouts.items()
                 if name != "finalize" or plural not in names.without_finalizer
             },

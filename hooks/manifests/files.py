@@ -5,7 +5,7 @@ from posixpath import relpath
 from typing import Any, NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.manifests.controllers import composite_controllers
+from hooks.manifests.controllers import all_controllers
 from hooks.manifests.crd import custom_resource_definition
 from hooks.manifests.names import OperatorNames
 from hooks.manifests.served_kind import ServedKind
@@ -38,7 +38,7 @@ def operator_files(banner: str, folders: OutputFolders, operator: OperatorManife
     name = f"the {operator.title} (`{operator.names.group}`)"
     return {
         f"{folders.crds}/README.md": _readme(banner, f"The CRDs of {name}."),
-        f"{folders.metacontroller}/README.md": _readme(banner, f"The CompositeControllers and RBAC objects of {name}."),
+        f"{folders.metacontroller}/README.md": _readme(banner, f"The controllers and RBAC objects of {name}."),
         **_in_folder(folders.crds, _crd_files(banner, operator)),
         **_in_folder(
             folders.metacontroller,
@@ -74,7 +74,7 @@ def _metacontroller_files(banner: str, operator: OperatorManifests, crds: str) -
     files = {
         "compositecontrollers.yaml": render_manifest(
             banner,
-            composite_controllers(names),
+            all_controllers(names),
             "Install Metacontroller first. Do not change the names: finalizers contain them.",
         ),
         "rbac-metacontroller.yaml": render_manifest(banner, operator.metacontroller_rbac, *notes),

@@ -3,6 +3,21 @@
 from typing import NamedTuple
 
 
+class DecoratedKind(NamedTuple):
+    api_version: str
+    plural: str
+    label: str = ""
+    """If set, only objects with this label are reported."""
+
+
+class Decorator(NamedTuple):
+    """A DecoratorController that reports the changes of objects to the webhook `wake` of the kind `plural`."""
+
+    name: str
+    plural: str
+    kinds: tuple[DecoratedKind, ...]
+
+
 class OperatorNames(NamedTuple):
     """API group, version and plurals of the kinds, and names of the installed objects."""
 
@@ -24,6 +39,9 @@ class OperatorNames(NamedTuple):
     """Plurals whose deletion needs no work, so they have no webhook `finalize`."""
     created: tuple[str, ...] = ()
     """Plurals whose objects the webhooks create."""
+    decorators: tuple[Decorator, ...] = ()
+    decorated: tuple[str, ...] = ()
+    """Plurals whose changes start the right passes without related rules, if the decorators are installed."""
 
     @property
     def aggregate_label(self) -> str:

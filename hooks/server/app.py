@@ -38,7 +38,7 @@ def build_webhook_app(
 
     async def handle(request: Request) -> Response:
         controller, webhook = controllers.get(request.path_params["plural"]), request.path_params["hook"]
-        if controller is None or webhook not in WEBHOOKS:
+        if controller is None or not (webhook in WEBHOOKS or (webhook == "wake" and controller.wake)):
             raise HTTPException(404)
         return await handler.handle(controller, webhook, request)
 

@@ -16,13 +16,13 @@ from hooks.common.json_depth import parse_any_depth
 from hooks.common.kube_types.slim import SlimObject, trim_metadata
 from hooks.common.text import one_line
 from hooks.common.webhook_api.controller import Controller
-from hooks.common.webhook_api.requests import CustomizeCall, Related, SyncCall
+from hooks.common.webhook_api.requests import CustomizeCall, DecoratorCall, Related, SyncCall
 from hooks.common.webhook_api.type_checks import check_types
 from hooks.server.in_flight import InFlightLimiter
 from hooks.server.memory import MAX_GROWTH, MemoryBudget, Reservation, estimate_memory
 from hooks.server.streaming_json import CHUNK_SIZE, BodyTooLargeError, StreamingParser
 
-CallT = TypeVar("CallT", SyncCall, CustomizeCall)
+CallT = TypeVar("CallT", SyncCall, CustomizeCall, DecoratorCall)
 
 SMALL_BODY = 128 * 2**10
 """The largest body, in bytes, that is parsed in one step."""
@@ -45,6 +45,7 @@ class _UsedFields(TypedDict, total=False):
 
     controller: _Controller
     parent: SlimObject
+    object: Any
     children: Any
     related: dict[str, dict[str, SlimObject]]
     finalizing: Any
@@ -77,6 +78,7 @@ class BodyReader:
         self._request = request
         self._controller = controller
         self._webhook = webhook
+        self._is_pass = webhook in ("sync", "finalize")
         self._limiter = limiter
         self._reservation: Reservation | None = None
         self._parser: StreamingParser | None = None
@@ -116,7 +118,7 @@ class BodyReader:
         else:
             raise ClientDisconnect
         small_calls = self._limiter.small_calls
-        if self._webhook != "customize" and await self._reserve(small_calls, estimate_memory(bytes(text))) is None:
+        if self._is_pass and await self._reserve(small_calls, estimate_memory(bytes(text))) is None:
             return NO_MEMORY
         try:
             return parse_any_depth(_PARSER.decode, text) if self._controller.allows_deep_json else _PARSER.decode(text)
@@ -127,7 +129,7 @@ class BodyReader:
         """Reserves memory for the worst case before it reads, and gives back what the call does not need."""
         max_bytes = self._limiter.limits.memory_per_call
         max_bytes = max_bytes if size is None else min(max_bytes, (MAX_GROWTH + 1) * size)
-        if self._webhook == "customize":
+        if not self._is_pass:
             self._reservation = await self._limiter.customize_calls.reserve(max_bytes)
         else:
             await self._reserve(self._limiter.large_calls, max_bytes)
@@ -195,9 +197,12 @@ def _validate(model: type[CallT], body: Any, controller: Controller, webhook: st
     path: tuple[str, ...] = ("parent",)
     group = controller.group
     try:
-        check_types(body.get("parent") if isinstance(body, dict) else None, own=True)
+        if model is not DecoratorCall:
+            check_types(body.get("parent") if isinstance(body, dict) else None, own=True)
         path = ()
         call = model.model_validate(body)
+        if isinstance(call, DecoratorCall):
+            return call
         if webhook == "sync" and controller.spec is not None:
             path = ("parent", "spec")
             controller.spec.model_validate(call.parent.spec)

@@ -15,7 +15,7 @@ from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import log_context
 from hooks.common.webhook_api.controller import Controller
 from hooks.common.webhook_api.replies import Reply, RetryLater
-from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
+from hooks.common.webhook_api.requests import CustomizeCall, DecoratorCall, Parent, SyncCall
 from hooks.server import responses
 from hooks.server.authentication import Authorise
 from hooks.server.body import NO_MEMORY, BodyReader, Rejection, watch_disconnect
@@ -39,13 +39,13 @@ class WebhookHandler:
         self._authorise = authorise
 
     async def handle(self, controller: Controller, webhook: str, request: Request) -> Response:
-        """Returns the response to one call; `webhook` is sync, finalize or customize."""
+        """Returns the response to one call; `webhook` is sync, finalize, customize or wake."""
         start = self._clock.monotonic()
         if (reason := self._authorise(request.headers)) is not None:
             result = self._deny(controller, webhook, reason)
         else:
             trust_connection(request.scope)
-            handle = self._handle_customize if webhook == "customize" else self._admit_pass
+            handle = {"customize": self._handle_customize, "wake": self._handle_wake}.get(webhook, self._admit_pass)
             result = await handle(controller, webhook, request)
         duration = self._clock.monotonic() - start
         self._telemetry.metrics.record_webhook(controller.kind, webhook, result.outcome, duration)
@@ -66,6 +66,26 @@ class WebhookHandler:
             except Exception as error:  # noqa: BLE001 - callers get no details of an unexpected exception
                 with log_context(**_log_fields(controller, webhook, call.parent)):
                     return self._report_error(error)
+
+    async def _handle_wake(self, controller: Controller, webhook: str, request: Request) -> _Result:
+        """Answers the call of a DecoratorController. It is short, so it does not wait behind the passes."""
+        assert controller.wake is not None, "the route exists only then"
+        deadline = Deadline(self._clock.monotonic() + self._limiter.limits.budget)
+        with closing(BodyReader(request, controller, webhook, self._limiter)) as body:
+            call = await body.read(DecoratorCall)
+            if isinstance(call, Rejection):
+                return self._reject(controller, webhook, call)
+            meta = call.object["metadata"]
+            with log_context(kind=call.object["kind"], namespace=meta["namespace"], name=meta["name"], hook=webhook):
+                try:
+                    reply = await controller.wake(call, deadline)
+                except Exception as error:  # noqa: BLE001 - callers get no details of an unexpected exception
+                    return self._report_error(error)
+                if isinstance(reply, RetryLater):
+                    self._telemetry.log.warning("a wake-up is postponed", reason=reply.reason)
+                return _Result(
+                    "busy" if isinstance(reply, RetryLater) else "ok", responses.reply_response(webhook, reply)
+                )
 
     async def _admit_pass(self, controller: Controller, webhook: str, request: Request) -> _Result:
         if self._limiter.draining:

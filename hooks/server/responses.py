@@ -6,7 +6,7 @@ from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 
-from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, RetryLater, SyncReply
+from hooks.common.webhook_api.replies import CustomizeReply, DecoratorReply, FinalizeReply, RetryLater, SyncReply
 
 JSON = "application/json"
 
@@ -22,7 +22,7 @@ def busy_response(retry_after: float, reason: str) -> Response:
     return error_response(429, reason, f"call again in {seconds} s", {"Retry-After": str(seconds)})
 
 
-def reply_response(webhook: str, reply: SyncReply | RetryLater) -> Response:
+def reply_response(webhook: str, reply: SyncReply | DecoratorReply | RetryLater) -> Response:
     """Returns the response for a reply. Only finalize replies have `finalized`: see `webhook_api.replies`."""
     if isinstance(reply, RetryLater):
         return busy_response(reply.retry_after, reply.reason)

@@ -22,7 +22,7 @@ from hooks.common.http import AsyncClient
 from hooks.component.manifests import crds, names
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from hooks.fakes.metacontroller import Metacontroller
-from hooks.manifests import composite_controllers
+from hooks.manifests import all_controllers
 from tests.bench.figures import Figure
 from tests.process.serve.process import Serve
 from tests.support.component.user import User
@@ -77,7 +77,7 @@ async def start(opened: AsyncExitStack) -> tuple[User, Hooks]:
     user = User(kube, clock, lambda: "\n".join(process.lines[-20:]))
     await user.apply(*crds())
     client = await opened.enter_async_context(AsyncClient(timeout=None))
-    metacontroller = Metacontroller(composite_controllers(names(told["url"])), kube=kube, hooks=client, clock=clock)
+    metacontroller = Metacontroller(all_controllers(names(told["url"])), kube=kube, hooks=client, clock=clock)
     running = asyncio.ensure_future(metacontroller.run())
     opened.push_async_callback(_cancel, running)
     await metacontroller.started()

@@ -19,7 +19,7 @@ from tests.bench.platform import platform
 from tests.bench.rendering import kustomizing, rendering
 from tests.bench.rest import at_rest
 from tests.bench.restart import restart
-from tests.bench.rivals import races
+from tests.bench.rivals import go_operator, races
 from tests.bench.stacks import stacks
 
 
@@ -56,10 +56,14 @@ SCENARIOS = {
     "lookups": Scenario(lookups),
     "commands": Scenario(commands, (10_000,), default=False),
     "chart": Scenario(races.chart, needs=(*REAL, "CHART")),
+    "slow_chart": Scenario(races.slow_chart, needs=(*REAL, "CHART")),
     "waves": Scenario(races.waves, (1_000,), needs=REAL),
     "chain": Scenario(races.chain, (10,), needs=REAL),
     "default_chain": Scenario(races.default_chain, (10,), needs=(*REAL, "KUSTOMIZE_CONTROLLER"), default=False),
     "small": Scenario(races.small, (200,), needs=REAL),
+    "slow": Scenario(races.slow, (200,), needs=REAL),
+    "one_change": Scenario(races.one_change, (5_000,), needs=REAL, default=False),
     "growth": Scenario(races.growth, (2_000,), needs=REAL, default=False),
     "replicas": Scenario(races.replicas, (50,), needs=REAL),
+    "go_operator": Scenario(go_operator.race, (20,), needs=(*REAL, "GO_OPERATOR", "GO_OPERATOR_CRDS")),
 }

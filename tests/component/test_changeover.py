@@ -15,7 +15,7 @@ from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.resources import BLUEPRINT_VERSION
-from hooks.component.sources.flux import FluxSource, _read_version
+from hooks.component.sources.flux import FluxSource, read_version
 from hooks.component.sources.secrets import read_secrets
 from tests.support import sap
 from tests.support.artifacts import Artifacts, pack
@@ -244,5 +244,5 @@ async def test_the_same_file_behind_a_redirect_is_no_change() -> None:
 def test_a_source_of_flux_has_the_digest_that_saps_operator_gives_it() -> None:
     ready = {"type": "Ready", "status": "True", "observedGeneration": 1}
     status = {"conditions": [ready], "artifact": {"url": "a", "digest": "b", "revision": "c"}}
-    found = _read_version(FluxSource("", "", ""), {"metadata": {"uid": "u", "generation": 1}, "status": status})
+    found = read_version(FluxSource("", "", ""), {"metadata": {"uid": "u", "generation": 1}, "status": status})
     assert found.digest == checksum(b'["u",1,null,"a","b","c"]')

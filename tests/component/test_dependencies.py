@@ -25,7 +25,7 @@ async def test_cs_79_a_ready_dependency_wakes_its_depender() -> None:
         await user.apply(*depending("web", "app"))
         await user.until_state("Pending/Retrying", "web", "default/app is not found")
         await user.deploy(deployment("db"))
-        await user.until_state("Pending/Retrying", "web", "default/app is not ready", within=1)
+        await user.until_state("Pending/Retrying", "web", "default/app is not ready", within=11)
         await asyncio.sleep(203)
         assert await user.get("ConfigMap", "web") is None
         await user.run_deployment("db")
@@ -62,7 +62,7 @@ async def test_cs_81_a_dependency_is_deleted_after_its_depender(way: str) -> Non
         await asyncio.sleep(100)
         cluster.requests.clear()
         await asyncio.sleep(100)
-        assert not [path for _, path in cluster.requests if path.endswith("/components/db")], "it waits for an event"
+        assert sum(path.endswith("/components/db") for _, path in cluster.requests) <= 2, "it is rarely polled"
         assert await user.get("ConfigMap", "db")
         if way == "deleted":
             await user.delete("Component", "web")

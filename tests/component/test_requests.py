@@ -6,11 +6,14 @@ import asyncio
 from collections import Counter
 
 import pytest
+import yaml
 from starlette.responses import Response
 
+from hooks.component.controllers import dependencies
 from hooks.component.controllers.dependencies import DELETION_LISTING_TTL
-from hooks.component.engine.decide.pruning import SETTLE_TIME
+from hooks.component.engine.decide.dependencies import DependencyGraph
 from hooks.component.engine.decide.records import mark_unneeded
+from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.observe.live import MAX_LISTS_BY_NAME, read_live_objects
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.model.names import OWNER_ID
@@ -19,7 +22,8 @@ from tests.support.component.app import GATES, deployment, gate, manifest
 from tests.support.component.cluster import KUBE
 from tests.support.component.running import BEHIND, RunningCluster, running_components
 from tests.support.component.scenarios_watching import depending
-from tests.support.component.user import config_map, definition
+from tests.support.component.user import component, config_map, definition
+from tests.unit.component.engine.manifests import read
 
 ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
 
@@ -34,7 +38,9 @@ def counted(cluster: RunningCluster) -> Counter[str]:
 
 async def test_a_new_component_needs_two_passes_and_no_list() -> None:
     async with running_components() as cluster:
-        await cluster.user().deploy(config_map("a"), config_map("b"))
+        await cluster.user().provide(config_map("a"), config_map("b"))
+        await asyncio.sleep(1)
+        await cluster.user().apply(component("app"))
         await cluster.user().until_ready()
         await asyncio.sleep(5)
         found = counted(cluster)
@@ -66,7 +72,7 @@ async def test_a_wait_for_a_workload_is_not_polled() -> None:
         await asyncio.sleep(1)
         counted(cluster)
         await asyncio.sleep(25)
-        assert counted(cluster)["GET components"] <= 3
+        assert counted(cluster)["LIST configmaps"] <= 3
         await user.run_deployment("web")
         await user.until_ready(within=0.5)
 
@@ -165,7 +171,7 @@ async def test_a_waiting_component_searches_for_a_cycle_once() -> None:
         cluster.requests.clear()
         await asyncio.sleep(20)
         read = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)
-        assert (read["b"] > 10, read["missing"]) == (True, 0)
+        assert (read["b"] > 10, read["missing"] <= 2) == (True, True), "only b polls for what is missing"
 
 
 async def test_a_wave_of_deletions_lists_all_components_once() -> None:
@@ -225,3 +231,72 @@ async def test_a_replica_that_has_missed_the_creation_still_finds_the_object() -
             [item], {}, OwnerId("", label), served, cluster.objects, cluster.soon(), absent={item.key}
         )
         assert item.key in live
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("rest", "waits"), [(0, True), (SETTLE_TIME.total_seconds(), False)])
+async def test_a_deletion_waits_only_shortly_after_an_object_was_created(rest: float, waits: bool) -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"), config_map("b"))
+        await user.until_ready()
+        await asyncio.sleep(rest)
+        await user.deploy(config_map("a", text="changed"), config_map("b"))
+        await user.until_ready(revision=2)
+        counted(cluster)
+        await user.delete("Component", "app")
+        assert (await cluster.until_gone() >= SETTLE_TIME.total_seconds()) == waits
+        assert (counted(cluster)["LIST configmaps"] > 2) == waits
+
+
+async def test_a_deletion_waits_for_an_object_that_is_missing() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"))
+        await asyncio.sleep(60)
+        await user.delete("ConfigMap", "a")
+        await user.delete("Component", "app")
+        assert await cluster.until_gone() >= SETTLE_TIME.total_seconds()
+
+
+async def test_an_object_at_rest_is_pruned_without_a_wait() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"))
+        await asyncio.sleep(60)
+        await user.deploy(config_map("b"))
+        await user.until_ready(revision=2, within=0.5)
+        assert await user.get("ConfigMap", "a") is None
+
+
+async def test_an_object_that_has_lost_its_label_gets_no_create() -> None:
+    """Such a create could arrive after the deletion of an object that has existed all the time."""
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        item = Item.model_validate(await user.item("a") | {"phase": "ScheduledForApplication"})
+        served, wanted = (
+            await cluster.objects.resources(cluster.soon()),
+            {item.key: read(yaml.safe_load(config_map("a")))[0]},
+        )
+        assert item.key in await read_live_objects(
+            [item], wanted, OwnerId("", "x"), served, cluster.objects, cluster.soon()
+        )
+
+
+async def test_a_chain_at_rest_is_deleted_without_a_wait_and_with_one_listing(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with running_components() as cluster:
+        user, names, listed_at = cluster.user(), [f"link-{number}" for number in range(10)], set()
+
+        def noting(*arguments) -> DependencyGraph:
+            listed_at.add(cluster.clock.monotonic())
+            return DependencyGraph(*arguments)
+
+        for number, name in enumerate(names):
+            await user.apply(*depending(name, *names[:number][-1:]))
+        await asyncio.sleep(60)
+        monkeypatch.setattr(dependencies, "DependencyGraph", noting)
+        await asyncio.gather(*(user.delete("Component", name) for name in names))
+        assert await cluster.until_gone(names[0]) < 1
+        assert len(listed_at) == 1

@@ -8,19 +8,24 @@ from contextlib import asynccontextmanager
 
 import pytest
 
+from hooks.fakes.metacontroller.controller import CRD_RETRY_DELAY
+from hooks.manifests import all_controllers
 from tests.support.artifacts import GROUP, Artifacts, Flux, entry, pack
 from tests.support.component import scenarios_sources as scenarios
 from tests.support.component.app import deployment
-from tests.support.component.running import running_components, running_user
+from tests.support.component.running import running_components, running_user, with_flux
 from tests.support.component.scenarios_sources import deployed, until_applied, version
 from tests.support.component.user import Object, blueprint, component, config_map
 
 
 @asynccontextmanager
 async def running_flux(installed: bool = True) -> AsyncIterator[Flux]:
-    async with running_components() as cluster:
+    async with running_components(controllers=with_flux if installed else all_controllers) as cluster:
         flux = Flux(cluster.user(), Artifacts(cluster.net))
-        yield await flux.install() if installed else flux
+        if installed:
+            await flux.install()
+            await cluster.clock.sleep(CRD_RETRY_DELAY)  # the decorators start
+        yield flux
 
 
 def secret(**data: str) -> Object:
@@ -118,8 +123,8 @@ async def test_cs_13_flux_is_installed_later_and_polled_until_it_is_watched() ->
 
 
 async def test_cs_13_flux_goes_away() -> None:
-    async with running_flux() as flux:
-        user = flux.user
+    async with running_flux(installed=False) as flux:
+        user = (await flux.install()).user
         await deployed(flux, "app")
         await user.delete("CustomResourceDefinition", f"gitrepositories.{GROUP}")
         await user.until_shown("Pending/Retrying", "has no kind GitRepository", within=15)

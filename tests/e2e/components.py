@@ -23,7 +23,7 @@ from hooks.component.operator import assemble
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from hooks.kube.transport import MERGE_PATCH
-from hooks.manifests import composite_controllers
+from hooks.manifests import all_controllers
 from hooks.server import assembly
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import install_operator, metacontroller, serving
@@ -87,7 +87,7 @@ async def real_components(
             replica = Replica(kube, http, processes=processes)
             user = AppUser(admin, SystemClock(), lambda: replica.log.getvalue()[-3000:], replica.restart)
             async with serving(front(replica)) as server:
-                controllers = composite_controllers(operator_names(server.url))
+                controllers = all_controllers(operator_names(server.url))
                 async with metacontroller(cluster, controllers, folder):
                     try:
                         yield user

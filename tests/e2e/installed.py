@@ -31,6 +31,7 @@ PATHS = {
     "ClusterRole": f"{RBAC}/clusterroles",
     "ClusterRoleBinding": f"{RBAC}/clusterrolebindings",
     "CompositeController": "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers",
+    "DecoratorController": "/apis/metacontroller.k8s.io/v1alpha1/decoratorcontrollers",
 }
 MC_NAMESPACE, MC_ACCOUNT = "metacontroller", "metacontroller"
 FLAGS = ("--metrics-address=0", "--health-probe-bind-address=0", "--client-go-qps=500", "--client-go-burst=1000")
@@ -54,18 +55,18 @@ async def install_operator(kube: AsyncClient, names: OperatorNames, crds: list[O
 
 
 async def install_controllers(kube: AsyncClient, controllers: list[Object]) -> None:
-    """Installs the CRDs of a real Metacontroller, and these CompositeControllers."""
+    """Installs the CRDs of a real Metacontroller, and these controllers."""
     theirs = _definitions()
     for item in theirs:
         await apply(kube, PATHS[item["kind"]], item)
     await _established(kube, [item["metadata"]["name"] for item in theirs])
     for item in controllers:
-        await apply(kube, PATHS["CompositeController"], item)
+        await apply(kube, PATHS[item["kind"]], item)
 
 
 @asynccontextmanager
 async def metacontroller(cluster: Cluster, controllers: list[Object], folder: Path) -> AsyncIterator[None]:
-    """Runs Metacontroller for these CompositeControllers. `folder` gets the log of a real one."""
+    """Runs Metacontroller for these controllers. `folder` gets the log of a real one."""
     account = await cluster.account(MC_NAMESPACE, MC_ACCOUNT)
     async with _real(cluster, controllers, account, folder) if BINARY else _small(cluster, controllers, account):
         yield

@@ -4,6 +4,7 @@ The manifests contain the object `a`, then `b` instead, then `a` again. The Comp
 somebody can delete one of its objects or give it to another owner. Each hook call reads the Component and the live
 objects, and then plans and writes in turn. Its caller can die at every point. The next caller then starts a new pass,
 while writes that the old one has already sent can still take effect for `LATEST` seconds.
+That includes an update of any object that it has read.
 
 Time is relative: a record has the age of its mark, so the number of worlds is finite without a limit on time. Not
 modelled: clock skew between replicas, two Components, and owner labels that a person copies.
@@ -12,18 +13,19 @@ modelled: clock skew between replicas, two Components, and owner labels that a p
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from functools import cache
 from typing import NamedTuple
 
+from hooks.component.engine.decide import settling
 from hooks.component.engine.decide import waves as engine
 from hooks.component.engine.decide.records import mark_unneeded
 from hooks.component.engine.decide.steps import Snapshot, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.report.outcome import DELETED as GONE
 from hooks.component.engine.report.outcome import deletion_outcome
-from hooks.component.model.status import Item
+from hooks.component.model.status import ExistingObjects, Item, Key
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import config_map, read, stored, written
 
@@ -33,7 +35,7 @@ DELETED = 0
 WANTED = {1: ("a",), 2: ("b",), 3: ("a",), DELETED: ()}
 """Objects in the manifests, by generation of the Component; `DELETED` stands for one that is being deleted."""
 LATEST = 2
-"""Seconds after its caller's death in which a write can take effect. `SETTLED` must be longer."""
+"""Seconds after its caller's death in which a write can take effect. `SETTLE_TIME` must be longer."""
 LONGEST = 1
 """Seconds that a pass takes at most if its caller lives. Nothing depends on the length of a pass."""
 OLD = 3
@@ -47,6 +49,7 @@ class Rules(NamedTuple):
     ends_with_caller: bool = True
     fenced: bool = True
     time_of_reading: bool = True
+    updates_name_uid: bool = True
 
 
 class Record(NamedTuple):
@@ -55,14 +58,28 @@ class Record(NamedTuple):
     name: str
     age: int | None
     written: bool
+    settled: bool = False
 
 
 Inventory = tuple[Record, ...]
 
 
+class Existing(NamedTuple):
+    """`status.existingObjects`. `age` are the seconds since its time."""
+
+    names: tuple[str, ...] = ()
+    age: int = OLD
+    replaced: bool = False
+    """One of these objects has been deleted since. A new one has another UID."""
+
+    def after_deletion(self, name: str) -> Existing:
+        return self._replace(replaced=True) if name in self.names else self
+
+
 class Component(NamedTuple):
     generation: int = 1
     inventory: Inventory = ()
+    existing: Existing = Existing()
 
 
 class Seen(NamedTuple):
@@ -92,6 +109,8 @@ class Pass(NamedTuple):
     writes: tuple[tuple[Write, Record], ...] = ()
     """Each with the record for the inventory if the write is accepted."""
     late: int = 0
+    settled: frozenset[Key] = frozenset()
+    """What `find_settled` has returned after the first read."""
 
 
 Objects = tuple[tuple[str, bool], ...]
@@ -129,12 +148,12 @@ class Decision(NamedTuple):
 
 
 @cache
-def decide(component: Component, seen: tuple[Seen, ...]) -> Decision:
+def decide(component: Component, seen: tuple[Seen, ...], settled: frozenset[Key] = frozenset()) -> Decision:
     """Asks the engine. Call `cache_clear` after a change of the engine."""
     deleting = component.generation == DELETED
     dependents = {DEPENDENTS[name].key: DEPENDENTS[name] for name in WANTED[component.generation]}
     live = {DEPENDENTS[item.name].key: written(DEPENDENTS[item.name], OWNER if item.ours else OTHER) for item in seen}
-    view = Snapshot(dependents, live, OWNER, deleting, (), EPOCH)
+    view = Snapshot(dependents, live, OWNER, deleting, (), EPOCH, settled=settled)
     planned = engine.plan_waves([_item(record) for record in component.inventory], view)
     by_name = {item.name: item for item in seen}
     writes = ((Write(step.action, step.item.name, by_name.get(step.item.name)), step.item) for step in planned.steps)
@@ -148,13 +167,45 @@ def decide(component: Component, seen: tuple[Seen, ...]) -> Decision:
 
 def _item(record: Record) -> Item:
     since = None if record.age is None else EPOCH - timedelta(seconds=record.age)
-    changes = {"since": since, "lastAppliedAt": EPOCH if record.written else None}
+    changes = {"since": since, "lastAppliedAt": EPOCH if record.written else None, "settled": record.settled}
     return stored(DEPENDENTS[record.name]).model_copy(update=changes)
 
 
 def _record(item: Item) -> Record:
     age = None if item.since is None else round((EPOCH - item.since).total_seconds())
-    return Record(item.name, age, item.lastAppliedAt is not None)
+    return Record(item.name, age, item.lastAppliedAt is not None, item.settled)
+
+
+def _uids(names: Iterable[str], suffix: str = "") -> dict[Key, str]:
+    return {DEPENDENTS[name].key: name + suffix for name in names}
+
+
+def _stored(existing: Existing) -> ExistingObjects:
+    uids = _uids(existing.names, "-earlier" if existing.replaced else "")
+    return settling.note_existing(None, uids, EPOCH - timedelta(seconds=existing.age))
+
+
+@cache
+def find_settled(existing: Existing, owned: tuple[str, ...]) -> frozenset[Key]:
+    """Asks the engine. Call `cache_clear` after a change of the engine."""
+    return settling.find_settled(_stored(existing), _uids(owned), EPOCH)
+
+
+def _owned(seen: Iterable[Seen]) -> tuple[str, ...]:
+    return tuple(item.name for item in seen if item.ours)
+
+
+def _start(component: Component, objects: Objects) -> Pass:
+    seen = tuple(Seen(*found) for found in objects)
+    settled = find_settled(component.existing, _owned(seen))
+    return Pass(component._replace(existing=Existing()), seen, settled=settled)
+
+
+def _note_existing(stored: Existing, seen: tuple[Seen, ...]) -> Existing:
+    """Returns `status.existingObjects` at the end of a pass that knows these objects."""
+    replaced = any(item.changed for item in seen if item.ours)
+    is_same = not (replaced or stored.replaced) and stored.names == _owned(seen)
+    return stored if is_same else Existing(_owned(seen), 0 if _owned(seen) else OLD, replaced)
 
 
 def own_steps(world: World, rules: Rules) -> Iterator[World]:
@@ -163,13 +214,13 @@ def own_steps(world: World, rules: Rules) -> Iterator[World]:
         yield from _continue(world, world.running, rules, "running")
     elif world.component is not None:
         for component in dict.fromkeys((world.component, *world.cache)):
-            yield world._replace(running=Pass(component, tuple(Seen(*found) for found in world.objects)))
+            yield world._replace(running=_start(component, world.objects))
     if world.abandoned is not None:
         yield from _continue(world, world.abandoned, rules, "abandoned")
     if world.left is not None:
         yield _handle(world._replace(left=None), world.left[0], rules)[0]
     if world.running is None or world.running.late < LONGEST:
-        yield _later(world)
+        yield _later(world, rules)
 
 
 def disturbances(world: World, rules: Rules) -> Iterator[World]:
@@ -183,22 +234,29 @@ def disturbances(world: World, rules: Rules) -> Iterator[World]:
             yield _store(world, now._replace(generation=generation), rules)
     if world.running is not None:
         if rules.ends_with_caller:
-            for write, _ in world.running.writes:
-                yield world._replace(running=None, left=_in_time((write, LATEST)))
+            updates = (Write(WriteAction.UPDATE, seen.name, seen) for seen in world.running.seen if seen.ours)
+            for write in (*(write for write, _ in world.running.writes), *updates):
+                yield world._replace(running=None, left=_in_time((write, LATEST), rules))
         elif world.abandoned is None:
             yield world._replace(running=None, abandoned=world.running)
     if not world.meddled:
         for name, ours in world.objects:
             if ours:
-                yield _change(world, name, None)._replace(meddled=True)
-                yield _change(world, name, False)._replace(meddled=True)
+                yield _change(world, name, None, rules)._replace(meddled=True)
+                yield _change(world, name, False, rules)._replace(meddled=True)
 
 
 def held_by_dependers(world: World, rules: Rules) -> Iterator[World]:
     """Yields the world after a pass of a deletion that must wait for other Components, and only marks the records."""
-    if (one := world.running) is not None and one.component.generation == DELETED and not one.writes:
+    if (
+        (one := world.running) is not None
+        and one.component.generation == DELETED
+        and not one.writes
+        and world.component
+    ):
         marked = tuple(_record(mark_unneeded(_item(record), EPOCH)) for record in one.component.inventory)
-        yield _store(world, _aged(Component(DELETED, marked), one.late), rules)._replace(running=None)
+        answer = _aged(Component(DELETED, marked), one.late)._replace(existing=world.component.existing)
+        yield _store(world, answer, rules)._replace(running=None)
 
 
 def _continue(world: World, one: Pass, rules: Rules, role: str) -> Iterator[World]:
@@ -210,7 +268,7 @@ def _continue(world: World, one: Pass, rules: Rules, role: str) -> Iterator[Worl
     if one.writes:
         return
     component = one.component if rules.time_of_reading else _aged(one.component, one.late)
-    decision = decide(component, tuple(seen._replace(changed=False) for seen in one.seen))
+    decision = decide(component, tuple(seen._replace(changed=False) for seen in one.seen), one.settled)
     if decision.writes:
         now = {seen.name: seen for seen in one.seen}
         writes = tuple((write._replace(seen=now.get(write.name)), record) for write, record in decision.writes)
@@ -221,8 +279,10 @@ def _continue(world: World, one: Pass, rules: Rules, role: str) -> Iterator[Worl
     elif decision.gone:
         yield world._replace(running=None, component=None, cache=())
     else:
-        answer = world.component._replace(inventory=decision.inventory)
-        yield _store(world, _aged(answer, one.late if rules.time_of_reading else 0), rules)._replace(running=None)
+        answer = _aged(world.component._replace(inventory=decision.inventory), one.late if rules.time_of_reading else 0)
+        existing = world.component.existing
+        answer = answer._replace(existing=_note_existing(existing, one.seen) if answer.generation else existing)
+        yield _store(world, answer, rules)._replace(running=None)
 
 
 def _inform(one: Pass, record: Record, accepted: bool, objects: Objects) -> Pass:
@@ -236,17 +296,22 @@ def _inform(one: Pass, record: Record, accepted: bool, objects: Objects) -> Pass
 def _handle(world: World, write: Write, rules: Rules) -> tuple[World, bool]:
     """Returns the world after the API server has handled a write, and whether it was accepted."""
     ours = dict(world.objects).get(write.name)
-    if write.action is WriteAction.CREATE:
-        return (world, False) if ours is not None else (_change(world, write.name, True), True)
+    if write.action is WriteAction.CREATE or (ours is None and _may_create(write, rules)):
+        return (world, False) if ours is not None else (_change(world, write.name, True, rules), True)
     if ours is None or (rules.fenced and (write.seen is None or write.seen.changed)):
         return world, False
     if write.action is WriteAction.DELETE:
         fault = "" if ours else f"{write.name} is deleted, and belongs to somebody else"
-        return _change(world, write.name, None)._replace(fault=fault), True
-    return _change(world, write.name, True), True
+        return _change(world, write.name, None, rules)._replace(fault=fault), True
+    return _change(world, write.name, True, rules), True
 
 
-def _change(world: World, name: str, ours: bool | None) -> World:
+def _may_create(write: Write, rules: Rules) -> bool:
+    """The API server creates the object of an update that names no UID, whatever its resourceVersion is."""
+    return write.action is WriteAction.UPDATE and not rules.updates_name_uid
+
+
+def _change(world: World, name: str, ours: bool | None, rules: Rules) -> World:
     """Returns the world with the object changed, or gone for None. All earlier readings of it are outdated."""
     objects = {other: whose for other, whose in world.objects if other != name} | ({} if ours is None else {name: ours})
 
@@ -262,11 +327,14 @@ def _change(world: World, name: str, ours: bool | None) -> World:
         writes = tuple((outdated(write), record) for write, record in one.writes)
         return one._replace(seen=tuple(map(old, one.seen)), writes=writes)
 
+    if world.component and ours is None:
+        existing = world.component.existing.after_deletion(name)
+        world = world._replace(component=world.component._replace(existing=existing))
     return world._replace(
         objects=tuple(sorted(objects.items())),
         running=informed(world.running),
         abandoned=informed(world.abandoned),
-        left=world.left and _in_time((outdated(world.left[0]), world.left[1])),
+        left=world.left and _in_time((outdated(world.left[0]), world.left[1]), rules),
     )
 
 
@@ -275,7 +343,7 @@ def _store(world: World, component: Component, rules: Rules) -> World:
     return world._replace(component=component, cache=() if rules.live_first else (*world.cache, world.component)[-2:])
 
 
-def _later(world: World) -> World:
+def _later(world: World, rules: Rules) -> World:
     """Returns the world one second later. A write that can no longer take effect is lost."""
 
     def waited(one: Pass | None) -> Pass | None:
@@ -285,15 +353,16 @@ def _later(world: World) -> World:
         component=world.component and _aged(world.component, 1),
         running=waited(world.running),
         abandoned=waited(world.abandoned),
-        left=world.left and _in_time((world.left[0], world.left[1] - 1)),
+        left=world.left and _in_time((world.left[0], world.left[1] - 1), rules),
         cache=tuple(_aged(component, 1) for component in world.cache),
     )
 
 
-def _in_time(left: tuple[Write, int]) -> tuple[Write, int] | None:
+def _in_time(left: tuple[Write, int], rules: Rules) -> tuple[Write, int] | None:
     """Returns the write if it can still take effect."""
-    (_, _, seen), seconds = left
-    return None if seconds < 0 or (seen is not None and seen.changed) else left
+    write, seconds = left
+    is_refused = write.seen is not None and write.seen.changed and not _may_create(write, rules)
+    return None if seconds < 0 or is_refused else left
 
 
 def _aged(component: Component, seconds: int) -> Component:
@@ -301,7 +370,8 @@ def _aged(component: Component, seconds: int) -> Component:
     aged = tuple(
         record if record.age is None else record._replace(age=min(OLD, record.age + seconds)) for record in records
     )
-    return component._replace(inventory=aged)
+    existing = component.existing._replace(age=min(OLD, component.existing.age + seconds))
+    return component._replace(inventory=aged, existing=existing)
 
 
 class Found(NamedTuple):
@@ -354,5 +424,5 @@ def _rests(world: World) -> bool:
         return False
     if world.component is None:
         return True
-    decision = decide(world.component, tuple(Seen(*found) for found in world.objects))
+    decision = decide(world.component._replace(existing=Existing()), tuple(Seen(*found) for found in world.objects))
     return decision.settled and decision.inventory == world.component.inventory

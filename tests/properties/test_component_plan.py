@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.pruning import SETTLE_TIME
+from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import has_owner, is_owned_by, owner_id

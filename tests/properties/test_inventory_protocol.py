@@ -7,11 +7,11 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide import pruning
+from hooks.component.engine.decide import pruning, settling
 from hooks.component.engine.decide import waves as engine
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.model.status import Item
-from tests.properties.inventory_protocol import LATEST, Rules, decide, search
+from tests.properties.inventory_protocol import DELETED, LATEST, Rules, decide, find_settled, search
 
 SECOND = timedelta(seconds=1)
 
@@ -20,14 +20,18 @@ SECOND = timedelta(seconds=1)
 def _fresh_decisions() -> Iterator[None]:
     """Lets the search ask the engine again, since some tests change it."""
     decide.cache_clear()
+    find_settled.cache_clear()
     yield
     decide.cache_clear()
+    find_settled.cache_clear()
 
 
 def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles() -> None:
     found = search(Rules())
     assert found.fault is None, found.way(found.fault)
     assert len(found.earlier) > 50_000
+    passes = (world.running for world in found.earlier if world.running)
+    assert any(one.settled for one in passes if one.component.generation == DELETED)
     assert (restless := found.find_restless()) is None, found.way(restless)
 
 
@@ -55,4 +59,14 @@ def test_records_must_outlive_the_last_write_of_an_abandoned_pass(
 ) -> None:
     assert (LATEST + 1) * SECOND == pruning.SETTLE_TIME
     monkeypatch.setattr(pruning, "SETTLE_TIME", seconds * SECOND)
+    assert search(Rules()).fault is not None
+
+
+def test_existing_objects_are_not_settled_before_the_last_write_is_over(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(settling, "SETTLE_TIME", LATEST * SECOND)
+    assert search(Rules()).fault is not None
+
+
+def test_an_object_with_another_uid_is_not_settled(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(settling, "digest", lambda uids: str([uid[0] for uid in uids]))
     assert search(Rules()).fault is not None

@@ -77,6 +77,14 @@ metacontroller:
       - list
       - watch
   - apiGroups:
+      - coordination.k8s.io
+    resources:
+      - leases
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
       - source.toolkit.fluxcd.io
     resources:
       - gitrepositories

@@ -68,7 +68,19 @@
 {{- end }}
 
 {{- define "component.controllers" -}}
-{{ .Files.Get "generated/compositecontrollers.yaml" }}
+{{- $items := (.Files.Get "generated/compositecontrollers.yaml" | fromYaml).items }}
+{{- /* A DecoratorController cannot start without its kind. The webhooks use related rules for the other sources. */}}
+{{- range $kind, $decorator := .Files.Get "generated/flux.yaml" | fromYaml }}
+{{- if $.Capabilities.APIVersions.Has $kind }}
+{{- range $items }}
+{{- with .spec.hooks.customize }}
+{{- $_ := set .webhook "url" (printf "%s,%s" .webhook.url (first $decorator.spec.resources).resource) }}
+{{- end }}
+{{- end }}
+{{- $items = append $items $decorator }}
+{{- end }}
+{{- end }}
+{{ toYaml (dict "items" $items) }}
 {{- end }}
 
 {{/* Rejects values that cannot work or are not safe, with all errors at once. */}}

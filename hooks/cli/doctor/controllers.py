@@ -1,4 +1,4 @@
-"""Checks that the CompositeControllers match the generated ones."""
+"""Checks that the CompositeControllers and DecoratorControllers match the generated ones."""
 
 from collections.abc import Mapping
 from types import MappingProxyType
@@ -10,6 +10,7 @@ from hooks.cli.doctor.metacontroller import INSTALL_HINT
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_duration
+from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.manifests import WEBHOOK_TIMEOUT, composite_controllers
 
 WEBHOOKS = ("sync", "finalize", "customize")
@@ -43,7 +44,28 @@ async def check_controllers(cluster: ApiClient, expected: ExpectedManifests, loc
     urls = _format_urls(bases)
     summary = [ok(f"CompositeControllers: {matching} of {len(expected.kinds)} match this version and call {urls}")]
     findings = [*(summary if matching else []), *problems, *_check_duplicates(expected, controllers)]
+    findings += await _check_decorators(cluster, expected, controllers) if expected.names.decorators else []
     return ControllerReport(findings, tuple(dict.fromkeys(bases)), _resync_periods(expected, controllers))
+
+
+async def _check_decorators(cluster: ApiClient, expected: ExpectedManifests, composites: list[Raw]) -> list[Finding]:
+    """Checks that each kind that the CompositeControllers leave to a DecoratorController has one."""
+    names, fix = expected.names, expected.apply_command()
+    own = [item for item in composites if meta(item).get("name") == f"{names.decorators[0].plural}.{names.group}"]
+    if not own:
+        return []
+    if not (decorated := decorated_plurals(own[0])):
+        return [warn("the controllers are from an older release, which is slower with many Components", fix)]
+    decorators = await cluster.list_items(f"{METACONTROLLER_API}/decoratorcontrollers")
+    if not isinstance(decorators, list):
+        return [not_checked("DecoratorControllers", decorators)]
+    wake_url = webhook_url(dig(own[0], "spec", "hooks", "sync")).removesuffix("/sync") + "/wake"
+    calling = (item for item in decorators if webhook_url(dig(item, "spec", "hooks", "sync")) == wake_url)
+    reported = {dig(kind, "resource") for item in calling for kind in dig(item, "spec", "resources") or ()}
+    needed = {kind.plural for item in names.decorators for kind in item.kinds} | (decorated - {*names.decorated})
+    if missing := sorted(needed - reported):
+        return [fail(f"no DecoratorController reports {', '.join(missing)}: Components notice their changes late", fix)]
+    return [ok(f"DecoratorControllers: all {len(needed)} kinds are reported")]
 
 
 def _resync_periods(expected: ExpectedManifests, controllers: list[Raw]) -> dict[str, float]:
@@ -74,13 +96,13 @@ def _check_controller(expected: ExpectedManifests, plural: str, controllers: lis
 
 
 def webhook_url(hook: Any) -> str:
-    """Returns the URL of a webhook, given as `url` or as `service` and `path`, without `?edition=`."""
+    """Returns the URL of a webhook, given as `url` or as `service` and `path`, without its query."""
     webhook = dig(hook, "webhook")
     service = dig(webhook, "service")
     if not isinstance(service, dict):
-        return str(dig(webhook, "url") or "").partition("?edition=")[0]
+        return str(dig(webhook, "url") or "").partition("?")[0]
     scheme, port = service.get("protocol") or "http", service.get("port") or 80
-    path = str(dig(webhook, "path") or "")
+    path = str(dig(webhook, "path") or "").partition("?")[0]
     return f"{scheme}://{service.get('name')}.{service.get('namespace')}.svc:{port}/{path.removeprefix('/')}"
 
 

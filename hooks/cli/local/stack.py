@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from hooks.cli.shared.cluster_guard import CONTROLLERS_PATH, CRDS_PATH, ClusterGuard
+from hooks.cli.shared.cluster_guard import ClusterGuard
 from hooks.common.clock import Clock, system_random
 from hooks.common.http import AsyncClient, HTTPError
 from hooks.common.parsing.text import decode_text
@@ -26,7 +26,7 @@ from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.loopback import Loopback
 from hooks.fakes.metacontroller import Metacontroller
 from hooks.kube import connect
-from hooks.manifests import OperatorNames, composite_controllers
+from hooks.manifests import OperatorNames, all_controllers
 from hooks.server import Server, build_metrics_app
 from hooks.server.assembly import OperatorApp
 
@@ -103,8 +103,8 @@ async def install_operator(
     """
     webhooks = await serve_app(stack, cluster.guard.wrap(operator.app))
     metrics = await serve_app(stack, build_metrics_app(operator.telemetry.metrics))
-    await _apply(cluster, CRDS_PATH, crds)
-    controllers = composite_controllers(names(webhooks))
+    await _apply(cluster, crds)
+    controllers = all_controllers(names(webhooks))
     if options.metacontroller == "builtin":
         await _start_metacontroller(stack, cluster, controllers)
     else:
@@ -168,16 +168,20 @@ async def _serve_api(stack: AsyncExitStack, api: KubernetesApi) -> str:
     return url
 
 
-async def _apply(cluster: LocalCluster, path: str, objects: list[dict[str, Any]]) -> None:
-    """Applies the objects server-side, marked as objects of this session."""
+async def _apply(cluster: LocalCluster, objects: list[dict[str, Any]]) -> None:
+    """Applies cluster-scoped objects server-side, marked as objects of this session."""
     for item in objects:
         body = cluster.guard.annotate(item)
-        url = f"{path}/{body['metadata']['name']}"
+        url = f"{_collection_path(item)}/{item['metadata']['name']}"
         headers = {"Content-Type": "application/apply-patch+yaml"}
         query = {"fieldManager": cluster.name, "force": "true"}
         response = await cluster.kube.patch(url, params=query, content=json.dumps(body), headers=headers)
         if response.status_code not in (200, 201):
             raise ValueError(f"{item['kind']} {item['metadata']['name']} was rejected: {response.text[:500]}")
+
+
+def _collection_path(item: dict[str, Any]) -> str:
+    return f"/apis/{item['apiVersion']}/{item['kind'].lower()}s"
 
 
 async def _apply_controllers(
@@ -187,16 +191,16 @@ async def _apply_controllers(
 
     It cannot wait for the CRD: users install it after the ready file tells them where the API is.
     """
-    if await _is_served(cluster.kube, CONTROLLERS_PATH):
-        await _apply(cluster, CONTROLLERS_PATH, controllers)
+    if await _are_served(cluster.kube, controllers):
+        await _apply(cluster, controllers)
         return
     log.warning("the CompositeControllers will be applied when the CRDs of Metacontroller are installed")
 
     async def apply_later() -> None:
-        while not await _is_served(cluster.kube, CONTROLLERS_PATH):
+        while not await _are_served(cluster.kube, controllers):
             await cluster.clock.sleep(CRD_INTERVAL)
         try:
-            await _apply(cluster, CONTROLLERS_PATH, controllers)
+            await _apply(cluster, controllers)
         except (ValueError, HTTPError) as error:
             log.exception("the CompositeControllers could not be applied", error=str(error))
         else:
@@ -205,9 +209,10 @@ async def _apply_controllers(
     stack.push_async_callback(_cancel, asyncio.get_running_loop().create_task(apply_later()))
 
 
-async def _is_served(kube: AsyncClient, path: str) -> bool:
+async def _are_served(kube: AsyncClient, objects: list[dict[str, Any]]) -> bool:
     try:
-        return (await kube.get(path, params={"limit": "1"})).status_code == 200
+        responses = [await kube.get(path, params={"limit": "1"}) for path in set(map(_collection_path, objects))]
+        return all(response.status_code == 200 for response in responses)
     except HTTPError:
         return False
 

@@ -1,14 +1,15 @@
-"""The interface between the server and an operator: the three webhooks of one kind."""
+"""The interface between the server and an operator: the webhooks of one kind."""
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
+from urllib.parse import parse_qs
 
 from pydantic import BaseModel
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.webhook_api.replies import CustomizeReply, Reply
-from hooks.common.webhook_api.requests import CustomizeCall, SyncCall
+from hooks.common.webhook_api.replies import CustomizeReply, DecoratorReply, Reply, RetryLater
+from hooks.common.webhook_api.requests import CustomizeCall, DecoratorCall, SyncCall
 
 UnmeteredKinds = Mapping[str, Callable[[Raw, Raw], bool]]
 """Related kinds to which any user can add objects with a label, and which therefore do not count towards the size
@@ -16,6 +17,22 @@ limit.
 
 The function of each kind gets the unvalidated parent and a related object, and returns whether the two belong together.
 """
+
+DECORATED_PARAMETER = "decorated"
+"""Query parameter in the URL of `customize`: the plurals whose objects need no related rules, with commas between.
+
+It is part of the URL because Metacontroller forgets the earlier rules and their watches only when the spec changes.
+"""
+
+
+def decorated_plurals(controller: Raw) -> frozenset[str]:
+    """Returns the plurals that a CompositeController names in this parameter. That of an older release names none."""
+    match controller:
+        case {"spec": {"hooks": {"customize": {"webhook": {"url": str(url)} | {"path": str(url)}}}}}:
+            values = parse_qs(url.partition("?")[2]).get(DECORATED_PARAMETER, ())
+            return frozenset(plural for value in values for plural in value.split(","))
+        case _:
+            return frozenset()
 
 
 def finalizer_name(plural: str, group: str) -> str:
@@ -33,6 +50,8 @@ class Controller:
     sync: Callable[[SyncCall, Deadline], Awaitable[Reply]]
     finalize: Callable[[SyncCall, Deadline], Awaitable[Reply]]
     customize: Callable[[CustomizeCall], CustomizeReply | Awaitable[CustomizeReply]]
+    wake: Callable[[DecoratorCall, Deadline], Awaitable[DecoratorReply | RetryLater]] | None = None
+    """The sync webhook of DecoratorControllers that report other objects, of any kind, to this controller."""
     stops_on_disconnect: bool = False
     """Whether a pass makes no further calls once its caller has closed the connection. Otherwise it runs to its end."""
     spec: type[BaseModel] | None = None

@@ -49,6 +49,12 @@ class CustomizeReply(_Strict):
     relatedResources: list[RelatedRule]
 
 
+class DecoratorReply(_Strict):
+    """The seconds until the next call, or 0. Without other fields, Metacontroller leaves the object as it is."""
+
+    resyncAfterSeconds: float = Field(default=0.0, ge=0)
+
+
 class RetryLater(NamedTuple):
     """Asks Metacontroller with a 429 to write no status, and to call again after `retry_after` seconds (at least 1)."""
 

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field, field_validator
 
 from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.webhook_api.type_checks import check_types
 
 Related = dict[str, dict[str, Raw]]
 """Objects by `<Kind>.<group>/<version>` (core group: `<Kind>.<version>`) and `<namespace>/<name>`."""
@@ -54,3 +55,31 @@ class SyncCall(_Call):
 
 class CustomizeCall(_Call):
     """The body of `customize`."""
+
+
+class _Identity(BaseModel):
+    name: str
+    namespace: str
+    uid: str
+    resourceVersion: str
+
+
+class _ReportedObject(BaseModel):
+    apiVersion: str
+    kind: str
+    metadata: _Identity
+
+
+class DecoratorCall(BaseModel):
+    """The body of `wake`. Its object is of any namespaced kind."""
+
+    model_config = ConfigDict(frozen=True, extra="ignore")
+
+    object: Raw
+
+    @field_validator("object")
+    @classmethod
+    def _check_object(cls, value: Raw) -> Raw:
+        _ReportedObject.model_validate(value)
+        check_types(value, own=False)
+        return value

@@ -20,6 +20,7 @@ from hooks.component.controllers.customize import customize
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import reconcile_component
 from hooks.component.controllers.sap_takeover import SapTakeover
+from hooks.component.controllers.wakeups.webhook import WakeWebhook
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 
 
@@ -41,6 +42,7 @@ def build_controllers(ports: Ports) -> Mapping[str, Controller]:
         sync=webhook,
         finalize=webhook,
         customize=partial(customize, ports),
+        wake=WakeWebhook(ports).handle,
         stops_on_disconnect=True,
         allows_deep_json=True,
     )

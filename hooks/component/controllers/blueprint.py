@@ -1,10 +1,10 @@
-"""The webhooks of Blueprint: they delete the versions that no Component uses, and keep a Blueprint that is in use.
+"""The webhooks of Blueprint: they wake its Components, delete unused versions, and keep a Blueprint that is in use.
 
 A Component uses the version in its `status.sourceRef` and the Blueprint in its `spec.sourceRef`. A Component that is
 being deleted uses neither: its deletion reads only the inventory.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -14,13 +14,18 @@ from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.requeue import retry_kubernetes
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
-from hooks.common.webhook_api.controller import Controller
+from hooks.common.webhook_api.controller import Controller, decorated_plurals
 from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
+from hooks.component.controllers.wakeups.labels import wake
+from hooks.component.controllers.wakeups.sources import list_users, outdated_users, select_components
+from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.read.workloads import value_at
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION
-from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
+from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.sources.blueprint_versions import BlueprintVersionId, is_version_of
+from hooks.component.sources.blueprints import revision_of
 from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
 
@@ -30,6 +35,7 @@ GRACE_PERIOD = 60.0
 """Seconds for which a new version is kept: the Component that created it may not have stored its status yet."""
 BLOCKED_INTERVAL = 10.0
 """Seconds until a Blueprint in use is checked again."""
+_URL_PATH = ("status", "sourceRef", "artifact", "url")
 
 
 @dataclass(frozen=True)
@@ -57,21 +63,22 @@ class BlueprintController:
         stores it again.
         """
         meta = call.parent.metadata
+        edited = (call.parent.status or {}).get("observedGeneration") != meta.generation
+        must_wake = edited and BLUEPRINT.plural in decorated_plurals(call.controller)
+        if must_wake and (failure := await self._wake_users(call.parent, deadline)):
+            return self._retry(call.parent, failure)
         # The versions are listed before the Components, so that a version in a new status is never seen as unused.
         versions = await self._list_versions(call.parent, deadline)
         if isinstance(versions, KubeFailure):
             return self._retry(call.parent, versions)
         current = BlueprintVersionId.of(meta.namespace or "", meta.name, BlueprintSpec.model_validate(call.parent.spec))
         superseded = [version for version in versions if version["metadata"]["name"] != current.object_name]
-        edited = (call.parent.status or {}).get("observedGeneration") != meta.generation
         recent = [version for version in superseded if self._is_recent(version)]
-        if len(recent) < len(superseded):
-            components = await self.client.list(COMPONENT, deadline)
-            if isinstance(components, KubeFailure):
-                return self._retry(call.parent, components)
-            used_names = {item.object_name for item in _used_versions(components) if item.namespace == meta.namespace}
-            unused = [item for item in superseded if item not in recent and item["metadata"]["name"] not in used_names]
-            if failure := await self._delete_versions(unused, deadline):
+        for version in (item for item in superseded if item not in recent):
+            users = await self._list_version_users(call.parent, version, "", deadline)
+            if isinstance(users, KubeFailure):
+                return self._retry(call.parent, users)
+            if not users and (failure := await self._delete_versions([version], deadline)):
                 return self._retry(call.parent, failure)
         resync_after = GRACE_PERIOD if edited or recent else CLEANUP_INTERVAL
         return SyncReply(status={"observedGeneration": meta.generation}, resyncAfterSeconds=resync_after)
@@ -80,24 +87,62 @@ class BlueprintController:
         """Waits until no Component uses the Blueprint, then deletes its versions."""
         parent = call.parent
         status: Raw = {"observedGeneration": parent.metadata.generation}
-        namespace = "" if self.cross_namespace() else parent.metadata.namespace or ""
-        components = await self.client.list(COMPONENT, deadline, namespace=namespace)
+        versions = await self._list_versions(parent, deadline)
+        if isinstance(versions, KubeFailure):
+            return self._retry(parent, versions)
+        components = await self._list_all_users(parent, versions, deadline)
         if isinstance(components, KubeFailure):
             return self._retry(parent, components)
-        if users := sorted(_find_users(components, parent.metadata.namespace or "", parent.metadata.name)):
+        if users := sorted({str(ComponentName.of(raw)) for raw in components}):
+            if BLUEPRINT.plural in decorated_plurals(call.controller) and "message" not in (parent.status or {}):
+                await wake(components, (parent.metadata.uid, "deleting"), self.kube.now(), self.client, deadline)
             advice = f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
             message = f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. {advice}"
             self._warn(parent, "DeletionBlocked", message)
             blocked = {**status, "message": message}
             return FinalizeReply(status=blocked, resyncAfterSeconds=BLOCKED_INTERVAL, finalized=False)
-        versions = await self._list_versions(parent, deadline)
-        failure = versions if isinstance(versions, KubeFailure) else await self._delete_versions(versions, deadline)
+        failure = await self._delete_versions(versions, deadline)
         return self._retry(parent, failure) if failure else FinalizeReply(status=status, finalized=True)
+
+    async def _wake_users(self, parent: Parent, deadline: Deadline) -> KubeFailure | None:
+        meta = parent.metadata
+        users = await list_users("blueprint", meta.namespace or "", meta.name, self.client, deadline)
+        if isinstance(users, KubeFailure):
+            return users
+        outdated = outdated_users(users, revision_of(meta.generation), "artifact", "revision")
+        return await wake(outdated, (meta.uid, meta.generation), self.kube.now(), self.client, deadline)
+
+    async def _list_all_users(self, parent: Parent, versions: list[Raw], deadline: Deadline) -> list[Raw] | KubeFailure:
+        """Returns the users of the Blueprint, then those of its versions: a Component changes its spec first."""
+        namespace = parent.metadata.namespace or ""
+        scope = "" if self.cross_namespace() else namespace
+        users = await list_users("blueprint", namespace, parent.metadata.name, self.client, deadline, scope)
+        for version in versions:
+            if isinstance(users, KubeFailure):
+                break
+            found = await self._list_version_users(parent, version, scope, deadline)
+            users = found if isinstance(found, KubeFailure) else users + [raw for raw in found if raw not in users]
+        return users
+
+    async def _list_version_users(
+        self, parent: Parent, version: Raw, scope: str, deadline: Deadline
+    ) -> list[Raw] | KubeFailure:
+        digest = version["metadata"]["name"].rpartition("--")[2]
+        url = BlueprintVersionId(parent.metadata.namespace or "", parent.metadata.name, digest).url
+        return await select_components(
+            (".".join(_URL_PATH), url), lambda raw: value_at(raw, *_URL_PATH) == url, self.client, deadline, scope
+        )
 
     async def _list_versions(self, parent: Parent, deadline: Deadline) -> list[Raw] | KubeFailure:
         """Returns the metadata of the Blueprint's versions."""
         meta = parent.metadata
-        found = await self.client.list(BLUEPRINT_VERSION, deadline, namespace=meta.namespace or "", metadata_only=True)
+        found = await self.client.list(
+            BLUEPRINT_VERSION,
+            deadline,
+            namespace=meta.namespace or "",
+            field=("spec.blueprint", meta.name),
+            metadata_only=True,
+        )
         if isinstance(found, KubeFailure):
             return found
         return [version for version in found if is_version_of(version["metadata"]["name"], meta.name)]
@@ -129,33 +174,3 @@ class BlueprintController:
 def _no_rules(_call: CustomizeCall) -> CustomizeReply:
     """Returns no related objects. No label shows which Components use a Blueprint, so `sync` requeues periodically."""
     return CustomizeReply(relatedResources=[])
-
-
-def _find_users(components: Iterable[Raw], namespace: str, name: str) -> Iterator[str]:
-    """Yields the Components that use a Blueprint or one of its versions, as namespace/name."""
-    for component in _not_deleting(components):
-        own_namespace = component["metadata"]["namespace"]
-        version = _version_in_status(component)
-        ref = (_string_at(component, "spec", "sourceRef", "blueprint", part) for part in ("namespace", "name"))
-        in_spec = next(ref) or own_namespace, next(ref)
-        if (namespace, name) in (in_spec, version and version[:2]):
-            yield f"{own_namespace}/{component['metadata']['name']}"
-
-
-def _used_versions(components: Iterable[Raw]) -> Iterator[BlueprintVersionId]:
-    return (version for component in _not_deleting(components) if (version := _version_in_status(component)))
-
-
-def _not_deleting(components: Iterable[Raw]) -> Iterator[Raw]:
-    return (component for component in components if not component["metadata"].get("deletionTimestamp"))
-
-
-def _version_in_status(component: Raw) -> BlueprintVersionId | None:
-    return BlueprintVersionId.parse(_string_at(component, "status", "sourceRef", "artifact", "url"))
-
-
-def _string_at(value: object, *path: str) -> str:
-    """Reads one field without validation, so that a Component with other invalid fields still counts as a user."""
-    for name in path:
-        value = value.get(name) if isinstance(value, dict) else None
-    return value if isinstance(value, str) else ""

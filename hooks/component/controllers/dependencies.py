@@ -1,6 +1,6 @@
 """Reads the Components that a Component depends on, and those that depend on it."""
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from math import inf
 
 from cachetools import TTLCache
@@ -21,6 +21,7 @@ from hooks.component.engine.decide.dependencies import (
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome, deletion_pending, failed, join_messages, retrying
+from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
 from hooks.component.model.options import Options
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Artifact, State
@@ -32,12 +33,14 @@ MAX_SINGLE_READS = 30
 LISTING_TTL = 2.0
 """Seconds for which `customize` reuses a listing, because Metacontroller calls it for many Components in a row."""
 DELETION_LISTING_TTL = 30.0
-"""Seconds for which a listing is reused for the first pass of each Component that it shows as being deleted."""
+"""Seconds for which a listing is reused for each Component that it shows as being deleted."""
 ACYCLIC_TTL = 300.0
 """Seconds for which a replica remembers that a spec is in no cycle."""
 CACHE_SIZE = 20_000
 
 LiveDependencies = dict[ComponentName, Raw | None]
+Subscribe = Callable[[LiveDependencies], Awaitable[None]]
+"""Makes sure that the next change of these dependencies starts a pass."""
 
 
 class DependencyChecker:
@@ -52,13 +55,17 @@ class DependencyChecker:
         names = dependency_names(component, self._options().cross_namespace_dependencies)
         return [name for name in names if name.valid][:MAX_DEPENDENCIES]
 
-    async def read(self, component: Component, deadline: Deadline) -> LiveDependencies | Outcome | KubeFailure:
+    async def read(
+        self, component: Component, deadline: Deadline, subscribe: Subscribe | None = None
+    ) -> LiveDependencies | Outcome | KubeFailure:
         """Returns the live dependencies, or an error if they can never be met."""
         if fault := self._validate(component):
             return failed(fault)
         found = await self._get_all(self.allowed_names(component.raw), deadline)
         if isinstance(found, KubeFailure):
             return found
+        if subscribe:
+            await subscribe(found)
         # The edit that closes a cycle makes its Component fail, and then the other members search too.
         generation = component.raw["metadata"].get("generation")
         if component.status.appliedGeneration == generation and all(map(is_ready, found.values())):
@@ -78,11 +85,7 @@ class DependencyChecker:
     async def check_deletion(self, component: Component, deadline: Deadline) -> Outcome | KubeFailure | None:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
         name = ComponentName.of(component.raw)
-        first_pass = component.status.state not in (State.DELETING, State.DELETION_PENDING)
-        # A Component that added this dependency after the listing was never applied with it. It waits and says why.
-        if first_pass and self._is_listed_as_deleting(component.raw) and not self._last_graph.blockers(name):
-            return None
-        graph = await self._read_graph(deadline)
+        graph = await self._update_last_graph(component, deadline) or await self._read_graph(deadline)
         if isinstance(graph, KubeFailure):
             return graph
         blockers = graph.blockers(name)
@@ -93,6 +96,37 @@ class DependencyChecker:
         if cycle := find_cycle(name, graph.dependencies):
             text += f". {_describe_cycle(cycle)}: delete all Components in the cycle to remove them"
         return deletion_pending(text, component.retry_after)._replace(blockers=tuple(map(str, blockers)))
+
+    async def _update_last_graph(
+        self, component: Component, deadline: Deadline
+    ) -> DependencyGraph | KubeFailure | None:
+        """Checks the dependers of a recent listing until one still exists. Returns None if a new listing is needed."""
+        graph, name = self._last_graph, ComponentName.of(component.raw)
+        if not self._is_listed_as_deleting(component.raw) or find_cycle(name, graph.dependencies):
+            return None
+        dependers = list(graph.dependers.get(name, ()))
+        first_pass = component.status.state not in (State.DELETING, State.DELETION_PENDING)
+        # A Component that added this dependency after the listing was never applied with it. It waits and says why.
+        if first_pass and not dependers:
+            return graph
+        if not await self._knows_all_dependers(component.raw, dependers, deadline):
+            return None
+        for depender in dependers[:MAX_SINGLE_READS]:
+            live = await self._kube.get_shared(COMPONENT.plural, *depender, deadline)
+            if isinstance(live, KubeFailure):
+                return live
+            if live and name in dependency_names(live):
+                return graph
+            graph.remove_dependency(depender, name)
+        return None if graph.dependers.get(name) else graph
+
+    async def _knows_all_dependers(self, component: Raw, known: list[ComponentName], deadline: Deadline) -> bool:
+        """Says whether the labels show that there is no further depender. Older controllers lead to no labels."""
+        if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
+            return False
+        label = DEPENDS_ON_PREFIX + ComponentName.of(component).short_id
+        labelled = await self._kube.list_objects(COMPONENT.plural, label, deadline)
+        return not isinstance(labelled, KubeFailure) and set(map(ComponentName.of, labelled)) <= set(known)
 
     async def list_dependers(self, component: Raw, deadline: Deadline) -> list[ComponentName]:
         """Returns the Components that depend on this one. The result may be stale, so use it only for watches."""

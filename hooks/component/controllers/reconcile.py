@@ -8,7 +8,7 @@
 6. Render and validate the manifests (`desired`). The first render also looks for a Helm release (`takeover`).
 7. Install or upgrade (`release`): run the pre hooks, apply the objects wave by wave, run the post hooks, and prune.
 8. Record a ready revision in the history. After a failed upgrade, retry it or start a rollback (`rollback`).
-9. Reply with the new status and the time of the next pass.
+9. Reply with the new status and the time of the next pass. Other changes start one through `wakeups`.
 
 A pass does not wait for objects to become ready. Each step returns its value, or an outcome or failure that ends the
 pass. All progress is stored in the status, so that any replica can continue with the next pass.
@@ -19,6 +19,7 @@ from functools import partial
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import Parent, SyncCall
 from hooks.component.clusters.remotes import no_slot_failure
@@ -27,7 +28,7 @@ from hooks.component.controllers.backoff import BackoffTracker
 from hooks.component.controllers.customize import is_wait_watched, poll_delays
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.controllers.deletion.finalize import delete_component
-from hooks.component.controllers.dependencies import LiveDependencies, check_dependencies
+from hooks.component.controllers.dependencies import LiveDependencies, Subscribe, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs, load_secrets
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_desired
@@ -36,6 +37,7 @@ from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.history import record_revision, trim_history
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.rollback.roll_back import FetchResult, roll_back, wants_rollback
+from hooks.component.controllers.wakeups.dependers import DependencyWatch
 from hooks.component.engine.decide.history import pending_rollback
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.digest import component_digest
@@ -43,6 +45,7 @@ from hooks.component.engine.report.outcome import (
     DELETED,
     REQUEUE_NOW,
     RESTARTING,
+    RETRY_DELAY,
     SUSPENDED,
     Attempt,
     Outcome,
@@ -66,27 +69,43 @@ async def reconcile_component(call: SyncCall, ports: Ports, backoff: BackoffTrac
         return component
     if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
-    if isinstance(component, Component) and (warning := await ports.cascade.ensure_orphan_markers(component, deadline)):
-        ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
-    if isinstance(component, Component):
-        ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
+    watch = None
     if isinstance(component, UnreadableComponent):
         result: Result = failed(component.text)
     else:
-        result = await _apply_or_delete(call, component, ports, deadline)
+        if warning := await ports.cascade.ensure_orphan_markers(component, deadline):
+            ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
+        ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
+        if COMPONENT.plural in decorated_plurals(call.controller):
+            watch = DependencyWatch(component, ports, deadline)
+        result = await _apply_or_delete(call, component, ports, deadline, watch.subscribe if watch else None)
     ports.recorder.counters.count_error(result)
     outcome = backoff.to_outcome(call.parent, result)
     if isinstance(outcome, RetryLater):
         return outcome
-    reply = build_reply(component, outcome, ports.clock.now(), is_wait_watched(outcome, call.related))
-    if isinstance(component, Component):
-        reply = _with_source_throttle(reply, component, ports)
+    if isinstance(component, UnreadableComponent):
+        reply = build_reply(component, outcome, ports.clock.now())
+    else:
+        reply = _build_reply_with_polls(call, component, outcome, ports, bool(watch and watch.must_poll))
+        if watch:
+            await (watch.unsubscribe() if outcome is DELETED else watch.announce(reply.status))
     ports.recorder.components.record(component.raw, reply.status)
-    polls = poll_delays(component, outcome, call.related, ports.clock.now()) if isinstance(component, Component) else ()
-    delay = min([reply.resyncAfterSeconds, *polls])
-    if call.finalizing:
-        return FinalizeReply(status=reply.status, resyncAfterSeconds=delay, finalized=outcome is DELETED)
-    return SyncReply(status=reply.status, resyncAfterSeconds=delay)
+    return FinalizeReply(**dict(reply), finalized=outcome is DELETED) if call.finalizing else reply
+
+
+def _build_reply_with_polls(
+    call: SyncCall, component: Component, outcome: Outcome, ports: Ports, polls_dependencies: bool
+) -> SyncReply:
+    """Returns the reply, with a next pass that is early enough for all that is not watched."""
+    now = ports.clock.now()
+    reply = build_reply(component, outcome, now, is_wait_watched(component, outcome, call))
+    reply = _with_source_throttle(reply, component, ports)
+    delays = [
+        reply.resyncAfterSeconds,
+        *poll_delays(component, outcome, call, now),
+        *[RETRY_DELAY] * polls_dependencies,
+    ]
+    return SyncReply(status=reply.status, resyncAfterSeconds=min(delays))
 
 
 def _with_source_throttle(reply: SyncReply, component: Component, ports: Ports) -> SyncReply:
@@ -99,9 +118,11 @@ def _with_source_throttle(reply: SyncReply, component: Component, ports: Ports) 
     return SyncReply(status=status, resyncAfterSeconds=delay)
 
 
-async def _apply_or_delete(call: SyncCall, component: Component, ports: Ports, deadline: Deadline) -> Result:
+async def _apply_or_delete(
+    call: SyncCall, component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None
+) -> Result:
     """Applies or deletes the Component, and redacts secrets in the result and in any exception."""
-    action = delete_component if call.finalizing else apply_component
+    action = delete_component if call.finalizing else partial(apply_component, subscribe=subscribe)
     async with ports.recorder.redactor.redact_exceptions(component):
         # An API error can quote a live object or a Helm hook.
         if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
@@ -128,13 +149,15 @@ async def _read_live(
     return read_component(raw)
 
 
-async def apply_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
+async def apply_component(
+    component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None = None
+) -> Result:
     """Fetches the source and rolls it out, as soon as the dependencies are ready."""
     if component.spec is None or component.fault:
         return failed(component.fault)
     if component.spec.suspend:
         return SUSPENDED
-    dependencies = await ports.dependencies.read(component, deadline)
+    dependencies = await ports.dependencies.read(component, deadline, subscribe)
     if not isinstance(dependencies, dict):
         return dependencies
     target = await ports.clusters.resolve(component, deadline)

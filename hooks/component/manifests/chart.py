@@ -3,18 +3,20 @@
 from hooks.component.manifests.kinds import crds
 from hooks.component.manifests.rbac import metacontroller_watch_rbac, narrow_rules, operator_rbac
 from hooks.component.manifests.values import VALUES
-from hooks.component.names import NAME, operator_names
+from hooks.component.names import FLUX_API_VERSION, NAME, flux_decorator, operator_names
+from hooks.component.sources import flux
 from hooks.manifests.chart_templates import SHARED_FOLDER, role_rules, shared_chart_files
 from hooks.manifests.chart_values_files import render_readme, render_schema, render_values
-from hooks.manifests.yaml_writer import banner
+from hooks.manifests.controllers import decorator_controller
+from hooks.manifests.yaml_writer import banner, render_manifest
 
 CHART = f"helm/{NAME}"
 FOLDERS = (f"{CHART}/generated", f"{CHART}/{SHARED_FOLDER}")
 _BANNER = banner("hooks/component/manifests")
 _README_INTRO = """# Helm chart of the Component operator
 
-This chart installs the webhooks, the three CRDs, the RBAC objects and the CompositeControllers. A cluster can have only
-one release of it. [Install the Component operator](../../docs/operate/install-with-helm.md) describes all steps.
+This chart installs the webhooks, the three CRDs, the RBAC objects and Metacontroller's controllers. A cluster can have
+only one release of it. [Install the Component operator](../../docs/operate/install-with-helm.md) describes all steps.
 
 You must set the image, which you build with `make image OPERATOR=component`, and how the webhooks authenticate
 Metacontroller. A chart from a release already names its image.
@@ -38,7 +40,14 @@ def generate_files() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     names = operator_names()
     rules = role_rules(names, operator_rbac(names), metacontroller_watch_rbac(names)) | {"narrow": narrow_rules(names)}
+    sources = {
+        f"{FLUX_API_VERSION}/{kind.name}": decorator_controller(
+            names._replace(base_url=""), flux_decorator(kind.plural)
+        )
+        for kind in flux.KINDS
+    }
     return {
+        f"{CHART}/generated/flux.yaml": render_manifest(_BANNER, [sources], "Each is installed if its kind is served."),
         **shared_chart_files(_BANNER, CHART, "component", names, crds(), rules, VALUES),
         f"{CHART}/values.yaml": render_values(_BANNER, VALUES),
         f"{CHART}/values.schema.json": render_schema(_BANNER, VALUES),

@@ -8,11 +8,13 @@ from hooks.component.model.blueprint import BlueprintSpec, BlueprintStatus, Blue
 from hooks.component.model.names import GROUP, VERSION
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import ComponentStatus
+from hooks.component.sources import flux
 from hooks.manifests import ServedKind, custom_resource_definition
 from hooks.manifests.schema import Schema, strip_keyword, structural_schema
 from hooks.manifests.served_kind import printer_column
 
 _AGE = printer_column("Age", ".metadata.creationTimestamp", "date")
+_SOURCE_OBJECTS = ("blueprint", *(kind.field for kind in flux.KINDS))
 
 
 def crds() -> list[Raw]:
@@ -33,6 +35,7 @@ def served_kinds() -> tuple[ServedKind, ...]:
         spec=strip_keyword(structural_schema(ComponentSpec), "default"),
         status=_component_status(),
         samples=samples.COMPONENTS,
+        selectable=[*(f".spec.sourceRef.{field}.name" for field in _SOURCE_OBJECTS), ".status.sourceRef.artifact.url"],
     )
     spec = structural_schema(BlueprintSpec)
     status = structural_schema(BlueprintStatus)

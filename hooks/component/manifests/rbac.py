@@ -9,8 +9,12 @@ from hooks.component.sources import flux
 from hooks.manifests import OperatorNames, metacontroller_rbac
 from hooks.manifests.rbac import account_rbac, namespace_rbac, rule
 
-_WATCHED = (("apps", ["deployments", "statefulsets", "daemonsets"]), ("batch", ["jobs"]))
-"""Workloads of a Component. Their changes trigger a pass, so that it notices at once when they are ready."""
+_WATCHED = (
+    ("apps", ["deployments", "statefulsets", "daemonsets"]),
+    ("batch", ["jobs"]),
+    (LEASES.group, [LEASES.plural]),
+)
+"""The workloads of Components, and the Leases that show when one is deleted."""
 _WILDCARD_REASON = "A Component can contain objects of any kind, and the webhooks read, write and delete them."
 
 
@@ -34,7 +38,7 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
     """Returns the rules for the whole `cluster`, for the Namespace of the `key`, and for those with `components`."""
     return {
         "cluster": [
-            # RBAC cannot limit a patch to the finalizers, which the takeover from SAP replaces.
+            # For the labels that wake a Component, and for the finalizers, which the takeover from SAP replaces.
             rule(names.group, list(names.plurals), ["get", "list", "patch"]),
             rule(names.group, [BLUEPRINT_VERSION.plural], ["get", "list", "create", "patch", "delete"]),
             rule(flux.GROUP, [kind.plural for kind in flux.KINDS], ["get"]),

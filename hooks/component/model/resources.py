@@ -16,4 +16,4 @@ WORKLOADS = (
     ApiResource("apps", "v1", "DaemonSet", "daemonsets", namespaced=True),
     ApiResource("batch", "v1", "Job", "jobs", namespaced=True),
 )
-"""Their changes start a pass of their Component, so that it notices at once when they are ready."""
+"""They are watched, so that their Component notices at once when they are ready, fail or are deleted."""

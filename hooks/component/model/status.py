@@ -188,6 +188,8 @@ class Item(ApiModel):
     """The object existed before the Component adopted it. Without spec.rollback, set only for Namespaces."""
     since: datetime | None = None
     """When the object stopped being needed."""
+    settled: bool = False
+    """The object is no longer needed, and no earlier request can create it again."""
     vanished: bool = False
     """The object left the manifests although no values or files changed. If it holds data, pruning needs confirmation."""  # noqa: E501 - one text, shown whole by kubectl explain
     hook: HookRun | None = None
@@ -363,6 +365,15 @@ class RequestedTests(ApiModel):
     """Why the tests failed."""
 
 
+class ExistingObjects(ApiModel):
+    """Identifies the objects of the inventory that exist."""
+
+    digest: str
+    """Digest of their UIDs."""
+    since: datetime
+    """When the operator first found exactly these objects."""
+
+
 class ComponentCondition(ApiModel):
     """A standard Kubernetes condition."""
 
@@ -419,6 +430,8 @@ class ComponentStatus(ApiModel):
     """Overall state."""
     inventory: tuple[Item, ...] = ()
     """The managed objects in deletion order, then the hooks. An object is created only after it is listed."""
+    existingObjects: ExistingObjects | None = None
+    """Shows that no object was created recently, so that a deletion need not wait for late requests."""
     cluster: str | None = None
     """Where the objects are: local, or the URL of another API server."""
     clusterID: str | None = None

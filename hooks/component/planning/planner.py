@@ -14,7 +14,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import Connect, RemoteClusterCache
-from hooks.component.controllers.dependencies import DependencyChecker, LiveDependencies
+from hooks.component.controllers.dependencies import DependencyChecker, LiveDependencies, Subscribe
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
@@ -77,14 +77,18 @@ class ComponentPlan:
 
 
 class _NoDependencies(DependencyChecker):
-    async def read(self, component: Component, deadline: Deadline) -> LiveDependencies:
+    async def read(
+        self, component: Component, deadline: Deadline, subscribe: Subscribe | None = None
+    ) -> LiveDependencies:
         return {}
 
 
 class _AlwaysSyncedDependencies(PlannedDependencies):
     """Skips the comparison of source revisions, because no live Component can have applied a local folder."""
 
-    async def read(self, component: Component, deadline: Deadline) -> LiveDependencies | Outcome | KubeFailure:
+    async def read(
+        self, component: Component, deadline: Deadline, subscribe: Subscribe | None = None
+    ) -> LiveDependencies | Outcome | KubeFailure:
         found = await super().read(component, deadline)
         return {name: raw and raw | {"spec": {}} for name, raw in found.items()} if isinstance(found, dict) else found
 

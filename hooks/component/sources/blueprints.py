@@ -54,12 +54,16 @@ async def read_current(
     if not isinstance(files, BlueprintFiles):
         return files
     version = BlueprintVersionId.of(namespace, name, content)
-    revision = f"generation:{live['metadata'].get('generation', 0)}"
+    revision = revision_of(live["metadata"].get("generation", 0))
     artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
     if unmet := check_pin(spec, artifact):
         return unmet
     failure = await _store_version(version, revision, content, client, deadline) if store else None
     return failure or files.as_source(artifact)
+
+
+def revision_of(generation: int) -> str:
+    return f"generation:{generation}"
 
 
 async def read_stored(

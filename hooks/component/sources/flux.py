@@ -81,10 +81,11 @@ async def read_current(
         return live if fresh or live.throttled else await read_current(source, last, client, deadline, fresh=True)
     if live is None:
         return missing(f"{source} does not exist: create it, or change spec.sourceRef")
-    return _read_version(source, live, last)
+    return read_version(source, live, last)
 
 
-def _read_version(source: FluxSource, live: Raw, last: SourceStatus | None = None) -> SourceStatus | FailingSource:
+def read_version(source: FluxSource, live: Raw, last: SourceStatus | None = None) -> SourceStatus | FailingSource:
+    """Returns the version of a live source, or why it has none."""
     status = live.get("status") or {}
     parts = {name: (status.get("artifact") or {}).get(name) for name in ("url", "digest", "revision")}
     if problem := _unready_reason(live) or _describe_missing(parts):

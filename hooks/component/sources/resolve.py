@@ -185,8 +185,14 @@ def blueprint_of(namespace: str, ref: SourceRef) -> tuple[str, str] | None:
     return (ref.blueprint.namespace or namespace, ref.blueprint.name) if ref.blueprint else None
 
 
+def plural_of(ref: SourceRef) -> str | None:
+    """Returns the plural of the source's kind, if the source is an object."""
+    plurals = (kind.plural for kind in flux.KINDS if getattr(ref, kind.field))
+    return next(plurals, BLUEPRINT.plural if ref.blueprint else None)
+
+
 def is_polled(ref: SourceRef, related: Iterable[str]) -> bool:
-    """Returns whether no change of the source starts a pass. `related` has the groups in Metacontroller's call.
+    """Returns whether no related rule selects the source. `related` has the groups in Metacontroller's call.
 
     Metacontroller keeps the rules for 20 minutes, also if Flux is installed meanwhile (mc §4.1).
     """

@@ -10,7 +10,7 @@ from hooks.fakes.metacontroller.api import Object
 from hooks.fakes.metacontroller.errors import UnsupportedError
 from hooks.fakes.metacontroller.selector import Selector
 
-__all__ = ["Composite", "Webhook"]
+__all__ = ["Composite", "Webhook", "parse_webhook"]
 
 DEFAULT_TIMEOUT = 10.0
 SUPPORTED_FIELDS = {"parentResource", "childResources", "hooks", "generateSelector", "resyncPeriodSeconds"}
@@ -56,7 +56,7 @@ class Composite:
         name, spec = raw["metadata"]["name"], raw["spec"]
         _reject_unsupported(name, spec)
         parent, hooks = spec["parentResource"], spec.get("hooks") or {}
-        webhooks = {hook: _parse_webhook(f"{name}: hooks.{hook}", entry) for hook, entry in hooks.items() if entry}
+        webhooks = {hook: parse_webhook(f"{name}: hooks.{hook}", entry) for hook, entry in hooks.items() if entry}
         if "sync" not in webhooks:
             raise UnsupportedError(f"{name}: hooks.sync is missing; add it, because every pass needs it")
         selector, resync = parent.get("labelSelector"), spec.get("resyncPeriodSeconds")
@@ -93,7 +93,7 @@ def _reject_unsupported(name: str, spec: Object) -> None:
         raise UnsupportedError(f"{name}: not supported by the local Metacontroller: spec.{fields}")
 
 
-def _parse_webhook(location: str, declared: Object) -> Webhook:
+def parse_webhook(location: str, declared: Object) -> Webhook:
     webhook = declared.get("webhook") or {}
     unknown = sorted(set(webhook) - SUPPORTED_WEBHOOK_FIELDS)
     if unknown:

@@ -3,6 +3,7 @@
 import asyncio
 import logging
 from collections import Counter
+from collections.abc import Awaitable, Callable
 from functools import partial
 
 from hooks.common.clock import Clock
@@ -17,7 +18,7 @@ from hooks.fakes.metacontroller.related import RelatedObjects
 from hooks.fakes.metacontroller.syncer import ParentSyncer
 from hooks.fakes.metacontroller.webhook_client import WebhookClient
 
-__all__ = ["Controller"]
+__all__ = ["CRD_RETRY_DELAY", "Controller", "run_worker"]
 
 log = logging.getLogger(__name__)
 
@@ -60,7 +61,7 @@ class Controller:
         try:
             async with asyncio.TaskGroup() as group:
                 for _ in range(workers):
-                    group.create_task(self._run_worker(syncer))
+                    group.create_task(run_worker(self._queue, syncer.run))
                 for period in self._resync_periods(flush_period):
                     group.create_task(self._resync(parents, period))
                 self.ready.set()
@@ -93,21 +94,6 @@ class Controller:
                 return
         raise UnsupportedError(f"{self._composite.crd_name} has no status subresource in version {version}")
 
-    async def _run_worker(self, syncer: ParentSyncer) -> None:
-        while True:
-            key = await self._queue.get()
-            try:
-                await syncer.run(key)
-            except RetryLater as throttled:
-                self._queue.add_after(key, throttled.after)
-            except (NotSyncedError, SyncError) as failure:
-                log.info("%s %s: %s", self._composite.plural, key, failure)
-                self._queue.retry(key)
-            else:
-                self._queue.forget(key)
-            finally:
-                self._queue.done(key)
-
     async def _on_parent_change(self, old: Object | None, new: Object | None) -> None:
         """Queues the parent after any change, by default also after the operator's own status write (mc §3.1)."""
         changed = new or old
@@ -133,6 +119,23 @@ class Controller:
         while True:
             await self._clock.sleep(period)
             self._enqueue_all(parents)
+
+
+async def run_worker(queue: WorkQueue, sync: Callable[[str], Awaitable[None]]) -> None:
+    """Syncs one key after the other, and queues it again after a failure."""
+    while True:
+        key = await queue.get()
+        try:
+            await sync(key)
+        except RetryLater as throttled:
+            queue.add_after(key, throttled.after)
+        except (NotSyncedError, SyncError) as failure:
+            log.info("%s: %s", key, failure)
+            queue.retry(key)
+        else:
+            queue.forget(key)
+        finally:
+            queue.done(key)
 
 
 def _is_status_only_change(old: Object, new: Object) -> bool:

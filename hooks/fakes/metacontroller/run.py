@@ -1,4 +1,4 @@
-"""Runs several CompositeControllers with shared caches."""
+"""Runs several controllers with shared caches."""
 
 import asyncio
 from collections import Counter
@@ -9,6 +9,7 @@ from hooks.common.http import AsyncClient
 from hooks.fakes.metacontroller.api import KubeApi, Object
 from hooks.fakes.metacontroller.composite import Composite
 from hooks.fakes.metacontroller.controller import Controller
+from hooks.fakes.metacontroller.decorator import Decorator
 from hooks.fakes.metacontroller.events import EventRecorder
 from hooks.fakes.metacontroller.informers import Delivery, ImmediateDelivery, InformerFactory
 
@@ -16,7 +17,7 @@ __all__ = ["Metacontroller"]
 
 
 class Metacontroller:
-    """Runs CompositeControllers without child resources against one Kubernetes API. Call `run` once.
+    """Runs CompositeControllers and DecoratorControllers without children against one API. Call `run` once.
 
     `calls` counts calls by (plural, webhook). Raises `UnsupportedError` for a controller with unsupported features.
     """
@@ -33,7 +34,9 @@ class Metacontroller:
         delivery: Delivery | None = None,
     ) -> None:
         self.calls: Counter[tuple[str, str]] = Counter()
-        self._composites = [Composite.parse(raw) for raw in controllers]
+        decorators = [raw for raw in controllers if raw.get("kind") == "DecoratorController"]
+        self._composites = [Composite.parse(raw) for raw in controllers if raw not in decorators]
+        self._decorators = [Decorator(raw, hooks, clock, self.calls) for raw in decorators]
         self._kube = kube
         self._hooks = hooks
         self._clock = clock
@@ -74,5 +77,7 @@ class Metacontroller:
         ]
         for controller in controllers:
             group.create_task(controller.run(self._workers, self._flush_interval))
+        for decorator in self._decorators:
+            group.create_task(decorator.run(informers, events, self._workers, self._flush_interval))
         for controller in controllers:
             await controller.ready.wait()

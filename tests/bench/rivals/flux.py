@@ -31,7 +31,7 @@ class Kustomizations(Operator):
         spec |= {"prune": True, "wait": True}
         return [
             order(self.API, self.KIND, name, path=f"apps/{name}", dependsOn=[{"name": after}] * bool(after), **spec)
-            for name, _, after in load.folders
+            for name, _, after, _ in load.folders
         ]
 
 

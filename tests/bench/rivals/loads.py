@@ -24,6 +24,11 @@ class Folder(NamedTuple):
     objects: Callable[[str], list[Object]]
     after: str = ""
     """The folder that must be ready first."""
+    own_source: bool = False
+    """Its Component has a Blueprint instead of the repository."""
+
+    def files(self, version: str) -> dict[str, str]:
+        return {f"apps/{self.name}/all.yaml": yaml.dump_all(self.objects(version), Dumper=_Dumper)}
 
 
 class Manifests(NamedTuple):
@@ -45,10 +50,8 @@ class Manifests(NamedTuple):
         return {version: pack(self._files(version)) for version in (FIRST, SECOND)}
 
     def _files(self, version: str) -> dict[str, str]:
-        return {
-            f"apps/{folder.name}/all.yaml": yaml.dump_all(folder.objects(version), Dumper=_Dumper)
-            for folder in self.folders
-        }
+        shared = (folder for folder in self.folders if not folder.own_source)
+        return {path: text for folder in shared for path, text in folder.files(version).items()}
 
 
 class Chart(NamedTuple):
@@ -103,6 +106,15 @@ def chain(count: int) -> Manifests:
 def small(count: int) -> Manifests:
     """Independent applications of ten objects and six kinds. Their ConfigMaps and images change."""
     return Manifests(f"small-{count}", [_application(f"app-{number}") for number in range(count)])
+
+
+def connected(count: int) -> Manifests:
+    """Pairs of these applications. The first has its own Blueprint, and the second depends on it."""
+    folders = [
+        folder._replace(after=f"app-{number - 1}") if number % 2 else folder._replace(own_source=True)
+        for number, folder in enumerate(small(count).folders)
+    ]
+    return Manifests(f"connected-{count}", folders)
 
 
 def warm_up(load: Load) -> Load:

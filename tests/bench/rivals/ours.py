@@ -10,11 +10,13 @@ from itertools import cycle
 from hooks.component.model.names import API_VERSION
 from hooks.component.names import ACCOUNT, operator_names
 from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
-from hooks.manifests import composite_controllers
+from hooks.component.sources.blueprints import revision_of
+from hooks.manifests import all_controllers
+from tests.bench.objects import for_each
 from tests.bench.process import Process, running
-from tests.bench.rivals.loads import NAMESPACE, Chart, Load
+from tests.bench.rivals.loads import FIRST, NAMESPACE, Chart, Load
 from tests.bench.rivals.sides import Operator, order
-from tests.bench.rivals.stage import CHART, Stage
+from tests.bench.rivals.stage import CHART, WORKERS, Stage
 from tests.bench.rivals.watched import Watched, watching
 from tests.bench.shipped import PYTHON, metacontroller_flags
 from tests.e2e.controlplane.cluster import HOST, free_ports
@@ -27,10 +29,33 @@ class Ours(Operator):
         pids = {"hooks": [item.child.pid for item in replicas], "metacontroller": [metacontroller.child.pid]}
         super().__init__(stage, watched, pids)
         self._replicas = replicas
+        self._blueprint_revision = ""
+
+    async def roll_out(self, load: Load, version: str, revision: str) -> None:
+        """Also stores the Blueprints, which must all have the same generation."""
+
+        async def store(item: Object) -> None:
+            self._blueprint_revision = revision_of((await self._admin.apply(item))["metadata"]["generation"])
+
+        await for_each(_blueprints(load, version), store, WORKERS)
+        await super().roll_out(load, version, revision)
+
+    def shows(self, status: Object, revision: str) -> bool:
+        return status.get("lastAppliedRevision") in (revision, self._blueprint_revision)
+
+    async def delete(self, load: Load) -> None:
+        await super().delete(load)
+        if blueprints := _blueprints(load, FIRST):
+            path = f"/apis/{API_VERSION}/namespaces/{NAMESPACE}/blueprints"
+            async with watching(self._admin.client, path) as watched:
+                names = [item["metadata"]["name"] for item in blueprints]
+                await watched.until(names, bool)
+                await for_each(blueprints, self._admin.remove, WORKERS)
+                await watched.until(names, lambda item: item is None)
 
     def orders(self, load: Load, version: str) -> list[Object]:
         def component(name: str, path: str, **spec: object) -> Object:
-            return order(API_VERSION, "Component", name, sourceRef=load.source.ref, path=path, **spec)
+            return order(API_VERSION, "Component", name, **{"sourceRef": load.source.ref, "path": path} | spec)
 
         if isinstance(load, Chart):
             return [component(load.name, load.name, values=load.values(version))]
@@ -41,6 +66,7 @@ class Ours(Operator):
                 folder.name,
                 f"apps/{folder.name}",
                 **({"dependencies": [{"name": folder.after}]} if folder.after else {}),
+                **({"sourceRef": {"blueprint": {"name": folder.name}}} if folder.own_source else {}),
             )
             for folder in load.folders
         ]
@@ -49,6 +75,11 @@ class Ours(Operator):
         """Returns the number of passes so far, for each replica."""
         pages = [await item.metrics() for item in self._replicas]
         return [page.total("component_hook_duration_seconds_count", hook="sync finalize") for page in pages]
+
+
+def _blueprints(load: Load, version: str) -> list[Object]:
+    folders = [] if isinstance(load, Chart) else [folder for folder in load.folders if folder.own_source]
+    return [order(API_VERSION, "Blueprint", folder.name, files=folder.files(version)) for folder in folders]
 
 
 @asynccontextmanager
@@ -65,7 +96,8 @@ async def ours(stage: Stage, replicas: int = 1) -> AsyncIterator[Ours]:
                 await opened.enter_async_context(running(command, stage.folder / f"hooks-{number}.log", metrics))
             )
         address = ports[0] if replicas == 1 else await opened.enter_async_context(_service(ports[:replicas]))
-        await install_controllers(stage.admin.client, composite_controllers(operator_names(f"http://{HOST}:{address}")))
+        names = operator_names(f"http://{HOST}:{address}", ("gitrepositories", "helmcharts"))
+        await install_controllers(stage.admin.client, all_controllers(names))
         for hook in hooks:
             await hook.ready("serving")
         command = [BINARY, f"--kubeconfig={await stage.cluster.account(MC_NAMESPACE, MC_ACCOUNT)}"]

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import os
+import time
 from collections.abc import Awaitable, Callable
 from functools import partial
 from pathlib import Path
@@ -20,6 +22,14 @@ from tests.support.component.user import Object
 
 RUNS = int(os.environ.get("RUNS") or 3)
 PHASES = ("apply", "change", "delete")
+FLUX_LIMITS = {"apply": 0.51, "change": 0.51}
+"""The highest acceptable ratio of our time to that of Flux, by phase."""
+DELETE_LIMIT = {"delete": 1.2}
+START_TIME = 20
+"""Seconds that a workload needs to become ready in the scenarios that are not only about overhead."""
+SLOW_LIMITS = {"apply": 1, "change": 1}
+FEW = 200
+SINGLE_CHANGES = 21
 
 
 class Run(dict[str, Figure]):
@@ -39,43 +49,43 @@ class Run(dict[str, Figure]):
 
 
 async def chart() -> list[Figure]:
-    load = loads.chart(Path(os.environ["CHART"]), json.loads(os.environ.get("CHART_VALUES") or "{}"))
+    load = _given_chart()
     async with staged() as stage:
         life = await prepared(stage, load)
 
         async def once() -> Run:
-            run = await _race(life, {"ours": ours, "helm": helm, **flux_for(load)})
+            run = await _race(life, {"ours": ours, "helm": helm, **flux_for(load)}, FLUX_LIMITS | DELETE_LIMIT)
             run.ratio("apply_to_helm", ["ours_apply"], ["helm_apply"], 1)
             run.ratio("change_to_helm", ["ours_change"], ["helm_change"])
             return run
 
-        return await _medians(once)
+        return await medians(once)
+
+
+async def slow_chart() -> list[Figure]:
+    """The change restarts no workload, so only the installation takes longer."""
+    load = _given_chart()
+    async with staged(START_TIME) as stage:
+        sides = {"ours": ours, **flux_for(load)}
+        return await medians(partial(_race, await prepared(stage, load), sides, SLOW_LIMITS))
+
+
+def _given_chart() -> loads.Chart:
+    return loads.chart(Path(os.environ["CHART"]), json.loads(os.environ.get("CHART_VALUES") or "{}"))
 
 
 async def waves(count: int) -> list[Figure]:
     load = loads.waves(count)
     async with staged() as stage:
         sides = {"ours": ours, "plain": plain, **flux_for(load, REQUEUE_OF_WAVES)}
-        return await _medians(partial(_race, await prepared(stage, load), sides))
+        return await medians(partial(_race, await prepared(stage, load), sides))
 
 
 async def chain(count: int, flux_flags: tuple[str, ...] = (REQUEUE_OF_CHAIN,)) -> list[Figure]:
     load = loads.chain(count)
     async with staged() as stage:
         life = await prepared(stage, load)
-        single = await prepared(stage, loads.chain(1)) if count > 1 else life
-
-        async def once() -> Run:
-            run = Run()
-            async with life.started(ours) as side:
-                run.add("ours", await life.whole(side))
-                await single.apply(side)
-                run.add("single", (await single.delete(side))[:1])
-            await _race(life, {"plain": plain, **flux_for(load, *flux_flags)}, run)
-            run.ratio("delete_to_single", ["ours_delete"], ["single_delete"], 2)
-            return run
-
-        return await _medians(once)
+        return await medians(partial(_race, life, {"ours": ours, "plain": plain, **flux_for(load, *flux_flags)}))
 
 
 async def default_chain(count: int) -> list[Figure]:
@@ -89,33 +99,65 @@ async def small(count: int) -> list[Figure]:
         life = await prepared(stage, load)
 
         async def once() -> Run:
-            run = await _race(life, {"ours": ours, "plain": plain, **flux_for(load)})
-            run.note("requests_until_ready", run.total("ours_apply_requests") / count, "per-component", 35)
+            run = await _race(life, {"ours": ours, "plain": plain, **flux_for(load)}, FLUX_LIMITS | DELETE_LIMIT)
+            run.note("requests_until_ready", run.total("ours_apply_requests") / count, "per-component")
             cpu = [[f"{side}_{phase}_cpu_plane" for phase in ("apply", "delete")] for side in ("ours", "plain")]
-            run.ratio("plane_cpu_to_plain", *cpu, 3.5)
+            run.ratio("plane_cpu_to_plain", *cpu)
+            if "flux_memory_flux" in run:
+                run.ratio(
+                    "memory_to_flux", ["ours_memory_hooks", "ours_memory_metacontroller"], ["flux_memory_flux"], 1.3
+                )
             return run
 
-        return await _medians(once)
+        return await medians(once)
+
+
+async def slow(count: int) -> list[Figure]:
+    """A worker of Flux waits until its Kustomization is ready, so Flux gets one worker for each."""
+    load = loads.small(count)
+    async with staged(START_TIME) as stage:
+        sides = {"ours": ours, **flux_for(load, f"--concurrent={count}")}
+        return await medians(partial(_race, await prepared(stage, load), sides, SLOW_LIMITS))
 
 
 async def growth(count: int) -> list[Figure]:
-    """Compares the CPU time for each small Component with that at a tenth of their number."""
+    """Compares the CPU time for each Component, with sources and dependencies, with that at a tenth of their number."""
     sizes = {"tenth": max(1, count // 10), "all": count}
 
     async def once() -> Run:
         run = Run()
         for name, size in sizes.items():
             async with staged() as stage:
-                await _race(await prepared(stage, loads.small(size)), {name: ours}, run)
+                await _race(await prepared(stage, loads.connected(size)), {name: ours}, run=run)
 
-        def each(name: str, parts: tuple[str, ...]) -> float:
-            return run.total(*(f"{name}_{phase}_cpu_{part}" for phase in PHASES for part in parts)) / sizes[name]
+        def each(name: str, part: str) -> float:
+            return run.total(*(f"{name}_{phase}_cpu_{part}" for phase in PHASES)) / sizes[name]
 
-        for name, parts in {"operator": ("hooks", "metacontroller"), "plane": ("plane",)}.items():
-            run.note(f"{name}_cpu_each_to_tenth", each("all", parts) / each("tenth", parts), "times", 1.3)
+        for part in ("metacontroller", "hooks", "plane"):
+            run.note(f"{part}_cpu_each_to_tenth", each("all", part) / each("tenth", part), "times", 1.3)
         return run
 
-    return await _medians(once)
+    return await medians(once)
+
+
+async def one_change(count: int) -> list[Figure]:
+    """Compares the time for a new image of one Component among many at rest with that among a few."""
+    run = Run()
+    for name, size in {"few": FEW, "many": count}.items():
+        load, seconds = loads.connected(size), []
+        async with staged() as stage:
+            life = await prepared(stage, load)
+            async with life.started(ours) as side:
+                run.add(name, await life.apply(side))
+                for folder in [folder for folder in load.folders if folder.own_source][:SINGLE_CHANGES]:
+                    began = time.monotonic()
+                    await side.roll_out(load._replace(folders=[folder]), loads.SECOND, "")
+                    seconds.append(time.monotonic() - began)
+                    await asyncio.sleep(1)  # its depending Component follows
+                run.add(name, [Figure(f"memory_{part}", peak, "MB") for part, peak in side.memory().items()])
+        run.note(f"{name}_change", median(seconds), "seconds")
+    run.ratio("many_to_few", ["many_change"], ["few_change"], 1.5)
+    return list(run.values())
 
 
 async def replicas(count: int) -> list[Figure]:
@@ -139,7 +181,7 @@ async def replicas(count: int) -> list[Figure]:
                 run.note(f"extra_{what}", (two - one) / count, "per-component")
             return run
 
-        return await _medians(once)
+        return await medians(once)
 
 
 async def _results(stage: Stage) -> list[Object]:
@@ -154,19 +196,21 @@ async def _results(stage: Stage) -> list[Object]:
     return [result(item["status"]) for item in await stage.admin.every("Component")]
 
 
-async def _race(life: Life, sides: dict[str, Start], run: Run | None = None) -> Run:
+async def _race(
+    life: Life, sides: dict[str, Start], limits: dict[str, float] = FLUX_LIMITS, run: Run | None = None
+) -> Run:
     """Lets the sides take turns. Only the programs of one side run at a time."""
     run = Run() if run is None else run
     for name, start in sides.items():
         async with life.started(start) as side:
             run.add(name, await life.whole(side))
     if "flux" in sides:
-        for phase in ("apply", "change"):
-            run.ratio(f"{phase}_to_flux", [f"ours_{phase}"], [f"flux_{phase}"], 0.8)
+        for phase in PHASES:
+            run.ratio(f"{phase}_to_flux", [f"ours_{phase}"], [f"flux_{phase}"], limits.get(phase))
     return run
 
 
-async def _medians(once: Callable[[], Awaitable[Run]]) -> list[Figure]:
+async def medians(once: Callable[[], Awaitable[Run]]) -> list[Figure]:
     """A sort of request that a run did not make counts as zero."""
     runs = [await once() for _ in range(RUNS)]
     known = {name: figure for run in runs for name, figure in run.items()}

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+import time
 from collections import Counter
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
@@ -45,6 +46,8 @@ rules: [{level: Metadata, userGroups: ["system:serviceaccounts"]}]
 """Only the sides use ServiceAccounts."""
 QUIET = 0.4
 """Seconds without a request after which a side has sent its queued Events."""
+LONGEST_WAIT = 60
+"""Seconds to wait for that. Thousands of Components are never quiet, because each is checked every ten minutes."""
 
 
 class Admin(AppUser):
@@ -120,8 +123,8 @@ class Stage:
 
     async def requests(self) -> Counter[tuple[str, str, str]]:
         """Waits until the sides are quiet. Returns their requests since the last call, by user, verb and resource."""
-        before = -1
-        while before < (size := self._audit.stat().st_size):
+        before, until = -1, time.monotonic() + LONGEST_WAIT
+        while before < (size := self._audit.stat().st_size) and time.monotonic() < until:
             before = size
             await asyncio.sleep(QUIET)
         with self._audit.open("rb") as log:
@@ -145,7 +148,8 @@ def definitions(variable: str) -> list[str]:
 
 
 @asynccontextmanager
-async def staged() -> AsyncIterator[Stage]:
+async def staged(start_time: float = 0) -> AsyncIterator[Stage]:
+    """`start_time` are the seconds that each workload needs to become ready."""
     async with AsyncExitStack() as opened:
         folder = Path(opened.enter_context(TemporaryDirectory(prefix="bench-")))
         (folder / "everybody.yaml").write_text(AUDIT)
@@ -158,7 +162,7 @@ async def staged() -> AsyncIterator[Stage]:
         await install_components(kube)
         admin = Admin(kube)
         await admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
-        await opened.enter_async_context(meanwhile(*(report_ready(kube, plural) for plural in GROUPS)))
+        await opened.enter_async_context(meanwhile(*(report_ready(kube, plural, start_time) for plural in GROUPS)))
         played = admin, await opened.enter_async_context(listening()), definitions("SOURCE_CONTROLLER_CRDS")
         real = controller.real_flux(*played, cluster, folder)
         flux = await opened.enter_async_context(real) if controller.BINARY else Flux(*played)

@@ -1,4 +1,4 @@
-"""Reports each workload as ready at once, in place of Kubernetes' controllers and a kubelet.
+"""Reports each workload as ready, in place of Kubernetes' controllers and a kubelet.
 
 Their Pods would add the same CPU time to each side, and so make every ratio look better.
 """
@@ -15,28 +15,43 @@ from tests.support.component.user import Object
 GROUPS = {"deployments": "apps", "statefulsets": "apps", "daemonsets": "apps", "jobs": "batch"}
 
 
-async def report_ready(kube: AsyncClient, plural: str) -> None:
-    """Runs until it is cancelled."""
+async def report_ready(kube: AsyncClient, plural: str, delay: float) -> None:
+    """Runs until it is cancelled. With a `delay`, each version of a workload is first unready for so many seconds."""
     root = f"/apis/{GROUPS[plural]}/v1"
 
-    async def report(item: Object) -> None:
+    seen: set[tuple[str, int]] = set()
+
+    async def start(item: Object) -> None:
+        if delay:
+            await report(item, _starting(plural, item))
+            await asyncio.sleep(delay)
+        await report(item, _ready(plural, item))
+
+    async def report(item: Object, status: Object) -> None:
         path = f"{root}/namespaces/{item['metadata']['namespace']}/{plural}/{item['metadata']['name']}/status"
-        answer = await kube.patch(path, json={"status": _ready(plural, item)}, headers={"Content-Type": MERGE_PATCH})
+        answer = await kube.patch(path, json={"status": status}, headers={"Content-Type": MERGE_PATCH})
         assert answer.status_code in (200, 404), answer.text
 
     async with asyncio.TaskGroup() as group:
         async for change, item in changes(kube, f"{root}/{plural}"):
-            status = item.get("status", {})
-            reported = "succeeded" in status or status.get("observedGeneration") == item["metadata"]["generation"]
-            if change != "DELETED" and not reported:
-                group.create_task(report(item))
+            version = item["metadata"]["uid"], item["metadata"]["generation"]
+            if change != "DELETED" and version not in seen:
+                seen.add(version)
+                group.create_task(start(item))
+
+
+def _starting(plural: str, item: Object) -> Object:
+    if plural == "jobs":
+        return {"active": 1, "startTime": item["metadata"]["creationTimestamp"]}
+    counts = ("numberReady", "numberAvailable") if plural == "daemonsets" else ("readyReplicas", "availableReplicas")
+    return _ready(plural, item) | dict.fromkeys(counts, 0) | {"conditions": None}
 
 
 def _ready(plural: str, item: Object) -> Object:
     if plural == "jobs":
         times = dict.fromkeys(("startTime", "completionTime"), item["metadata"]["creationTimestamp"])
         ended = [{"type": name, "status": "True"} for name in ("SuccessCriteriaMet", "Complete")]
-        return {"succeeded": 1, "conditions": ended, **times}
+        return {"active": 0, "succeeded": 1, "conditions": ended, **times}
     status: Object = {"observedGeneration": item["metadata"]["generation"]}
     if plural == "daemonsets":
         scheduled = ("desiredNumberScheduled", "currentNumberScheduled", "updatedNumberScheduled")

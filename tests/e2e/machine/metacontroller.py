@@ -1,4 +1,4 @@
-"""Runs the simulated Metacontroller as the process of a Pod, with the CompositeControllers from the API server.
+"""Runs the simulated Metacontroller as the process of a Pod, with the controllers from the API server.
 
 It uses the token, CA and client certificate that they name, and restarts when they change.
 """
@@ -24,7 +24,7 @@ from hooks.kube import connect
 from hooks.server import HealthChecks, Server, build_not_ready_app
 
 Object = dict[str, Any]
-CONTROLLERS = "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"
+CONTROLLERS = [f"/apis/metacontroller.k8s.io/v1alpha1/{kind}controllers" for kind in ("composite", "decorator")]
 TRUST = ("authorization", "caBundle", "clientTLS")
 
 
@@ -51,8 +51,8 @@ async def main(words: list[str]) -> None:
 
 
 async def declared(kube: AsyncClient) -> list[Object]:
-    answer = await kube.get(CONTROLLERS)
-    return list(answer.json().get("items", ())) if answer.status_code == 200 else []
+    answers = [await kube.get(path) for path in CONTROLLERS]
+    return [item for answer in answers if answer.status_code == 200 for item in answer.json().get("items", ())]
 
 
 async def run(kube: AsyncClient, controllers: list[Object]) -> None:

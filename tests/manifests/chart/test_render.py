@@ -14,7 +14,7 @@ from tests.support import kinds
 from tools.charts import CHART, NAMESPACE, load_chart, merge_values, render_chart
 
 VERSIONS = ("1.30", "1.33", "1.37")
-FOREIGN = {"CompositeController", "ServiceMonitor"}
+FOREIGN = {"CompositeController", "DecoratorController", "ServiceMonitor"}
 """Kinds of other projects, without a schema in Kubernetes."""
 CLUSTER_WIDE = {
     "ClusterRole",

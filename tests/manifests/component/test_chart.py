@@ -14,7 +14,7 @@ from hooks.component.manifests.rbac import operator_rbac
 from hooks.component.manifests.values import VALUES
 from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names
 from hooks.component.settings import Settings
-from hooks.manifests import composite_controllers
+from hooks.manifests import all_controllers
 from tests.manifests.chart.charted import CLIENT, IMAGE, TLS, TOKEN, at, objects, of, only
 from tests.manifests.chart.test_render import FOREIGN, complaints
 from tests.manifests.chart.test_restricted import faults
@@ -93,10 +93,12 @@ def test_the_page_names_the_value_of_every_setting():
 
 
 def test_the_controllers_are_the_generated_ones():
-    found = of("CompositeController", objects(IMAGE | at("hookAuth.mode", "none"), *COMPONENT))
-    assert [item["spec"] for item in found] == [
-        controller["spec"] for controller in composite_controllers(operator_names())
-    ]
+    found = objects(IMAGE | at("hookAuth.mode", "none"), *COMPONENT)
+    assert controller_specs(found) == controller_specs(all_controllers(operator_names()))
+
+
+def controller_specs(found):
+    return {item["metadata"]["name"]: item["spec"] for item in found if item and item["kind"].endswith("Controller")}
 
 
 def test_only_tmp_is_writable():

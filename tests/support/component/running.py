@@ -19,9 +19,10 @@ from hooks.component.names import operator_names
 from hooks.component.operator import assemble
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
+from hooks.component.sources import flux
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.metacontroller import Delivery, Metacontroller
-from hooks.manifests import composite_controllers
+from hooks.manifests import OperatorNames, all_controllers
 from hooks.server import assembly
 from tests.support.component.app import AppUser
 from tests.support.component.cluster import KUBE, Cluster, Object
@@ -32,22 +33,30 @@ BEHIND = "behind.kube.test"
 """The host name of the Kubernetes API for the hooks, so that a test can disturb only their requests."""
 
 
+def with_flux(names: OperatorNames) -> list[Object]:
+    """Returns the controllers that the chart installs in a cluster with Flux."""
+    return all_controllers(operator_names(names.base_url, tuple(kind.plural for kind in flux.KINDS)))
+
+
 class RunningCluster(Cluster):
     """A test acts as the user, and the operator does the rest."""
 
-    def __init__(self, delivery: Delivery | None = None, **settings: Any) -> None:
+    def __init__(self, delivery: Delivery | None = None, controllers=all_controllers, **settings: Any) -> None:
+        """`controllers` returns the installed controllers for the operator's names."""
         super().__init__()
         self.log = io.StringIO()
         self.requests: list[tuple[str, str]] = []
         """Method and path of each request of the webhooks to the Kubernetes API."""
         self.net.hosts[BEHIND] = self.api.app
         self._delivery = delivery
+        self.names = operator_names(f"http://{HOOKS}")
+        self._controllers = controllers
         self.operator = self.start_hooks(**settings)
         self.metacontroller = self.new_metacontroller()
 
     def new_metacontroller(self) -> Metacontroller:
         return Metacontroller(
-            composite_controllers(operator_names(f"http://{HOOKS}")),
+            self._controllers(self.names),
             kube=self._client(KUBE),
             hooks=LeanClient(transport=self.net, timeout=None),
             clock=self.clock,

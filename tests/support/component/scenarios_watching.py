@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 import yaml
 
-from hooks.component.model.names import DRIFT
+from hooks.component.model.names import DRIFT, WATCHES_DELETION
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.user import Object, User, blueprint, component, config_map
 
@@ -85,4 +87,38 @@ async def a_deleted_workload_comes_back(user: AppUser, within: float = 60.0) -> 
     await user.remove()
 
 
-SCENARIOS = {item.__name__: item for item in (a_chain_and_a_cycle, drift_is_corrected, a_deleted_workload_comes_back)}
+async def workloads_are_watched_in_any_namespace(user: AppUser, within: float = 60.0) -> None:
+    """The Component is checked only every ten minutes otherwise. Its wake-ups start no revision."""
+    other = yaml.safe_load(WEB)
+    other["metadata"]["namespace"] = "kube-public"
+    await user.deploy(WEB, yaml.safe_dump(other))
+    await user.until_ready()
+    for namespace in ("default", "kube-public"):
+        for _ in range(2):
+            before = (await user.live("Deployment", "web", namespace))["metadata"]
+            assert "finalizers" not in before
+            await user.until(partial(_has_leases, user, namespace, [before["uid"]]))
+            await user.until_ready()
+            await user.delete("Deployment", "web", namespace)
+            await user.until(partial(user.get, "Deployment", "web", namespace), within)
+    await user.until_ready()
+    await user.remove()
+    for namespace in ("default", "kube-public"):
+        await user.until(partial(_has_leases, user, namespace, []))
+
+
+async def _has_leases(user: AppUser, namespace: str, workload_uids: list[str]) -> bool:
+    path = f"/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases"
+    leases = (await user.client.get(path, params={"labelSelector": WATCHES_DELETION})).json()["items"]
+    return [(lease["metadata"].get("ownerReferences") or [{}])[0].get("uid") for lease in leases] == workload_uids
+
+
+SCENARIOS = {
+    item.__name__: item
+    for item in (
+        a_chain_and_a_cycle,
+        drift_is_corrected,
+        a_deleted_workload_comes_back,
+        workloads_are_watched_in_any_namespace,
+    )
+}

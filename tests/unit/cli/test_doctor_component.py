@@ -17,7 +17,7 @@ from hooks.common.times import parse_time
 from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE, operator_names
-from hooks.manifests import composite_controllers
+from hooks.manifests import all_controllers, composite_controllers
 from tests.manifests.chart.charted import of
 from tests.manifests.component.test_chart import EVERYTHING
 from tests.manifests.component.test_chart import installed as charted
@@ -35,6 +35,9 @@ def app(state="Ready", reason="", **metadata):
     return {"metadata": metadata, "status": {"state": state, "observedGeneration": 1, "conditions": [ready]}}
 
 
+DECORATORS = usual.COMPOSITES.replace("compositecontrollers", "decoratorcontrollers")
+
+
 class Site(usual.Installed):
     def __init__(self, **settings: str) -> None:
         super().__init__()
@@ -49,7 +52,8 @@ class Site(usual.Installed):
         }
         self.paths |= {f"{usual.DEFINITIONS}/{crd['metadata']['name']}": usual.established(crd) for crd in crds()}
         self.paths |= {
-            usual.COMPOSITES: {"items": composite_controllers(operator_names())},
+            usual.COMPOSITES: {"items": all_controllers(operator_names())[:2]},
+            DECORATORS: {"items": all_controllers(operator_names())[2:]},
             usual.DEPLOYMENTS: {"items": [hooks]},
             f"/apis/{API_VERSION}/components": {"items": [app()]},
             KEY: usual.secret(key="k" * 32),
@@ -62,6 +66,17 @@ class Site(usual.Installed):
         return "\n".join(
             [str(item) async for item in check_component_operator(self.cluster, self.client) if item.level != "ok"]
         )
+
+
+async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older():
+    site = Site()
+    site.paths[DECORATORS]["items"].pop()
+    assert "fail  no DecoratorController reports leases" in await site.problems()
+    site.paths[usual.COMPOSITES]["items"] = all_controllers(operator_names(flux_plurals=("buckets",)))[:2]
+    assert "reports buckets, leases" in await site.problems()
+    site.paths[usual.COMPOSITES]["items"] = composite_controllers(operator_names())
+    assert "fail " not in await site.problems()
+    assert "from an older release" in await site.problems()
 
 
 async def test_missing_and_damaged_parts():
@@ -100,6 +115,7 @@ async def test_what_the_chart_installs():
     site.paths |= {
         usual.DEPLOYMENTS: {"items": [hooks | {"status": {"readyReplicas": 9}}]},
         usual.COMPOSITES: {"items": of("CompositeController", found)},
+        DECORATORS: {"items": of("DecoratorController", found)},
         f"{home}/services/{ACCOUNT}": service,
         f"{home}/configmaps/client-ca": {"data": {"ca.crt": "PEM"}},
         f"{home}/services/https:{ACCOUNT}:{port}/proxy/readyz": usual.readiness(),

@@ -6,13 +6,14 @@
 {{- range $controller := (include "component.controllers" . | fromYaml).items }}
 {{- $spec := $controller.spec }}
 {{- /* A kind whose objects choose their own interval keeps its long period. */}}
-{{- if not $spec.resyncPeriodSeconds }}
+{{- if and (eq $controller.kind "CompositeController") (not $spec.resyncPeriodSeconds) }}
 {{- $_ := set $spec "resyncPeriodSeconds" $.Values.compositeControllers.resyncPeriodSeconds }}
 {{- end }}
 {{- range $name, $hook := $spec.hooks }}
 {{- $webhook := $hook.webhook }}
 {{- $edition := include "component.text" $auth.edition }}
-{{- $query := ternary (printf "?edition=%s" $edition) "" (ne $edition "") }}
+{{- $separator := ternary "&" "?" (contains "?" $webhook.url) }}
+{{- $query := ternary (printf "%sedition=%s" $separator $edition) "" (ne $edition "") }}
 {{- $_ := set $webhook "url" (printf "%s%s%s" $base $webhook.url $query) }}
 {{- if $.Values.tls.ca }}
 {{- $_ := set $webhook "caBundle" (dict "inline" $.Values.tls.ca) }}

@@ -14,6 +14,7 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.names import WAKE_LABELS
 from hooks.component.model.redaction import Redactor
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
@@ -57,7 +58,7 @@ class QueryResolver(NamedTuple):
             case ("named", *paths):
                 return select_files(self.files, paths)
             case ("component",):
-                return self.component
+                return _without_wake_labels(self.component)
             case ("seed",):
                 return await self.read_seed()
             case ("version",):
@@ -135,3 +136,10 @@ def api_resources(served: Iterable[ApiResource], unavailable: Iterable[str] = ()
         groups.setdefault(kind.api_version, []).append(entry)
     lists = [{"GroupVersion": version, "APIResources": kinds} for version, kinds in groups.items()]
     return [*lists, *({UNAVAILABLE: group} for group in sorted(unavailable))]
+
+
+def _without_wake_labels(component: Raw) -> Raw:
+    """Hides the operator's own labels. A template that copies them would change its objects with each wake-up."""
+    meta = dict(component["metadata"])
+    labels = {name: text for name, text in meta.pop("labels", {}).items() if not name.startswith(WAKE_LABELS)}
+    return component | {"metadata": meta | ({"labels": labels} if labels else {})}

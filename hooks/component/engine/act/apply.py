@@ -167,7 +167,7 @@ class DependentWriter:
         body = self._with_ownership(dependent)
         if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
             return await self._client.create(resource, body, self._deadline)
-        fenced = _with_resource_version(body, ABSENT_VERSION)
+        fenced = _with_metadata(body, resourceVersion=ABSENT_VERSION)
         return await apply_with_null_retry(self._client.apply, resource, fenced, self._deadline)
 
     async def _update(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
@@ -196,7 +196,8 @@ class DependentWriter:
             if not isinstance(changed, dict):
                 return changed
             version = changed["metadata"]["resourceVersion"]
-        body = _with_resource_version(without_displaced(body, live), version)
+        # Without the UID, an apply that arrives after the deletion of the object would create it again.
+        body = _with_metadata(without_displaced(body, live), resourceVersion=version, uid=live["metadata"]["uid"])
         return await apply_with_null_retry(self._client.apply, resource, body, self._deadline)
 
     async def _delete_or_patch(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
@@ -245,8 +246,8 @@ class DependentWriter:
         return {**dependent.body, "metadata": metadata}
 
 
-def _with_resource_version(body: Raw, version: str) -> Raw:
-    return {**body, "metadata": {**body["metadata"], "resourceVersion": version}}
+def _with_metadata(body: Raw, **fields: str) -> Raw:
+    return {**body, "metadata": body["metadata"] | fields}
 
 
 def _record_result(applied: ApplyResult, step: Step, result: StepResult) -> None:

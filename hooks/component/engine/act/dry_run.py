@@ -46,6 +46,7 @@ def build_replacement(body: Raw, live: Raw) -> Raw:
     meta = body["metadata"]
     live_meta = {
         "resourceVersion": live["metadata"]["resourceVersion"],
+        "uid": live["metadata"]["uid"],  # otherwise a PUT creates some kinds, such as Role, if the object is gone
         "finalizers": sorted({*(live["metadata"].get("finalizers") or ()), *(meta.get("finalizers") or ())}),
         **{part: manual_protections(live, part) | meta[part] for part in ("labels", "annotations")},
     }

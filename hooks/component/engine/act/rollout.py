@@ -15,6 +15,7 @@ from hooks.component.engine.act.apply import ApplyListener, ApplyResult, Depende
 from hooks.component.engine.act.related import RelatedReader
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, loses_data, may_delete
+from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
 from hooks.component.engine.decide.shared_crds import is_shared_with
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
@@ -106,7 +107,7 @@ class Rollout(NamedTuple):
         for_hooks: bool = False,
     ) -> Plan | KubeFailure:
         build_check = None if for_hooks else self.build_readiness
-        client, kube, deadline = self.client, self.kube, self.deadline
+        client, kube, deadline, existing = self.client, self.kube, self.deadline, component.status.existingObjects
         owner_and_kinds = await _read_owner_and_kinds(component, client, kube, deadline)
         if isinstance(owner_and_kinds, KubeFailure):
             return owner_and_kinds
@@ -130,7 +131,8 @@ class Rollout(NamedTuple):
         related = RelatedReader({} if for_hooks else dependents, custom_kinds, resources, client, deadline)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         snapshot = Snapshot(dependents, live, owner, component.deleting, component.additional_types, now)
-        snapshot = snapshot._replace(policies=delete_policies(component), attempt_id=self.attempt_id)
+        settled = find_settled(existing, find_owned(inventory, live, owner), now)
+        snapshot = snapshot._replace(policies=delete_policies(component), attempt_id=self.attempt_id, settled=settled)
         while True:
             planned = await self._next_plan(partial(planner, inventory), snapshot, build_check, pvc_finder, related)
             if not isinstance(planned, Plan):
@@ -140,15 +142,14 @@ class Rollout(NamedTuple):
                 return planned._replace(faults=(*remarks, *planned.faults))
             if not planned.steps:
                 cache.update(dependents.keys() - snapshot.live.keys() - {item.key for item in inventory})
-                return planned
+                owned = find_owned(planned.inventory, snapshot.live, owner)
+                return planned._replace(existing=note_existing(existing, owned, kube.now()))
             applied = await writer.apply(planned.steps, self.listener)
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
             related.note_writes(applied.live)
             snapshot = snapshot._replace(live=_merge_live(snapshot.live, applied))
             write_counts.update((step.item.key, step.action) for step in planned.steps)
-            repeated = (key for (key, _), count in write_counts.items() if count > MAX_REPEATED_WRITES)
-            reverted = (f"{key} {REVERTED_MESSAGE}" for key in repeated)
-            faults = (*applied.faults, *reverted)
+            faults = (*applied.faults, *_describe_reverted(write_counts))
             if faults or applied.waits:
                 waits, throttled = (*planned.waits, *applied.waits), writer.throttled
                 items = tuple(inventory)
@@ -209,6 +210,10 @@ class Rollout(NamedTuple):
         finder = PvcFinder(owner, (), resources, self.client, self.deadline)
         failure = await finder.find(found for found in deleted if not loses_data(found))
         return failure or [key for key in map(Key.of, deleted) if loses_data(live[key], finder.found.get(key, NO_PVCS))]
+
+
+def _describe_reverted(write_counts: Mapping[tuple[Key, WriteAction], int]) -> list[str]:
+    return [f"{key} {REVERTED_MESSAGE}" for (key, _), count in write_counts.items() if count > MAX_REPEATED_WRITES]
 
 
 def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:

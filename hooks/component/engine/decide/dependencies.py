@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.status import Artifact, State
 
@@ -22,6 +23,11 @@ class ComponentName(NamedTuple):
     @property
     def valid(self) -> bool:
         return all(map(OBJECT_NAME.fullmatch, self))
+
+    @property
+    def short_id(self) -> str:
+        """Stands for the name in labels, which have room for only 63 characters."""
+        return short_digest(*self)
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}"
@@ -114,6 +120,11 @@ class DependencyGraph:
         deleting = (raw for raw in components if raw["metadata"].get("deletionTimestamp"))
         self.deleting = {ComponentName.of(raw): raw["metadata"].get("uid") for raw in deleting}
         """The UIDs of the Components that are being deleted."""
+
+    def remove_dependency(self, depender: ComponentName, dependency: ComponentName) -> None:
+        if dependency in self.dependencies[depender]:
+            self.dependencies[depender].remove(dependency)
+            self.dependers[dependency].remove(depender)
 
     def blockers(self, name: ComponentName) -> list[ComponentName]:
         """Returns the Components that must be deleted first. A cycle is deleted once nothing else depends on it."""

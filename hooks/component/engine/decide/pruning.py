@@ -1,13 +1,14 @@
 """Decides what happens next to objects that are no longer needed (docs/background/component-inventory.md)."""
 
 from collections.abc import Iterator
-from datetime import datetime, timedelta
+from datetime import datetime
 from itertools import groupby
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, describe_pvcs, may_delete
+from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.shared_crds import handover_patch, is_shared_with, leave_patch
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.ownership import (
@@ -21,9 +22,6 @@ from hooks.component.model.kinds import CONTAINER_KINDS, NAMESPACE, covers_kind
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
-
-SETTLE_TIME = timedelta(seconds=3)
-"""How long the record of an unneeded object is kept at least. After that, no abandoned pass can create the object."""
 
 
 class PrunePlanner(PlanBuilder):
@@ -125,7 +123,7 @@ class PrunePlanner(PlanBuilder):
     def _drop_record(self, item: Item) -> None:
         assert item.since is not None, "only records of unneeded objects are dropped"
         drop_at = item.since + SETTLE_TIME
-        if self._snapshot.now >= drop_at:
+        if item.settled or self._snapshot.now >= drop_at:
             del self._records[item.key]
         else:
             self._settled_at = max(drop_at, self._settled_at or drop_at)

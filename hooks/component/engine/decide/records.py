@@ -18,6 +18,8 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
     for key, item in previous.items():
         if key not in snapshot.dependents:
             records[key] = mark_unneeded(item, snapshot.now)
+            if key in snapshot.settled and not item.settled:
+                records[key] = records[key].model_copy(update={"settled": True})
             if item.is_needed and snapshot.policies.finished and not snapshot.deleting:
                 records[key] = records[key].model_copy(update={"vanished": True})
             if key in snapshot.given_up:  # recorded, so that it outlasts the manifest with the annotation `moved`

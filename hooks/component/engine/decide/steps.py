@@ -13,7 +13,7 @@ from hooks.component.engine.decide.volume_growth import VolumeGrowth
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.status import Item, Key, ManagedType
+from hooks.component.model.status import ExistingObjects, Item, Key, ManagedType
 
 DEFAULT_POLICIES = DeletePolicies()
 RETRY_ADVICE = "fix the cause. If the cause is outside the chart, run kubectl component reconcile afterwards"
@@ -85,6 +85,8 @@ class Snapshot(NamedTuple):
     owned_pvcs: Mapping[Key, OwnedPvcs] = MappingProxyType({})
     """The PVCs of the objects that a plan has wanted to delete. The plan is made again as soon as they are known."""
     related: RelatedState = NOTHING_RELATED
+    settled: frozenset[Key] = frozenset()
+    """The objects that no abandoned pass can create again."""
 
     def pvcs_of(self, key: Key) -> OwnedPvcs:
         return self.owned_pvcs.get(key, NO_PVCS)
@@ -116,6 +118,8 @@ class Plan(NamedTuple):
     """Says which objects come only after the waits, and why."""
     unready: tuple[Item, ...] = ()
     """The objects of earlier passes that must become ready, if the waits are about nothing else."""
+    existing: ExistingObjects | None = None
+    """The new `status.existingObjects`."""
 
     @property
     def done(self) -> bool:

@@ -61,8 +61,7 @@ async def read_live_objects(
         recorded.setdefault((item.group, item.kind), []).append(item.key)
     full_kinds = {key[:2] for key, obj in dependents.items() if obj.corrects_drift or obj.ignored} | {*custom_kinds}
     reader = _LiveReader(client, owner, full_kinds, deadline)
-    scheduled = (item for item in inventory if item.phase is Phase.SCHEDULED_FOR_APPLICATION and not item.lastAppliedAt)
-    unwritten = {item.key for item in scheduled if item.key in absent and item.key in dependents}
+    unwritten = {item.key for item in filter(_is_unwritten, inventory) if item.key in absent and item.key in dependents}
     to_list = [kind for kind, keys in recorded.items() if kind in served and not unwritten.issuperset(keys)]
     lists = await gather_or_fail(reader.list_owned(served[kind], recorded[kind]) for kind in to_list)
     if isinstance(lists, KubeFailure):
@@ -97,9 +96,13 @@ def _keys_to_get(
     yield from (item.key for item in inventory if item.managedTypes and item.key not in dependents)
     recorded = {item.key: item for item in inventory if item.is_needed}
     for key in dependents:
-        unwritten = (Phase.SCHEDULED_FOR_APPLICATION, Phase.COMPLETED)
-        if recorded[key].phase not in unwritten if key in recorded else key not in absent:
+        item = recorded.get(key)
+        if (item.phase is not Phase.COMPLETED and not _is_unwritten(item)) if item else key not in absent:
             yield key
+
+
+def _is_unwritten(item: Item) -> bool:
+    return item.phase is Phase.SCHEDULED_FOR_APPLICATION and not item.lastAppliedAt
 
 
 class _LiveReader(NamedTuple):
@@ -151,8 +154,9 @@ class _LiveReader(NamedTuple):
             found = await self.client.list_with_status(resource, self.deadline, selector)
         else:
             meta_only = kind in _METADATA_ONLY and kind not in self.full_kinds
+            by_name = ("metadata.name", name)
             found = await self.client.list(
-                resource, self.deadline, selector=selector, namespace=namespace, name=name, metadata_only=meta_only
+                resource, self.deadline, selector=selector, namespace=namespace, field=by_name, metadata_only=meta_only
             )
         return await self._get(resource, keys) if isinstance(found, KubeFailure) and found.permanent else found
 

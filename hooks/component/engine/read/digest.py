@@ -25,6 +25,11 @@ def digest(value: object) -> str:
     return sha256(text.encode()).hexdigest()
 
 
+def short_digest(*values: object) -> str:
+    """Returns a digest that fits into a label or a name."""
+    return digest(values)[:16]
+
+
 def object_digest(body: Raw, policy: ReconcilePolicy, parent_digest: str) -> str:
     """Returns the digest of a manifest. It changes exactly when the policy asks for an update.
 

@@ -11,7 +11,17 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import ClusterLocation, check_move, has_moved
 from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.names import CONFIRM
-from hooks.component.model.status import Item, Key, Operation, Reason, RequestedTests, Revision, SourceStatus, State
+from hooks.component.model.status import (
+    ExistingObjects,
+    Item,
+    Key,
+    Operation,
+    Reason,
+    RequestedTests,
+    Revision,
+    SourceStatus,
+    State,
+)
 
 REQUEUE_NOW = 0.01
 """The delay in seconds before a pass that only needs the stored status. Metacontroller ignores 0."""
@@ -39,6 +49,8 @@ class Outcome(NamedTuple):
     """Time of the next pass, if nothing can happen before."""
     inventory: tuple[Item, ...] | None = None
     """The new inventory; None if it is unchanged."""
+    existing: ExistingObjects | None = None
+    """The new `status.existingObjects`; None if it is unchanged."""
     hooks: tuple[Item, ...] | None = None
     operation: Operation | None = None
     """The new records of hooks, and the new operation; None if they are unchanged."""
@@ -70,6 +82,7 @@ class Outcome(NamedTuple):
     """The new state of the requested tests; None if it is unchanged."""
     follows_config: bool = False
     """A workload is restarted when its ConfigMaps or Secrets change."""
+    has_stale_source: bool = False
 
 
 Result = Outcome | KubeFailure
@@ -111,7 +124,7 @@ def with_stale_source(outcome: Outcome, cause: str, revision: str, outdated: boo
         outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
     must_poll = outdated and outcome.state is not State.PROCESSING
     delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if must_poll else outcome.requeue_after
-    return outcome._replace(message=message, requeue_after=delay)
+    return outcome._replace(message=message, requeue_after=delay, has_stale_source=True)
 
 
 def check_cluster_change(component: Component, location: ClusterLocation) -> Outcome | None:
@@ -140,7 +153,7 @@ def rollout_outcome(plan: Plan) -> Outcome:
         outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
     if text := _describe_kept_data(plan, "pruned"):
         outcome = outcome._replace(message=f"{outcome.message}. {text}", consent_message=text)
-    return outcome._replace(inventory=plan.inventory)
+    return outcome._replace(inventory=plan.inventory, existing=plan.existing)
 
 
 def _describe_kept_data(plan: Plan, verb: str) -> str:

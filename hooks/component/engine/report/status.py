@@ -49,6 +49,8 @@ def build_reply(
     status = {name: value for name, value in {**stored, **changes}.items() if value is not None}
     if status != stored:
         status["lastObservedAt"] = format_precise(now)
+        if outcome.existing:  # not worth a write of its own: without it, a deletion only takes longer
+            status["existingObjects"] = _dump(outcome.existing)
         if outcome.state is State.READY:
             status["lastAppliedAt"] = format_time(now)
     delay = _requeue_delay(component, status, outcome, now, watched)

@@ -1,0 +1,105 @@
+"""Wakes the Components that depend on one that has changed.
+
+A depending Component has one label for each dependency, whose value is the state that it last saw. So one listing finds
+those that have not seen the present state, and writing that state into the label wakes them. Only Components with the
+label `has-dependers` are reported, so that the others cost no calls.
+"""
+
+from collections.abc import Iterable
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.controllers.dependencies import LiveDependencies
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.wakeups.labels import labels_of, set_labels, wake
+from hooks.component.engine.decide.dependencies import ComponentName, has_failed, is_ready
+from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import short_digest
+from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
+from hooks.component.model.resources import COMPONENT
+from hooks.kube.dynamic import DynamicClient
+
+
+async def wake_dependers(dependency: Raw, client: DynamicClient, deadline: Deadline) -> KubeFailure | None:
+    label, state = _label_for(ComponentName.of(dependency)), _state_of(dependency)
+    outdated = await client.list(COMPONENT, deadline, selector=f"{label},{label}!={state}", metadata_only=True)
+    if isinstance(outdated, KubeFailure):
+        return outdated
+    return await set_labels((raw for raw in outdated if not is_deleting(raw)), {label: state}, client, deadline)
+
+
+class DependencyWatch:
+    """Keeps the labels of one Component and its dependencies up to date during one pass."""
+
+    def __init__(self, component: Component, ports: Ports, deadline: Deadline) -> None:
+        self._raw = component.raw
+        self._ports = ports
+        self._deadline = deadline
+        self.must_poll = False
+        """A change of some dependency may wake nobody, because it is missing or a label could not be written."""
+
+    async def subscribe(self, found: LiveDependencies) -> None:
+        """Writes the labels. That starts another pass, which sees what has changed since `found` was read."""
+        stored = {name: state for name, state in labels_of(self._raw).items() if name.startswith(DEPENDS_ON_PREFIX)}
+        wanted = {_label_for(name): _state_of(raw) for name, raw in found.items()}
+        failures = await run_concurrently(self._label_dependency(raw) for raw in found.values() if raw)
+        if stored != wanted:
+            changes = dict.fromkeys(stored) | wanted
+            failures.append(await set_labels([self._raw], changes, self._ports.client, self._deadline))
+        self.must_poll = any(failures) or None in found.values()
+        await self._wake_deleting(label.removeprefix(DEPENDS_ON_PREFIX) for label in stored.keys() - wanted.keys())
+
+    async def announce(self, status: Raw) -> None:
+        """Labels this Component if it becomes ready with `status` and others depend on it.
+
+        They could not do that if it was created after them, and replacing the Component removes its labels.
+        """
+        after, client = self._raw | {"status": status}, self._ports.client
+        if _is_labelled(after) or not is_ready(after) or _state_of(after) == _state_of(self._raw):
+            return
+        selector = _label_for(ComponentName.of(after))
+        # Also after a failure, because a needless label does no harm.
+        if await client.list(COMPONENT, self._deadline, selector=selector, metadata_only=True, limit=1):
+            await self._label_dependency(after)
+
+    async def unsubscribe(self) -> None:
+        """Wakes the dependencies whose deletion may wait for this Component, which is about to be gone."""
+        await self._wake_deleting(name.short_id for name in self._ports.dependencies.allowed_names(self._raw))
+
+    async def _label_dependency(self, raw: Raw) -> KubeFailure | None:
+        labels = {HAS_DEPENDERS: ComponentName.of(raw).short_id}
+        return None if _is_labelled(raw) else await set_labels([raw], labels, self._ports.client, self._deadline)
+
+    async def _wake_deleting(self, short_ids: Iterable[str]) -> None:
+        """Wakes those of these Components that are being deleted. A failure is ignored, because they also poll."""
+        if not (values := ",".join(sorted(short_ids))):
+            return
+        client, selector, meta = self._ports.client, f"{HAS_DEPENDERS} in ({values})", self._raw["metadata"]
+        found = await client.list(COMPONENT, self._deadline, selector=selector, metadata_only=True)
+        if not isinstance(found, KubeFailure):
+            cause = meta["uid"], meta.get("generation")
+            await wake(filter(is_deleting, found), cause, self._ports.clock.now(), client, self._deadline)
+
+
+def _is_labelled(component: Raw) -> bool:
+    return labels_of(component).get(HAS_DEPENDERS) == ComponentName.of(component).short_id
+
+
+def _label_for(dependency: ComponentName) -> str:
+    return DEPENDS_ON_PREFIX + dependency.short_id
+
+
+def _state_of(dependency: Raw | None) -> str:
+    """Returns a label value that changes with everything that lets a depending Component continue or fail."""
+    if dependency is None:
+        return "missing"
+    if is_deleting(dependency):
+        return "deleting"
+    if not is_ready(dependency):
+        return "failed" if has_failed(dependency) else "unready"
+    status, meta = dependency["status"], dependency["metadata"]
+    attempted = status.get("lastAttemptedDigest"), status.get("lastAttemptedRevision")
+    return f"ready-{short_digest(meta['uid'], meta.get('generation'), *attempted)}"

@@ -1,0 +1,271 @@
+"""What wakes a Component without related rules, what does not, and that the older controllers keep working."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+from starlette.responses import JSONResponse
+
+from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, WATCHES_DELETION, WOKEN
+from hooks.manifests import all_controllers, composite_controllers
+from tests.support.artifacts import Artifacts, Flux
+from tests.support.component import scenarios_watching as scenarios
+from tests.support.component.app import deployment
+from tests.support.component.running import BEHIND, HOOKS, RunningCluster, running_components, running_user, with_flux
+from tests.support.component.scenarios_sources import deployed, until_applied, version
+from tests.support.component.scenarios_watching import depending
+from tests.support.component.user import blueprint, component, config_map
+
+REST = 40
+"""Seconds after which no poll of a finished rollout is left."""
+
+
+def passes(cluster: RunningCluster) -> int:
+    return cluster.metacontroller.calls["components", "sync"]
+
+
+async def with_ready_workload(cluster: RunningCluster, **spec) -> None:
+    user = cluster.user()
+    await user.deploy(deployment("web"), **spec)
+    await user.until_shown("Processing", "is not ready")
+    await user.run_deployment("web")
+    await user.until_ready(within=0.5)
+    await asyncio.sleep(REST)
+
+
+def refuse(cluster: RunningCluster, status: int, refused) -> None:
+    """Lets the API server refuse those requests of the webhooks for whose ASGI scope `refused` is true."""
+    app = cluster.net.hosts[BEHIND]
+
+    async def refusing(scope, receive, send) -> None:
+        answer = JSONResponse({"kind": "Status", "message": "refused"}, status)
+        await (answer if refused(scope) else app)(scope, receive, send)
+
+    cluster.net.hosts[BEHIND] = refusing
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("controllers", [all_controllers, composite_controllers])
+async def test_a_workload_that_fails_is_noticed_at_once(controllers) -> None:
+    async with running_components(controllers=controllers) as cluster:
+        await with_ready_workload(cluster)
+        user = cluster.user()
+        await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
+        await user.until_shown("Processing", "is not ready", within=0.2)
+        await asyncio.sleep(1)
+        await user.run_deployment("web")
+        await user.until_ready(revision=1, within=0.2)
+        labels = (await user.live("Component", "app"))["metadata"].get("labels", {})
+        assert (WOKEN in labels) == (controllers is all_controllers)
+
+
+@pytest.mark.parametrize("scenario", [scenarios.a_deleted_workload_comes_back, scenarios.a_chain_and_a_cycle])
+async def test_the_older_controllers_keep_working(scenario) -> None:
+    async with running_components(controllers=composite_controllers) as cluster:
+        await scenario(cluster.user(), within=5)
+
+
+async def test_a_deleted_workload_is_noticed_in_any_namespace() -> None:
+    async with running_user() as user:
+        await scenarios.workloads_are_watched_in_any_namespace(user, within=0.2)
+
+
+async def test_no_related_rule_is_needed() -> None:
+    async with running_components(controllers=with_flux) as cluster:
+        user, flux = cluster.user(), await Flux(cluster.user(), Artifacts(cluster.net)).install()
+        await user.apply(*depending("db"), *depending("web", "db"))
+        await deployed(flux, "app")
+        controller = with_flux(cluster.names)[0]
+        for name in ("web", "app"):
+            body = {"controller": controller, "parent": await user.live("Component", name)}
+            answer = await cluster.client.post(f"http://{HOOKS}/v2/components/customize", json=body)
+            assert answer.json() == {"relatedResources": []}
+
+
+async def test_a_change_that_keeps_the_readiness_starts_no_pass() -> None:
+    async with running_components() as cluster:
+        await with_ready_workload(cluster)
+        before = passes(cluster)
+        await cluster.user().set_status("Deployment", "web", collisionCount=1)
+        await cluster.user().patch("Deployment", "web", {"metadata": {"labels": {"team": "a"}}})
+        await asyncio.sleep(REST)
+        assert passes(cluster) == before
+
+
+async def test_a_health_check_expression_sees_every_change() -> None:
+    async with running_components() as cluster:
+        rule = {
+            "apiVersion": "apps/v1",
+            "kind": "Deployment",
+            "current": "has(status.readyReplicas) && !has(status.collisionCount)",
+        }
+        await with_ready_workload(cluster, healthCheckExprs=[rule])
+        await cluster.user().set_status("Deployment", "web", collisionCount=1)
+        await cluster.user().until_shown("Processing", "is not ready", within=0.2)
+
+
+async def test_a_workload_that_fails_while_a_pass_stores_ready_is_noticed() -> None:
+    async with running_components() as cluster:
+        user, app, held = cluster.user(), cluster.net.hosts[BEHIND], []
+
+        async def failing_after_the_read(scope, receive, send) -> None:
+            await app(scope, receive, send)
+            if scope["path"].endswith("/components") and not held:  # the pass looks for dependers when it is ready
+                held.append(await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0))
+                await asyncio.sleep(1)
+
+        await user.deploy(deployment("web"))
+        await asyncio.sleep(REST + 1)
+        cluster.net.hosts[BEHIND] = failing_after_the_read
+        await user.run_deployment("web")
+        await asyncio.sleep(30)
+        assert (held, (await user.status())["state"]) == ([None], "Processing")
+
+
+async def test_nothing_is_written_at_rest_although_metacontroller_reports_all_objects_again() -> None:
+    async with running_components(controllers=with_flux) as cluster:
+        user, flux = cluster.user(), await Flux(cluster.user(), Artifacts(cluster.net)).install()
+        await with_ready_workload(cluster)
+        await deployed(flux, "from-git")
+        await user.apply(*depending("web", "app", "from-git"))
+        await user.until_state("Ready", "web")
+        await asyncio.sleep(REST)
+        await user.restart_hooks()
+        cluster.requests.clear()
+        await asyncio.sleep(1900)
+        assert any(path.endswith("/components") for _, path in cluster.requests)
+        assert {method for method, _ in cluster.requests} == {"GET"}
+
+
+async def test_templates_do_not_see_the_labels() -> None:
+    async with running_components() as cluster:
+        user, copy = cluster.user(), config_map("copy", text="{{ component.Labels | default dict | len }}")
+        await user.apply(*depending("db"))
+        await user.provide(deployment("web"), copy)
+        await user.apply(component("app", dependencies=[{"name": "db"}]))
+        await user.until_shown("Processing", "Deployment default/web")
+        await asyncio.sleep(1)
+        await user.run_deployment("web")
+        await user.until_ready()
+        assert len((await user.live("Component", "app"))["metadata"]["labels"]) == 2
+        assert (await user.live("ConfigMap", "copy"))["data"]["text"] == "0"
+
+
+async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes() -> None:
+    async with running_user() as user:
+        await user.deploy(deployment("web"))
+        await user.apply(*depending("later", "app"))
+        await user.until_state("Pending", "later", "is not ready")
+        await asyncio.sleep(REST)
+        await user.patch("Component", "app", {"metadata": {"labels": {HAS_DEPENDERS: None}}})
+        await user.run_deployment("web")
+        await user.until_state("Ready", "later", within=0.5)
+
+
+async def test_a_dependency_that_fails_reaches_its_dependers() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.apply(*depending("later", "app"))
+        await with_ready_workload(cluster)
+        await user.until_state("Ready", "later", within=0)
+        await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
+        await user.until_state("Pending", "later", "is not ready", within=0.5)
+
+
+async def test_dependencies_are_polled_if_the_labels_are_refused() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        refuse(cluster, 403, lambda scope: scope["method"] == "PATCH" and "/components/" in scope["path"])
+        await user.deploy(deployment("web"))
+        await user.apply(*depending("later", "app"))
+        await asyncio.sleep(REST)
+        await user.run_deployment("web")
+        await user.until_state("Ready", "later", within=25)
+
+
+@pytest.mark.parametrize("selectable", [True, False])
+async def test_a_blueprint_wakes_only_its_own_components(selectable: bool) -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        refuse(cluster, 400, lambda scope: not selectable and b"fieldSelector=s" in scope["query_string"])
+        await user.apply(*depending("a"), *depending("b"))
+        await asyncio.sleep(REST)
+        before = passes(cluster)
+        await user.apply(blueprint("a", config_map("a", text="new")))
+        await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.2)
+        await asyncio.sleep(REST)
+        assert passes(cluster) == before + 2
+
+
+async def test_a_source_of_flux_wakes_its_components_once_for_each_version() -> None:
+    async with running_components(controllers=with_flux) as cluster:
+        flux = await Flux(cluster.user(), Artifacts(cluster.net)).install()
+        await deployed(flux, "app")
+        await asyncio.sleep(REST)
+        before = passes(cluster)
+        await asyncio.sleep(100)
+        await flux.publish("app", version("app", "v2"), "v2")
+        await asyncio.sleep(0.5)
+        assert (await flux.user.live("ConfigMap", "app"))["data"]["text"] == "v2"
+        await until_applied(flux, "app", "v2", revision=2)
+        await asyncio.sleep(REST)
+        assert passes(cluster) == before + 2
+
+
+async def test_a_refused_lease_is_reported_and_stops_nothing() -> None:
+    async with running_components() as cluster:
+        refuse(cluster, 403, lambda scope: "/leases/component-watch" in scope["path"])
+        await with_ready_workload(cluster)
+        events = (await cluster.client.get("/api/v1/namespaces/default/events")).json()["items"]
+        (event,) = (event for event in events if event["reason"] == "NoLease")
+        assert "Deployment default/web" in event["message"]
+
+
+async def test_a_renamed_component_watches_the_workload_that_it_adopts() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await with_ready_workload(cluster, deletePolicy="Orphan")
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        await user.apply(component("renamed", sourceRef={"blueprint": {"name": "app"}}, adoptionPolicy="Always"))
+        await asyncio.sleep(1)
+        await user.run_deployment("web")
+        await user.until_state("Ready", "renamed")
+        await asyncio.sleep(REST)
+        await user.delete("Deployment", "web")
+        await user.until_live("Deployment", "web", within=0.2)
+
+
+async def test_copied_labels_wake_nobody() -> None:
+    async with running_components() as cluster:
+        await with_ready_workload(cluster)
+        user, before = cluster.user(), passes(cluster)
+        live = await user.live("Deployment", "web")
+        marks = {part: {OWNER_ID: live["metadata"][part][OWNER_ID]} for part in ("labels", "annotations")}
+        await user.apply(
+            {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "copy"} | marks, "spec": live["spec"]}
+        )
+        for name, text in (("elsewhere", "default/app/Deployment/web"), ("invalid", "../../Deployment/web")):
+            meta = {"name": name, "namespace": "kube-system", "labels": {WATCHES_DELETION: "true"}}
+            meta["annotations"] = {WATCHES_DELETION: text}
+            await user.apply({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": meta})
+        await asyncio.sleep(REST)
+        assert passes(cluster) == before
+
+
+async def test_the_mode_observe_writes_nothing() -> None:
+    async with running_components() as cluster:
+        await with_ready_workload(cluster)
+        await cluster.restart_hooks(mode="observe")
+        cluster.requests.clear()
+        await cluster.user().set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
+        await asyncio.sleep(REST)
+        assert {method for method, _ in cluster.requests} <= {"GET"}
+
+
+@pytest.mark.parametrize("body", [{}, {"object": []}, {"object": {"kind": "Deployment", "metadata": {"name": 1}}}])
+async def test_an_invalid_call_is_refused(body) -> None:
+    async with running_components() as cluster:
+        assert (await cluster.client.post(f"http://{HOOKS}/v2/components/wake", json=body)).status_code == 400
+        assert (await cluster.client.post(f"http://{HOOKS}/v2/blueprints/wake", json=body)).status_code == 404

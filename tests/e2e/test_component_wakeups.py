@@ -1,0 +1,54 @@
+"""What the wake-ups and the deletion without a wait assume of a real API server and a real Helm."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+from hooks.common.clock import SystemClock
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import Stale
+from hooks.component.engine.act.apply import DependentWriter
+from hooks.component.engine.decide.records import build_record
+from hooks.component.engine.decide.steps import Step, WriteAction
+from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.model.names import UPDATE_POLICY
+from hooks.component.names import FLUX_API_VERSION, NAMESPACE, operator_names
+from hooks.kube.dynamic import DynamicClient
+from hooks.manifests import all_controllers
+from hooks.manifests.controllers import SecretLocation, WebhookAuth
+from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.programs import binary
+from tests.manifests.component.test_chart import CHART, controller_specs
+from tests.unit.component.engine.manifests import read
+
+pytestmark = pytest.mark.real_time
+
+
+def test_the_kinds_of_flux_get_a_decorator_only_if_they_are_served(tmp_path: Path) -> None:
+    values = "image.repository=any,hookAuth.token.existingSecret=token,hookAuth.edition=second"
+    served = f"{FLUX_API_VERSION}/GitRepository,source.toolkit.fluxcd.io/v1beta2/OCIRepository"
+    command = [binary("helm"), "template", "component-operator", CHART, "-n", NAMESPACE, "--set", values, "-a", served]
+    found = yaml.safe_load_all(subprocess.check_output(command, env={"HOME": str(tmp_path)}))
+    auth = WebhookAuth(bearer=SecretLocation(NAMESPACE, "token", "token"), edition="second")
+    wanted = all_controllers(operator_names(flux_plurals=("gitrepositories",)), auth=auth)
+    assert controller_specs(found) == controller_specs(wanted)
+
+
+@pytest.mark.parametrize("policy", ["ssa-override", "replace"])
+async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy: str, cluster: Cluster) -> None:
+    metadata = {"name": policy, "namespace": "default", "annotations": {UPDATE_POLICY: policy}}
+    (role,) = read({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": metadata})
+    async with cluster.client() as kube:
+        clock = SystemClock()
+        client, deadline = DynamicClient(kube, clock, "component-operator.cs.sap.com"), Deadline(clock.monotonic() + 60)
+        served = await client.resources(deadline)
+        writer = DependentWriter(client, served, owner_id("cluster", "default", "app"), False, clock, deadline)
+        create = Step(WriteAction.CREATE, build_record(role), (), role)
+        live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])
+        assert not isinstance(await client.delete(kind, live, deadline), Stale)
+        result = await writer.apply([create._replace(action=WriteAction.UPDATE, live=live)])
+        assert (result.faults, await client.get(kind, "default", policy, deadline)) == ([], None)
