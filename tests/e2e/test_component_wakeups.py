@@ -16,6 +16,7 @@ from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import UPDATE_POLICY
+from hooks.component.model.status import Key
 from hooks.component.names import FLUX_API_VERSION, NAMESPACE, operator_names
 from hooks.kube.dynamic import DynamicClient
 from hooks.manifests import all_controllers
@@ -41,7 +42,9 @@ def test_the_kinds_of_flux_get_a_decorator_only_if_they_are_served(tmp_path: Pat
 @pytest.mark.parametrize("policy", ["ssa-override", "replace"])
 async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy: str, cluster: Cluster) -> None:
     metadata = {"name": policy, "namespace": "default", "annotations": {UPDATE_POLICY: policy}}
-    (role,) = read({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": metadata})
+    (role,) = read({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
+    body = role.body | {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role"}  # a PUT can create this kind
+    role = role._replace(key=Key.of(body), body=body)
     async with cluster.client() as kube:
         clock = SystemClock()
         client, deadline = DynamicClient(kube, clock, "component-operator.cs.sap.com"), Deadline(clock.monotonic() + 60)
