@@ -32,6 +32,8 @@ METADATA_LIST = "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataLis
 ABSENT_VERSION = "1"
 """The resourceVersion that no existing object has: an apply with it creates the object, or is refused with 409."""
 
+SEARCH_BYTES = 16 * 2**20
+"""Memory for the result of `search`. The cache has no pages, so a larger result is listed in the ordinary way."""
 STATUS_BYTES = 2**21
 """Memory for the statuses that `list_with_status` keeps."""
 
@@ -78,12 +80,15 @@ class DynamicClient:
         self, resource: ApiResource, namespace: str, name: str, deadline: Deadline
     ) -> Raw | KubeFailure | None:
         """Returns the live object, or None if it does not exist."""
-        response = await self._request("GET", resource, namespace, name, deadline)
-        if isinstance(response, KubeFailure):
-            return response
-        if response.status_code == 200:
-            return _to_object(response)
-        return None if is_not_found(response) else to_failure(response)
+        return _to_found(await self._request("GET", resource, namespace, name, deadline))
+
+    async def get_cached(
+        self, resource: ApiResource, namespace: str, name: str, deadline: Deadline
+    ) -> Raw | KubeFailure | None:
+        """Returns the object from the API server's cache, which is cheaper than `get`, but may be outdated."""
+        return _to_found(
+            await self._request("GET", resource, namespace, name, deadline, query={"resourceVersion": "0"})
+        )
 
     async def list(
         self,
@@ -105,10 +110,7 @@ class DynamicClient:
         """
         found: list[Raw] = []
         size = SMALL_PAGE if summary else PAGE
-        query = {"limit": str(min(size, limit or size)), **({"labelSelector": selector} if selector else {})}
-        path, value = field
-        if value and set(value).isdisjoint("\\,="):  # a selector would need escapes, as for the names of some Roles
-            query["fieldSelector"] = f"{path}={value}"
+        query = {"limit": str(min(size, limit or size)), **_selector_query(selector, field)}
         headers = {"Accept": METADATA_LIST} if metadata_only else {}
         while True:
             response = await self._request("GET", resource, namespace, None, deadline, query=query, headers=headers)
@@ -119,13 +121,45 @@ class DynamicClient:
             page = json_body(response)
             if response.status_code != 200 or "items" not in page:
                 return to_failure(response)
-            # The items of a list have neither kind nor apiVersion. An empty list of metadata has the items null.
-            items = [summary(item) if summary else item for item in page["items"] or ()]
-            found += [{**item, "apiVersion": resource.api_version, "kind": resource.kind} for item in items]
+            found += _items_of(page, resource, summary)
             token = (page.get("metadata") or {}).get("continue")
             if not token or (limit is not None and len(found) >= limit):
                 return found
             query["continue"] = str(token)
+
+    async def search(
+        self,
+        resource: ApiResource,
+        deadline: Deadline,
+        *,
+        selector: str = "",
+        namespace: str = "",
+        field: tuple[str, str] = ("", ""),
+        since: str = "0",
+        summary: Callable[[Raw], Raw] | None = None,
+    ) -> Sequence[Raw] | KubeFailure:
+        """Is like `list`, but reads the API server's cache. Without `summary`, it returns only the metadata.
+
+        The result may be outdated, but not older than the resourceVersion `since` of an object of this kind. For an
+        ordinary list, some API servers read and decode all objects from etcd, however few of them match.
+        """
+        query = {"resourceVersion": since, "resourceVersionMatch": "NotOlderThan", **_selector_query(selector, field)}
+        limited, headers = copy(self), {} if summary else {"Accept": METADATA_LIST}
+        limited.transport = self.transport.with_allowance(MemoryAllowance(SEARCH_BYTES))
+        response = await limited._request("GET", resource, namespace, None, deadline, query=query, headers=headers)  # noqa: SLF001 - the same class
+        if isinstance(response, Response) and response.status_code == 429:
+            return to_failure(response)
+        if isinstance(response, Response) and response.status_code == 200 and "items" in (page := json_body(response)):
+            return _items_of(page, resource, summary)
+        return await self.list(
+            resource,
+            deadline,
+            selector=selector,
+            namespace=namespace,
+            field=field,
+            metadata_only=not summary,
+            summary=summary,
+        )
 
     async def list_with_status(
         self, resource: ApiResource, deadline: Deadline, selector: str
@@ -257,6 +291,27 @@ class DynamicClient:
             return KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True)
         path = "/".join([root, *(quote(part, safe=":") for part in parts)])
         return await self.transport.request(method, path, deadline, resource=resource.plural, **request)
+
+
+def _selector_query(selector: str, field: tuple[str, str]) -> dict[str, str]:
+    query, (path, value) = {"labelSelector": selector} if selector else {}, field
+    if value and set(value).isdisjoint("\\,="):  # a selector would need escapes, as for the names of some Roles
+        query["fieldSelector"] = f"{path}={value}"
+    return query
+
+
+def _items_of(page: Raw, resource: ApiResource, summary: Callable[[Raw], Raw] | None) -> list[Raw]:
+    """The items of a list have neither kind nor apiVersion. An empty list of metadata has the items null."""
+    items = (summary(item) if summary else item for item in page["items"] or ())
+    return [{**item, "apiVersion": resource.api_version, "kind": resource.kind} for item in items]
+
+
+def _to_found(response: Response | KubeFailure) -> Raw | KubeFailure | None:
+    if isinstance(response, KubeFailure):
+        return response
+    if response.status_code == 200:
+        return _to_object(response)
+    return None if is_not_found(response) else to_failure(response)
 
 
 def _to_write_result(resource: ApiResource, response: Response | KubeFailure) -> WriteResult:

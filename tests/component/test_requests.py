@@ -22,7 +22,7 @@ from tests.support.component.app import GATES, deployment, gate, manifest
 from tests.support.component.cluster import KUBE
 from tests.support.component.running import BEHIND, RunningCluster, running_components
 from tests.support.component.scenarios_watching import depending
-from tests.support.component.user import component, config_map, definition
+from tests.support.component.user import config_map, definition
 from tests.unit.component.engine.manifests import read
 
 ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
@@ -38,9 +38,7 @@ def counted(cluster: RunningCluster) -> Counter[str]:
 
 async def test_a_new_component_needs_two_passes_and_no_list() -> None:
     async with running_components() as cluster:
-        await cluster.user().provide(config_map("a"), config_map("b"))
-        await asyncio.sleep(1)
-        await cluster.user().apply(component("app"))
+        await cluster.user().deploy(config_map("a"), config_map("b"))
         await cluster.user().until_ready()
         await asyncio.sleep(5)
         found = counted(cluster)

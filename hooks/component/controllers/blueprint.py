@@ -7,6 +7,7 @@ being deleted uses neither: its deletion reads only the inventory.
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import timedelta
+from itertools import chain
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
@@ -18,9 +19,9 @@ from hooks.common.webhook_api.controller import Controller, decorated_plurals
 from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 from hooks.component.controllers.wakeups.labels import wake
-from hooks.component.controllers.wakeups.sources import list_users, outdated_users, select_components
+from hooks.component.controllers.wakeups.sources import SourceName, outdated_users, search_users, search_version_users
 from hooks.component.engine.decide.dependencies import ComponentName
-from hooks.component.engine.read.workloads import value_at
+from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
@@ -35,7 +36,6 @@ GRACE_PERIOD = 60.0
 """Seconds for which a new version is kept: the Component that created it may not have stored its status yet."""
 BLOCKED_INTERVAL = 10.0
 """Seconds until a Blueprint in use is checked again."""
-_URL_PATH = ("status", "sourceRef", "artifact", "url")
 
 
 @dataclass(frozen=True)
@@ -63,8 +63,7 @@ class BlueprintController:
         stores it again.
         """
         meta = call.parent.metadata
-        edited = (call.parent.status or {}).get("observedGeneration") != meta.generation
-        must_wake = edited and BLUEPRINT.plural in decorated_plurals(call.controller)
+        must_wake = BLUEPRINT.plural in decorated_plurals(call.controller)
         if must_wake and (failure := await self._wake_users(call.parent, deadline)):
             return self._retry(call.parent, failure)
         # The versions are listed before the Components, so that a version in a new status is never seen as unused.
@@ -75,11 +74,12 @@ class BlueprintController:
         superseded = [version for version in versions if version["metadata"]["name"] != current.object_name]
         recent = [version for version in superseded if self._is_recent(version)]
         for version in (item for item in superseded if item not in recent):
-            users = await self._list_version_users(call.parent, version, "", deadline)
+            users = await search_version_users(_url_of(version, call.parent), self.client, deadline)
             if isinstance(users, KubeFailure):
                 return self._retry(call.parent, users)
             if not users and (failure := await self._delete_versions([version], deadline)):
                 return self._retry(call.parent, failure)
+        edited = (call.parent.status or {}).get("observedGeneration") != meta.generation
         resync_after = GRACE_PERIOD if edited or recent else CLEANUP_INTERVAL
         return SyncReply(status={"observedGeneration": meta.generation}, resyncAfterSeconds=resync_after)
 
@@ -90,7 +90,7 @@ class BlueprintController:
         versions = await self._list_versions(parent, deadline)
         if isinstance(versions, KubeFailure):
             return self._retry(parent, versions)
-        components = await self._list_all_users(parent, versions, deadline)
+        components = await self._find_all_users(parent, versions, deadline)
         if isinstance(components, KubeFailure):
             return self._retry(parent, components)
         if users := sorted({str(ComponentName.of(raw)) for raw in components}):
@@ -105,47 +105,39 @@ class BlueprintController:
         return self._retry(parent, failure) if failure else FinalizeReply(status=status, finalized=True)
 
     async def _wake_users(self, parent: Parent, deadline: Deadline) -> KubeFailure | None:
+        """Runs in every pass, because the search after an edit may miss a Component that is just as new."""
         meta = parent.metadata
-        users = await list_users("blueprint", meta.namespace or "", meta.name, self.client, deadline)
+        users = await search_users(_source_name(parent), self.client, deadline)
         if isinstance(users, KubeFailure):
             return users
         outdated = outdated_users(users, revision_of(meta.generation), "artifact", "revision")
         return await wake(outdated, (meta.uid, meta.generation), self.kube.now(), self.client, deadline)
 
-    async def _list_all_users(self, parent: Parent, versions: list[Raw], deadline: Deadline) -> list[Raw] | KubeFailure:
+    async def _find_all_users(self, parent: Parent, versions: list[Raw], deadline: Deadline) -> list[Raw] | KubeFailure:
         """Returns the users of the Blueprint, then those of its versions: a Component changes its spec first."""
-        namespace = parent.metadata.namespace or ""
-        scope = "" if self.cross_namespace() else namespace
-        users = await list_users("blueprint", namespace, parent.metadata.name, self.client, deadline, scope)
-        for version in versions:
-            if isinstance(users, KubeFailure):
-                break
-            found = await self._list_version_users(parent, version, scope, deadline)
-            users = found if isinstance(found, KubeFailure) else users + [raw for raw in found if raw not in users]
-        return users
-
-    async def _list_version_users(
-        self, parent: Parent, version: Raw, scope: str, deadline: Deadline
-    ) -> list[Raw] | KubeFailure:
-        digest = version["metadata"]["name"].rpartition("--")[2]
-        url = BlueprintVersionId(parent.metadata.namespace or "", parent.metadata.name, digest).url
-        return await select_components(
-            (".".join(_URL_PATH), url), lambda raw: value_at(raw, *_URL_PATH) == url, self.client, deadline, scope
-        )
+        users = await search_users(_source_name(parent), self.client, deadline, consistent=True)
+        if isinstance(users, KubeFailure):
+            return users
+        urls = (_url_of(version, parent) for version in versions)
+        others = await gather_or_fail(search_version_users(url, self.client, deadline) for url in urls)
+        if isinstance(others, KubeFailure):
+            return others
+        by_name = {ComponentName.of(raw): raw for raw in chain(users, *others)}
+        return [
+            raw
+            for name, raw in by_name.items()
+            if self.cross_namespace() or name.namespace == parent.metadata.namespace
+        ]
 
     async def _list_versions(self, parent: Parent, deadline: Deadline) -> list[Raw] | KubeFailure:
         """Returns the metadata of the Blueprint's versions."""
-        meta = parent.metadata
-        found = await self.client.list(
-            BLUEPRINT_VERSION,
-            deadline,
-            namespace=meta.namespace or "",
-            field=("spec.blueprint", meta.name),
-            metadata_only=True,
+        _, namespace, name = _source_name(parent)
+        found = await self.client.search(
+            BLUEPRINT_VERSION, deadline, namespace=namespace, field=("spec.blueprint", name)
         )
         if isinstance(found, KubeFailure):
             return found
-        return [version for version in found if is_version_of(version["metadata"]["name"], meta.name)]
+        return [version for version in found if is_version_of(version["metadata"]["name"], name)]
 
     async def _delete_versions(self, versions: Iterable[Raw], deadline: Deadline) -> KubeFailure | None:
         for version in versions:
@@ -174,3 +166,12 @@ class BlueprintController:
 def _no_rules(_call: CustomizeCall) -> CustomizeReply:
     """Returns no related objects. No label shows which Components use a Blueprint, so `sync` requeues periodically."""
     return CustomizeReply(relatedResources=[])
+
+
+def _source_name(parent: Parent) -> SourceName:
+    return SourceName("blueprint", parent.metadata.namespace or "", parent.metadata.name)
+
+
+def _url_of(version: Raw, parent: Parent) -> str:
+    digest = version["metadata"]["name"].rpartition("--")[2]
+    return BlueprintVersionId(parent.metadata.namespace or "", parent.metadata.name, digest).url

@@ -29,6 +29,8 @@ DRIFT_POLL = 5.0
 """Seconds between two passes if `drift: correct` is set for a kind that is not watched."""
 CONFIG_POLL = 30.0
 """Seconds between two passes with a restart policy. Only the render shows which ConfigMaps and Secrets count."""
+SECOND_PASS_DELAY = 0.2
+"""Seconds after the first pass of a Component, which a change of its source does not wake yet."""
 MIN_BLOCKED_POLL, MAX_BLOCKED_POLL = 0.05, 60.0
 """Seconds until a blocked deletion looks again. A depending Component wakes it shortly before it is gone."""
 
@@ -105,6 +107,8 @@ def poll_delays(component: Component, outcome: Outcome, call: SyncCall, now: dat
         wakes = plural_of(ref) in decorated_plurals(call.controller) and not outcome.has_stale_source
         if is_polled(ref, related) and not wakes:
             yield SOURCE_POLL
+        elif wakes and component.status.state is None:
+            yield SECOND_PASS_DELAY
     if outcome.follows_config:
         yield CONFIG_POLL
     components = related.get(f"{COMPONENT.kind}.{COMPONENT.api_version}", {})

@@ -1,6 +1,7 @@
 """Reads the Components that a Component depends on, and those that depend on it."""
 
-from collections.abc import Awaitable, Callable
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
 from math import inf
 
 from cachetools import TTLCache
@@ -26,6 +27,7 @@ from hooks.component.model.options import Options
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Artifact, State
 from hooks.kube import KubeClient
+from hooks.kube.dynamic import DynamicClient
 
 MAX_DEPENDENCIES = 100
 MAX_SINGLE_READS = 30
@@ -49,6 +51,7 @@ class DependencyChecker:
         self._options = options
         self._last_graph, self._listed_at = DependencyGraph([], False), -inf
         self._acyclic: TTLCache[tuple[str, int], None] = TTLCache(CACHE_SIZE, ACYCLIC_TTL, kube.monotonic)
+        self._listing = asyncio.Lock()
 
     def allowed_names(self, component: Raw) -> list[ComponentName]:
         """Returns the dependencies that are valid and allowed."""
@@ -82,10 +85,16 @@ class DependencyChecker:
         self._acyclic[spec_key] = None
         return found
 
-    async def check_deletion(self, component: Component, deadline: Deadline) -> Outcome | KubeFailure | None:
+    async def check_deletion(
+        self, component: Component, client: DynamicClient, deadline: Deadline
+    ) -> Outcome | KubeFailure | None:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
         name = ComponentName.of(component.raw)
-        graph = await self._update_last_graph(component, deadline) or await self._read_graph(deadline)
+        listed = None
+        if _is_first_pass(component) and not self._is_listed_as_deleting(component.raw):
+            async with self._listing:  # the listing of the pass before may show this deletion too
+                listed = None if self._is_listed_as_deleting(component.raw) else await self._read_graph(deadline)
+        graph = listed or await self._update_last_graph(component, client, deadline) or await self._read_graph(deadline)
         if isinstance(graph, KubeFailure):
             return graph
         blockers = graph.blockers(name)
@@ -98,18 +107,17 @@ class DependencyChecker:
         return deletion_pending(text, component.retry_after)._replace(blockers=tuple(map(str, blockers)))
 
     async def _update_last_graph(
-        self, component: Component, deadline: Deadline
+        self, component: Component, client: DynamicClient, deadline: Deadline
     ) -> DependencyGraph | KubeFailure | None:
         """Checks the dependers of a recent listing until one still exists. Returns None if a new listing is needed."""
         graph, name = self._last_graph, ComponentName.of(component.raw)
         if not self._is_listed_as_deleting(component.raw) or find_cycle(name, graph.dependencies):
             return None
         dependers = list(graph.dependers.get(name, ()))
-        first_pass = component.status.state not in (State.DELETING, State.DELETION_PENDING)
         # A Component that added this dependency after the listing was never applied with it. It waits and says why.
-        if first_pass and not dependers:
+        if _is_first_pass(component) and not dependers:
             return graph
-        if not await self._knows_all_dependers(component.raw, dependers, deadline):
+        if not await _are_all_dependers(dependers, component.raw, client, deadline):
             return None
         for depender in dependers[:MAX_SINGLE_READS]:
             live = await self._kube.get_shared(COMPONENT.plural, *depender, deadline)
@@ -119,14 +127,6 @@ class DependencyChecker:
                 return graph
             graph.remove_dependency(depender, name)
         return None if graph.dependers.get(name) else graph
-
-    async def _knows_all_dependers(self, component: Raw, known: list[ComponentName], deadline: Deadline) -> bool:
-        """Says whether the labels show that there is no further depender. Older controllers lead to no labels."""
-        if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
-            return False
-        label = DEPENDS_ON_PREFIX + ComponentName.of(component).short_id
-        labelled = await self._kube.list_objects(COMPONENT.plural, label, deadline)
-        return not isinstance(labelled, KubeFailure) and set(map(ComponentName.of, labelled)) <= set(known)
 
     async def list_dependers(self, component: Raw, deadline: Deadline) -> list[ComponentName]:
         """Returns the Components that depend on this one. The result may be stale, so use it only for watches."""
@@ -179,6 +179,28 @@ class DependencyChecker:
             return components
         self._last_graph = DependencyGraph(components, self._options().cross_namespace_dependencies)
         return self._last_graph
+
+
+async def search_components(
+    selector: str, since: Raw, client: DynamicClient, deadline: Deadline
+) -> Sequence[Raw] | KubeFailure:
+    """Returns the metadata of the Components with these labels, in a state that is not older than `since`."""
+    return await client.search(COMPONENT, deadline, selector=selector, since=since["metadata"]["resourceVersion"])
+
+
+def _is_first_pass(component: Component) -> bool:
+    return component.status.state not in (State.DELETING, State.DELETION_PENDING)
+
+
+async def _are_all_dependers(
+    known: list[ComponentName], component: Raw, client: DynamicClient, deadline: Deadline
+) -> bool:
+    """Says whether the labels show that there is no further depender. Older controllers lead to no labels."""
+    if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
+        return False
+    label = DEPENDS_ON_PREFIX + ComponentName.of(component).short_id
+    labelled = await search_components(label, component, client, deadline)
+    return not isinstance(labelled, KubeFailure) and set(map(ComponentName.of, labelled)) <= set(known)
 
 
 def check_dependencies(component: Component, live: LiveDependencies, artifact: Artifact | None) -> Outcome | None:

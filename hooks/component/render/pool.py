@@ -3,7 +3,7 @@
 import asyncio
 import marshal
 from collections.abc import Awaitable, Callable, Sequence
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
 from typing import NamedTuple, Protocol
 
 from cachetools import TTLCache
@@ -30,6 +30,8 @@ ANSWER_WAIT = 0.25
 """Seconds for which a job may hold its worker only to wait for answers, while other jobs need it. A job that has worked
 for longer may wait that long, up to `BORROW_SECONDS`, because it would have to repeat the work.
 """
+START_AFTER = 0.5
+"""Seconds for which a job waits for a running worker before it starts another, which takes time and 90 MB of memory."""
 
 AnswerQuery = Callable[[Query], Awaitable[Answer | None]]
 """Answers a worker's query, or returns None to end the job. A cancelled call must not lose its answer."""
@@ -58,7 +60,7 @@ class _Assignment(NamedTuple):
 
 
 class WorkerPool:
-    """Shares the workers fairly among Namespaces. A worker starts only when all running workers are busy.
+    """Shares the workers fairly among Namespaces. A worker starts only when all running workers stay busy.
 
     `restarts` counts the workers that a job has stopped.
     """
@@ -71,6 +73,7 @@ class WorkerPool:
         self._seconds = seconds
         self._trace_seconds = trace
         self._idle = list(workers)
+        self._released = asyncio.Event()
         self._limiter = FairShareLimiter(len(workers))
         self._penalized: TTLCache[str, None] = TTLCache(
             10_000, PENALTY_SECONDS, lambda: asyncio.get_running_loop().time()
@@ -101,10 +104,12 @@ class WorkerPool:
         self, job: RenderJob, slot: Slot, answer_query: AnswerQuery | None, borrowed: bool
     ) -> RenderResult | None:
         """Runs the job on an idle worker. Returns None if the job is too slow for a borrowed worker."""
+        if job.tenant not in self._penalized:
+            await self._wait_for_running_worker()
         # A slow job ends its worker, so a penalized Namespace prefers a worker that has not started.
         worker = max(reversed(self._idle), key=lambda idle: idle.running != (job.tenant in self._penalized))
         self._idle.remove(worker)
-        warm_up = asyncio.get_running_loop().create_task(self._keep_one_ready())
+        warm_up = asyncio.get_running_loop().create_task(self._keep_one_ready(worker))
         assignment = _Assignment(worker, slot, answer_query)
         try:
             result = await self._exchange(assignment, job, BORROW_SECONDS if borrowed else self._seconds)
@@ -117,9 +122,23 @@ class WorkerPool:
         finally:
             warm_up.cancel()
             self._idle.append(worker)
+            self._released.set()
 
-    async def _keep_one_ready(self) -> None:
+    async def _wait_for_running_worker(self) -> None:
+        """Waits briefly if only workers that would have to start are idle. Most jobs take milliseconds."""
+        if any(worker.running for worker in self._idle):
+            return
+        for worker in [worker for worker in self.workers if worker not in self._idle]:
+            await worker.wait_until_ready()
+        with suppress(TimeoutError):
+            async with asyncio.timeout(START_AFTER):
+                while len(self._idle) < len(self.workers) and not any(worker.running for worker in self._idle):
+                    self._released.clear()
+                    await self._released.wait()
+
+    async def _keep_one_ready(self, busy: Worker) -> None:
         """Starts a free worker during a slow job, so that the next Namespace need not wait for its start."""
+        await busy.wait_until_ready()
         while True:
             await asyncio.sleep(BORROW_SECONDS)
             if self._idle and not any(candidate.running for candidate in self._idle):

@@ -76,7 +76,7 @@ async def _delete_inventory(component: Component, propagation: Propagation, port
     operation = component.status.operation
     started = any(condition.reason == Reason.DELETION_PROCESSING for condition in component.status.conditions)
     started |= operation is not None and operation.type is OperationType.DELETE
-    if not started and (wait_result := await ports.dependencies.check_deletion(component, deadline)):
+    if not started and (wait_result := await ports.dependencies.check_deletion(component, ports.client, deadline)):
         if isinstance(wait_result, KubeFailure):
             return wait_result
         # Marked now, so that `SETTLE_TIME` passes during this wait, not once for each Component of a chain.

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.controllers.dependencies import LiveDependencies
+from hooks.component.controllers.dependencies import LiveDependencies, search_components
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wakeups.labels import labels_of, set_labels, wake
 from hooks.component.engine.decide.dependencies import ComponentName, has_failed, is_ready
@@ -19,13 +19,12 @@ from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
-from hooks.component.model.resources import COMPONENT
 from hooks.kube.dynamic import DynamicClient
 
 
 async def wake_dependers(dependency: Raw, client: DynamicClient, deadline: Deadline) -> KubeFailure | None:
     label, state = _label_for(ComponentName.of(dependency)), _state_of(dependency)
-    outdated = await client.list(COMPONENT, deadline, selector=f"{label},{label}!={state}", metadata_only=True)
+    outdated = await search_components(f"{label},{label}!={state}", dependency, client, deadline)
     if isinstance(outdated, KubeFailure):
         return outdated
     return await set_labels((raw for raw in outdated if not is_deleting(raw)), {label: state}, client, deadline)
@@ -62,7 +61,7 @@ class DependencyWatch:
             return
         selector = _label_for(ComponentName.of(after))
         # Also after a failure, because a needless label does no harm.
-        if await client.list(COMPONENT, self._deadline, selector=selector, metadata_only=True, limit=1):
+        if await search_components(selector, after, client, self._deadline):
             await self._label_dependency(after)
 
     async def unsubscribe(self) -> None:
@@ -78,7 +77,7 @@ class DependencyWatch:
         if not (values := ",".join(sorted(short_ids))):
             return
         client, selector, meta = self._ports.client, f"{HAS_DEPENDERS} in ({values})", self._raw["metadata"]
-        found = await client.list(COMPONENT, self._deadline, selector=selector, metadata_only=True)
+        found = await search_components(selector, self._raw, client, self._deadline)
         if not isinstance(found, KubeFailure):
             cause = meta["uid"], meta.get("generation")
             await wake(filter(is_deleting, found), cause, self._ports.clock.now(), client, self._deadline)

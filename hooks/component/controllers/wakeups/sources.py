@@ -1,68 +1,100 @@
-"""Wakes the Components whose source has changed."""
+"""Finds the Components that use a source, and wakes them when it has changed."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from datetime import datetime
+from math import inf
+from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.times import parse_time
 from hooks.component.controllers.wakeups.labels import wake
 from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.workloads import value_at
+from hooks.component.engine.read.workloads import value_at, values_at
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import SourceStatus, State
 from hooks.component.sources import flux
 from hooks.kube.dynamic import DynamicClient
 
+FETCH_TIME = 3.0
+"""Seconds in which Flux usually has the next version. Until then, the users are not told that their source is stale."""
+RECHECK_DELAY = 30.0
+"""Seconds after which the users of a changed source are searched again, because the first search may miss a new one."""
+
+
+class SourceName(NamedTuple):
+    field: str
+    """Its field in `spec.sourceRef`."""
+    namespace: str
+    name: str
+
 
 async def wake_flux_users(
     source: Raw, kind: flux.FluxKind, now: datetime, client: DynamicClient, deadline: Deadline
-) -> KubeFailure | None:
-    """Wakes the users of a source that has a new version or spec, or has failed, but not while Flux only fetches."""
+) -> float | KubeFailure | None:
+    """Wakes the users of a source that has a new version or has failed, or that has had neither for some time.
+
+    Returns a number of seconds if it must be called again.
+    """
     meta = source["metadata"]
     version = flux.read_version(flux.FluxSource(meta["namespace"], meta["name"], kind.name), source)
-    ready = conditions_by_type(value_at(source, "status", "conditions")).get("Ready", {})
-    is_observed = value_at(source, "status", "observedGeneration") == meta.get("generation")
-    is_fetching = not isinstance(version, SourceStatus) and is_observed and ready.get("status") != "False"
-    if is_fetching and not is_deleting(source):
-        return None
-    users = await list_users(kind.field, meta["namespace"], meta["name"], client, deadline)
+    has_failed = conditions_by_type(value_at(source, "status", "conditions")).get("Ready", {}).get("status") == "False"
+    times = filter(None, map(parse_time, values_at(meta, "managedFields", "*", "time")))
+    unchanged_for = min((abs((now - time).total_seconds()) for time in times), default=inf)
+    if not (isinstance(version, SourceStatus) or has_failed or is_deleting(source)) and unchanged_for < FETCH_TIME:
+        return FETCH_TIME
+    users = await search_users(SourceName(kind.field, meta["namespace"], meta["name"]), client, deadline)
     if isinstance(users, KubeFailure):
         return users
-    if is_deleting(source) or not isinstance(version, SourceStatus):
-        cause = meta["uid"], meta.get("generation"), ready.get("status") == "False"
-        return await wake(users, cause, now, client, deadline)
-    return await wake(outdated_users(users, version.digest, "digest"), version.digest, now, client, deadline)
+    if isinstance(version, SourceStatus) and not is_deleting(source):
+        failure = await wake(outdated_users(users, version.digest, "digest"), version.digest, now, client, deadline)
+    else:
+        failure = await wake(users, (meta["uid"], meta.get("generation"), has_failed), now, client, deadline)
+    return failure or (RECHECK_DELAY if unchanged_for < RECHECK_DELAY else None)
 
 
 def outdated_users(users: Iterable[Raw], current: object, *path: str) -> list[Raw]:
-    """Returns the Components that wait, or have another value than `current` at this path of `status.sourceRef`."""
+    """Returns the Components that wait, or have another value than `current` at this path of `status.sourceRef`.
+
+    One without a state is left out, because its first pass is followed by another one.
+    """
+    with_state = ((raw, state) for raw in users if (state := raw["status"]["state"]))
     return [
         raw
-        for raw in users
-        if value_at(raw, "status", "sourceRef", *path) != current or value_at(raw, "status", "state") == State.PENDING
+        for raw, state in with_state
+        if state == State.PENDING or value_at(raw, "status", "sourceRef", *path) != current
     ]
 
 
-async def list_users(
-    field: str, namespace: str, name: str, client: DynamicClient, deadline: Deadline, scope: str = ""
+async def search_users(
+    source: SourceName, client: DynamicClient, deadline: Deadline, *, consistent: bool = False
 ) -> list[Raw] | KubeFailure:
-    """Returns the Components that name this source in a field of `spec.sourceRef`. `scope` is their Namespace."""
+    """Returns a summary of each Component that names this source. Unless it is `consistent`, it may miss a new one."""
 
     def names_source(raw: Raw) -> bool:
-        ref = value_at(raw, "spec", "sourceRef", field)
-        return (value_at(ref, "namespace") or raw["metadata"]["namespace"], value_at(ref, "name")) == (namespace, name)
+        ref = value_at(raw, "spec", "sourceRef", source.field)
+        return (value_at(ref, "namespace") or raw["metadata"]["namespace"], value_at(ref, "name")) == source[1:]
 
-    return await select_components((f"spec.sourceRef.{field}.name", name), names_source, client, deadline, scope)
+    read = client.list if consistent else client.search
+    found = await read(
+        COMPONENT, deadline, field=(f"spec.sourceRef.{source.field}.name", source.name), summary=_summary
+    )
+    return (
+        found
+        if isinstance(found, KubeFailure)
+        else [raw for raw in found if names_source(raw) and not is_deleting(raw)]
+    )
 
 
-async def select_components(
-    field: tuple[str, str], matches: Callable[[Raw], bool], client: DynamicClient, deadline: Deadline, scope: str = ""
-) -> list[Raw] | KubeFailure:
-    """Returns a summary of each matching Component that is not being deleted. `field` only shortens the listing."""
-    found = await client.list(COMPONENT, deadline, namespace=scope, field=field, summary=_summary)
-    return found if isinstance(found, KubeFailure) else [raw for raw in found if matches(raw) and not is_deleting(raw)]
+async def search_version_users(url: str, client: DynamicClient, deadline: Deadline) -> list[Raw] | KubeFailure:
+    """Returns a summary of each Component whose status names the version with this URL."""
+    path = ("status", "sourceRef", "artifact", "url")
+    found = await client.search(COMPONENT, deadline, field=(".".join(path), url), summary=_summary)
+    if isinstance(found, KubeFailure):
+        return found
+    return [raw for raw in found if value_at(raw, *path) == url and not is_deleting(raw)]
 
 
 def _summary(component: Raw) -> Raw:

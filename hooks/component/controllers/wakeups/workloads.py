@@ -74,9 +74,10 @@ class WorkloadWatcher:
         return result if isinstance(result, KubeFailure) and not result.permanent else None
 
     async def _read_component(self, namespace: str, name: str, deadline: Deadline) -> Component | KubeFailure | None:
+        """Reads the API server's cache. An outdated status can delay a wake-up by one poll, but not prevent it."""
         if not (OBJECT_NAME.fullmatch(namespace) and OBJECT_NAME.fullmatch(name)):
             return None
-        raw = await self._ports.client.get(COMPONENT, namespace, name, deadline)
+        raw = await self._ports.client.get_cached(COMPONENT, namespace, name, deadline)
         found = read_component(raw) if isinstance(raw, dict) else raw
         return found if isinstance(found, Component | KubeFailure) else None
 
