@@ -42,7 +42,7 @@ def test_generate_creates_all_files(fresh, capsys):
     assert capsys.readouterr().out == ""
     always, many = len(kinds.ALWAYS), len(kinds.KINDS)
     samples = sum(len(stack_samples(discover(), kind)) for kind in discover())
-    counts = [(always + 2, 5, many + 3, samples, 6, 14), (5, 5, 4, 4, 3, 14)]
+    counts = [(always + 2, 5, many + 3, samples, 6, 14), (5, 5, 4, 4, 4, 14)]
     for operator, expected in zip(generate.MANIFEST_PACKAGES, counts, strict=True):
         folders = [(fresh / folder).iterdir() for folder in operator.FOLDERS]
         assert tuple(sum(path.is_file() for path in folder) for folder in folders) == expected

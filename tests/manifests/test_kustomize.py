@@ -30,6 +30,7 @@ def test_the_component_operator():
     assert build(TOP / "component-operator" / "metacontroller") == {
         "CustomResourceDefinition": 3,
         "CompositeController": 2,
+        "DecoratorController": 2,
         "ServiceAccount": 1,
         "ClusterRole": 2,
         "ClusterRoleBinding": 1,

@@ -164,7 +164,7 @@ class BlueprintController:
 
 
 def _no_rules(_call: CustomizeCall) -> CustomizeReply:
-    """Returns no related objects. No label shows which Components use a Blueprint, so `sync` requeues periodically."""
+    """Returns no related objects. Each would cost work for all Blueprints, so `sync` requeues periodically."""
     return CustomizeReply(relatedResources=[])
 
 

@@ -73,7 +73,9 @@ class WorkerPool:
         self._seconds = seconds
         self._trace_seconds = trace
         self._idle = list(workers)
-        self._released = asyncio.Event()
+        self._loading = 0
+        self._changed = asyncio.Event()
+        """Is set when a worker has loaded its libraries, or has become idle."""
         self._limiter = FairShareLimiter(len(workers))
         self._penalized: TTLCache[str, None] = TTLCache(
             10_000, PENALTY_SECONDS, lambda: asyncio.get_running_loop().time()
@@ -109,7 +111,7 @@ class WorkerPool:
         # A slow job ends its worker, so a penalized Namespace prefers a worker that has not started.
         worker = max(reversed(self._idle), key=lambda idle: idle.running != (job.tenant in self._penalized))
         self._idle.remove(worker)
-        warm_up = asyncio.get_running_loop().create_task(self._keep_one_ready(worker))
+        warm_up = asyncio.get_running_loop().create_task(self._keep_one_ready())
         assignment = _Assignment(worker, slot, answer_query)
         try:
             result = await self._exchange(assignment, job, BORROW_SECONDS if borrowed else self._seconds)
@@ -122,31 +124,32 @@ class WorkerPool:
         finally:
             warm_up.cancel()
             self._idle.append(worker)
-            self._released.set()
+            self._changed.set()
 
     async def _wait_for_running_worker(self) -> None:
         """Waits briefly if only workers that would have to start are idle. Most jobs take milliseconds."""
-        if any(worker.running for worker in self._idle):
-            return
-        for worker in [worker for worker in self.workers if worker not in self._idle]:
-            await worker.wait_until_ready()
         with suppress(TimeoutError):
-            async with asyncio.timeout(START_AFTER):
-                while len(self._idle) < len(self.workers) and not any(worker.running for worker in self._idle):
-                    self._released.clear()
-                    await self._released.wait()
+            while (self.running or self._loading) and not any(worker.running for worker in self._idle):
+                self._changed.clear()
+                async with asyncio.timeout(None if self._loading else START_AFTER):
+                    await self._changed.wait()
 
-    async def _keep_one_ready(self, busy: Worker) -> None:
+    async def _keep_one_ready(self) -> None:
         """Starts a free worker during a slow job, so that the next Namespace need not wait for its start."""
-        await busy.wait_until_ready()
         while True:
+            was_loading = self._loading
             await asyncio.sleep(BORROW_SECONDS)
-            if self._idle and not any(candidate.running for candidate in self._idle):
+            if self._idle and not was_loading and not any(candidate.running for candidate in self._idle):
                 await self._idle[-1].start()
 
     async def _exchange(self, assignment: _Assignment, job: RenderJob, seconds: float) -> RenderResult | WorkerStopped:
         """Sends the job, and then the answer to each query of the worker."""
-        await assignment.worker.wait_until_ready()
+        self._loading += 1
+        try:
+            await assignment.worker.wait_until_ready()
+        finally:
+            self._loading -= 1
+            self._changed.set()
         clock = asyncio.get_running_loop().time
         request, started, waited = marshal.dumps(tuple(job)), clock(), 0.0
         while isinstance(

@@ -93,7 +93,6 @@ class WorkerProcess:
         self._ready = False
         self._cpu_before_job = 0.0
         self._starting = asyncio.Lock()
-        self._awaiting_ready = asyncio.Lock()
 
     @property
     def running(self) -> bool:
@@ -164,10 +163,9 @@ class WorkerProcess:
     async def _read_ready(self, process: Process) -> None:
         """Reads the empty message with which a new process begins."""
         assert process.stdout is not None
-        async with self._awaiting_ready:  # other jobs wait for this start too
-            if not self._ready and await process.stdout.readexactly(LENGTH_PREFIX.size) != encode_frame(b""):
-                raise ValueError("the first message is not empty")
-            self._ready = True
+        if not self._ready and await process.stdout.readexactly(LENGTH_PREFIX.size) != encode_frame(b""):
+            raise ValueError("the first message is not empty")
+        self._ready = True
 
     def _cpu_of_job(self) -> float | None:
         """Returns the CPU time of the current job, including that of a running kustomize."""

@@ -102,7 +102,7 @@ async def _start(opened: AsyncExitStack, cluster: Cluster, kube: AsyncClient) ->
     command = [os.environ["GO_OPERATOR"], f"--kubeconfig={cluster.admin}", "--health-probe-bind-address=0"]
     command += [f"--metrics-bind-address={HOST}:{metrics}", "--metrics-secure=false"]
     process = await opened.enter_async_context(running(command, cluster.folder / "go.log", metrics))
-    await process.ready("Starting workers", len(crds))
+    await process.ready("Starting workers", len({item["kind"] for item in stack_of("full")}))
     return process
 
 

@@ -53,6 +53,8 @@ def test_a_missing_package_is_named_in_one_line(command, monkeypatch, capsys):
 def test_controllers_of_the_chosen_operator(capsys):
     assert main(["controllers", "--operator", "component"]) == 0
     items = list(yaml.safe_load_all(capsys.readouterr().out))
-    assert [item["metadata"]["name"] for item in items] == ["components.core.cs.sap.com", "blueprints.core.cs.sap.com"]
+    assert [item["metadata"]["name"] for item in items] == [
+        f"{name}.core.cs.sap.com" for name in ("components", "blueprints", "wake", "wake-leases")
+    ]
     url = items[0]["spec"]["hooks"]["sync"]["webhook"]["url"]
     assert url == "http://component-operator-hooks.component-system.svc:8080/v2/components/sync"

@@ -7,11 +7,27 @@ import asyncio
 import pytest
 
 from hooks.component.fair_share import FairShareLimiter, NamespaceBusyError
-from hooks.component.render.pool import BORROW_SECONDS, WorkerPool
+from hooks.component.render.pool import BORROW_SECONDS, START_AFTER, WorkerPool
+from hooks.component.render.process import RenderResult
 from tests.support.rendering import job_of
 from tests.unit.component.render.test_renderer import Scripted
 
 OTHER = job_of({})._replace(tenant="blue")
+
+
+@pytest.mark.parametrize(("seconds", "used"), [(START_AFTER / 2, 1), (START_AFTER * 1.5, 2)])
+async def test_a_second_worker_starts_only_behind_a_slow_job(seconds, used):
+    class Loading(Scripted):
+        async def wait_until_ready(self):
+            await asyncio.sleep(0 if self.running else 3)
+            await self.start()
+
+        async def send(self, _request, _seconds):
+            return await asyncio.sleep(seconds, RenderResult([]))
+
+    pool = WorkerPool([Loading(), Loading()])
+    await asyncio.gather(*(pool.run(OTHER) for _ in range(8)))
+    assert pool.running == used
 
 
 async def test_namespaces_alternate():
