@@ -104,9 +104,9 @@ class DynamicClient:
     ) -> list[Raw] | KubeFailure:
         """Returns the objects that match the label selector, in all Namespaces by default.
 
-        With the path and value of a `field`, the API server may leave out all others. `limit` ends the
-        list early, for callers that only ask whether there are any. `summary` replaces each object, so that only a few
-        whole ones are in memory at a time.
+        With the path and value of a `field`, the API server may leave out all others. `limit` ends the list early, for
+        callers that only ask whether there are any. `summary` replaces each object, so that only a few whole ones are
+        in memory at a time.
         """
         found: list[Raw] = []
         size = SMALL_PAGE if summary else PAGE

@@ -1,4 +1,4 @@
-"""Runs a DecoratorController that changes no object and has no finalizer (mc §1.2)."""
+"""Runs a DecoratorController that changes no object and has no finalizer (mc §1.4)."""
 
 import asyncio
 import logging
@@ -24,7 +24,7 @@ log = logging.getLogger(__name__)
 
 
 class Decorator:
-    """Calls the webhook after each change of a selected object, but not after its deletion (mc §3.1)."""
+    """Calls the webhook after each change of a selected object, but not after its deletion."""
 
     def __init__(self, raw: Object, hooks: AsyncClient, clock: Clock, calls: Counter[tuple[str, str]]) -> None:
         name, spec = raw["metadata"]["name"], raw["spec"]
