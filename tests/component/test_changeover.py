@@ -57,7 +57,9 @@ async def switch_on(cluster: RunningCluster) -> None:
 def written(cluster: RunningCluster) -> set[str]:
     """Returns the end of each path that the hooks have written to. The operator's own objects do not count."""
     paths = {path for method, path in cluster.requests if method != "GET" and "/events" not in path}
-    paths = {path for path in paths if "/component-hooks-" not in path and "/components/" not in path}
+    paths = {
+        path for path in paths if not any(own in path for own in ("/component-hooks-", "/leases/", "/components/"))
+    }
     return {path.rpartition("/")[2] for path in paths} - {"secrets", "namespaces", "leases"}
 
 

@@ -25,7 +25,7 @@ async def test_cs_79_a_ready_dependency_wakes_its_depender() -> None:
         await user.apply(*depending("web", "app"))
         await user.until_state("Pending/Retrying", "web", "default/app is not found")
         await user.deploy(deployment("db"))
-        await user.until_state("Pending/Retrying", "web", "default/app is not ready", within=11)
+        await user.until_state("Pending/Retrying", "web", "default/app is not ready", within=1)
         await asyncio.sleep(203)
         assert await user.get("ConfigMap", "web") is None
         await user.run_deployment("db")

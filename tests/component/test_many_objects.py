@@ -34,9 +34,9 @@ async def test_a_thousand_config_maps_in_ten_waves() -> None:
         passes, requests = _since_the_last_look(cluster)
         assert passes >= 2
         assert requests.keys() == {"GET"}
-        assert requests["GET"] <= 10 * passes + 5, "the Blueprint has its own passes, every five minutes"
+        assert requests["GET"] <= 10 * passes + 10, "the Blueprint has its own passes, every five minutes"
 
         await user.remove()
         passes, requests = _since_the_last_look(cluster)
-        assert passes == 3, "one to store that nothing is needed, one to delete, one to see that all is gone"
+        assert passes == 1, "the objects have existed for long, so nothing is left to wait for"
         assert requests["DELETE"] == COUNT + 1

@@ -169,7 +169,7 @@ async def test_a_waiting_component_searches_for_a_cycle_once() -> None:
         cluster.requests.clear()
         await asyncio.sleep(20)
         read = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)
-        assert (read["b"] > 10, read["missing"] <= 2) == (True, True), "only b polls for what is missing"
+        assert (read["b"] > 10, read["missing"]) == (True, 0)
 
 
 async def test_a_wave_of_deletions_lists_all_components_once() -> None:

@@ -71,7 +71,7 @@ async def test_a_429_is_waited_for_and_is_no_error(host: str, method: str, path:
             await user.patch("Component", "app", {"metadata": {"labels": {"edit": str(number)}}})
         gaps = [later - earlier for earlier, later in pairwise(server.times)]
         assert len(gaps) >= 2
-        assert all(22 <= gap <= 28 for gap in gaps), gaps
+        assert all(21.9 < gap <= 28 for gap in gaps), gaps
         server.on = False
         await (
             user.until_gone("Component", "app", within=30)

@@ -38,7 +38,7 @@ class DependencyWatch:
         self._ports = ports
         self._deadline = deadline
         self.must_poll = False
-        """A change of some dependency may wake nobody, because it is missing or a label could not be written."""
+        """A change of some dependency may wake nobody, because a label could not be written."""
 
     async def subscribe(self, found: LiveDependencies) -> None:
         """Writes the labels. That starts another pass, which sees what has changed since `found` was read."""
@@ -48,16 +48,17 @@ class DependencyWatch:
         if stored != wanted:
             changes = dict.fromkeys(stored) | wanted
             failures.append(await set_labels([self._raw], changes, self._ports.client, self._deadline))
-        self.must_poll = any(failures) or None in found.values()
+        self.must_poll = any(failures)
         await self._wake_deleting(label.removeprefix(DEPENDS_ON_PREFIX) for label in stored.keys() - wanted.keys())
 
     async def announce(self, status: Raw) -> None:
-        """Labels this Component if it becomes ready with `status` and others depend on it.
+        """Labels this Component if others depend on it, when it is new or becomes ready with `status`.
 
         They could not do that if it was created after them, and replacing the Component removes its labels.
         """
         after, client = self._raw | {"status": status}, self._ports.client
-        if _is_labelled(after) or not is_ready(after) or _state_of(after) == _state_of(self._raw):
+        is_new = "state" not in (self._raw.get("status") or {})
+        if _is_labelled(after) or not (is_new or (is_ready(after) and _state_of(after) != _state_of(self._raw))):
             return
         selector = _label_for(ComponentName.of(after))
         # Also after a failure, because a needless label does no harm.
