@@ -166,6 +166,7 @@ async def test_a_waiting_component_searches_for_a_cycle_once() -> None:
         last["spec"]["retryInterval"] = "1s"
         await user.apply(blueprint, last)
         await user.until_state("Pending", "c", "is not ready")
+        await asyncio.sleep(1)
         cluster.requests.clear()
         await asyncio.sleep(20)
         read = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)

@@ -79,8 +79,7 @@ class BlueprintController:
                 return self._retry(call.parent, users)
             if not users and (failure := await self._delete_versions([version], deadline)):
                 return self._retry(call.parent, failure)
-        edited = (call.parent.status or {}).get("observedGeneration") != meta.generation
-        resync_after = GRACE_PERIOD if edited or recent else CLEANUP_INTERVAL
+        resync_after = GRACE_PERIOD if _is_edited(call.parent) or recent else CLEANUP_INTERVAL
         return SyncReply(status={"observedGeneration": meta.generation}, resyncAfterSeconds=resync_after)
 
     async def finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
@@ -110,7 +109,9 @@ class BlueprintController:
         users = await search_users(_source_name(parent), self.client, deadline)
         if isinstance(users, KubeFailure):
             return users
-        outdated = outdated_users(users, revision_of(meta.generation), "artifact", "revision")
+        outdated = outdated_users(
+            users, ("artifact", "revision"), revision_of(meta.generation), just_changed=_is_edited(parent)
+        )
         return await wake(outdated, (meta.uid, meta.generation), self.kube.now(), self.client, deadline)
 
     async def _find_all_users(self, parent: Parent, versions: list[Raw], deadline: Deadline) -> list[Raw] | KubeFailure:
@@ -166,6 +167,10 @@ class BlueprintController:
 def _no_rules(_call: CustomizeCall) -> CustomizeReply:
     """Returns no related objects. Each would cost work for all Blueprints, so `sync` requeues periodically."""
     return CustomizeReply(relatedResources=[])
+
+
+def _is_edited(parent: Parent) -> bool:
+    return (parent.status or {}).get("observedGeneration") != parent.metadata.generation
 
 
 def _source_name(parent: Parent) -> SourceName:

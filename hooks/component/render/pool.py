@@ -107,7 +107,8 @@ class WorkerPool:
     ) -> RenderResult | None:
         """Runs the job on an idle worker. Returns None if the job is too slow for a borrowed worker."""
         if job.tenant not in self._penalized:
-            await self._wait_for_running_worker()
+            with slot.paused():
+                await self._wait_for_running_worker()
         # A slow job ends its worker, so a penalized Namespace prefers a worker that has not started.
         worker = max(reversed(self._idle), key=lambda idle: idle.running != (job.tenant in self._penalized))
         self._idle.remove(worker)
@@ -146,7 +147,8 @@ class WorkerPool:
         """Sends the job, and then the answer to each query of the worker."""
         self._loading += 1
         try:
-            await assignment.worker.wait_until_ready()
+            with assignment.slot.paused():
+                await assignment.worker.wait_until_ready()
         finally:
             self._loading -= 1
             self._changed.set()

@@ -1,6 +1,6 @@
 """Finds the Components that use a source, and wakes them when it has changed."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import datetime
 from math import inf
 from typing import NamedTuple
@@ -49,23 +49,23 @@ async def wake_flux_users(
     if isinstance(users, KubeFailure):
         return users
     if isinstance(version, SourceStatus) and not is_deleting(source):
-        failure = await wake(outdated_users(users, version.digest, "digest"), version.digest, now, client, deadline)
+        outdated = outdated_users(users, ("digest",), version.digest or "", just_changed=unchanged_for < FETCH_TIME)
+        failure = await wake(outdated, version.digest, now, client, deadline)
     else:
         failure = await wake(users, (meta["uid"], meta.get("generation"), has_failed), now, client, deadline)
     return failure or (RECHECK_DELAY if unchanged_for < RECHECK_DELAY else None)
 
 
-def outdated_users(users: Iterable[Raw], current: object, *path: str) -> list[Raw]:
-    """Returns the Components that wait, or have another value than `current` at this path of `status.sourceRef`.
+def outdated_users(users: Iterable[Raw], path: tuple[str, ...], current: str, *, just_changed: bool) -> Iterator[Raw]:
+    """Yields the Components that have another value than `current` at this path of `status.sourceRef`.
 
+    A source that has just changed may also be back with the same version, so all waiting Components count then.
     One without a state is left out, because its first pass is followed by another one.
     """
-    with_state = ((raw, state) for raw in users if (state := raw["status"]["state"]))
-    return [
-        raw
-        for raw, state in with_state
-        if state == State.PENDING or value_at(raw, "status", "sourceRef", *path) != current
-    ]
+    for raw in users:
+        state, seen = raw["status"]["state"], value_at(raw, "status", "sourceRef", *path)
+        if state and (seen != current or (just_changed and state == State.PENDING)):
+            yield raw
 
 
 async def search_users(
