@@ -68,7 +68,7 @@ async def test_one_helm_install_leads_from_an_empty_cluster_to_a_vpc(tmp_path: P
         second = "second helm/component-operator --set image.repository=component-operator,hookAuth.mode=none"
         refusal = await here.sh(f"helm install {second},metacontroller.enabled=true", fails=True)
         assert "only-one-metacontroller-per-cluster" in refusal
-        assert "kind: DecoratorController" not in await here.sh(f"helm template {second} --include-crds")
+        assert "name: decoratorcontrollers." not in await here.sh(f"helm template {second} --include-crds")
         await _troubleshoot(here)
 
 
