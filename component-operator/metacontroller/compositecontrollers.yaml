@@ -4,6 +4,8 @@ apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
   name: components.core.cs.sap.com
+  annotations:
+    component-operator.cs.sap.com/decorated: components,blueprints,deployments,statefulsets,daemonsets,jobs
 spec:
   generateSelector: true
   resyncPeriodSeconds: 86400
@@ -25,13 +27,16 @@ spec:
     customize:
       version: v2
       webhook:
-        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize
         timeout: 5s
+        responseUnMarshallMode: strict
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
   name: blueprints.core.cs.sap.com
+  annotations:
+    component-operator.cs.sap.com/decorated: components,blueprints,deployments,statefulsets,daemonsets,jobs
 spec:
   generateSelector: true
   resyncPeriodSeconds: 300
@@ -53,8 +58,9 @@ spec:
     customize:
       version: v2
       webhook:
-        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
+        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize
         timeout: 5s
+        responseUnMarshallMode: strict
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: DecoratorController

@@ -404,6 +404,8 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    component-operator.cs.sap.com/decorated: components,blueprints,deployments,statefulsets,daemonsets,jobs
   labels:
     app.kubernetes.io/component: hooks
     app.kubernetes.io/instance: component-operator
@@ -423,8 +425,9 @@ spec:
             name: component-hook-token
             namespace: component-system
           type: Bearer
+        responseUnMarshallMode: strict
         timeout: 5s
-        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize
     finalize:
       version: v2
       webhook:
@@ -456,6 +459,8 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    component-operator.cs.sap.com/decorated: components,blueprints,deployments,statefulsets,daemonsets,jobs
   labels:
     app.kubernetes.io/component: hooks
     app.kubernetes.io/instance: component-operator
@@ -475,8 +480,9 @@ spec:
             name: component-hook-token
             namespace: component-system
           type: Bearer
+        responseUnMarshallMode: strict
         timeout: 5s
-        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
+        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize
     finalize:
       version: v2
       webhook:

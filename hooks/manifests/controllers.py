@@ -6,7 +6,7 @@ finalizers contain them.
 
 from typing import Any, NamedTuple
 
-from hooks.common.webhook_api.controller import DECORATED_PARAMETER
+from hooks.common.webhook_api.controller import DECORATED
 from hooks.manifests.names import Decorator, OperatorNames
 
 WEBHOOK_TIMEOUT = 30
@@ -53,9 +53,10 @@ def all_controllers(
     """Returns the CompositeControllers and the DecoratorControllers. The former tell the webhooks about the latter."""
     composites = composite_controllers(names, resync_period=resync_period, auth=auth)
     for controller in composites if names.decorated else ():
-        webhook = controller["spec"]["hooks"]["customize"]["webhook"]
-        url, _, edition = webhook["url"].partition("?")
-        webhook["url"] = f"{url}?{DECORATED_PARAMETER}={','.join(names.decorated)}" + f"&{edition}" * bool(edition)
+        controller["metadata"]["annotations"] = {DECORATED: ",".join(names.decorated)}
+        # This is the default. But only a change of the spec makes a running Metacontroller send the annotation, and
+        # drop the watches of the earlier rules.
+        controller["spec"]["hooks"]["customize"]["webhook"]["responseUnMarshallMode"] = "strict"
     return [*composites, *(decorator_controller(names, decorator, auth) for decorator in names.decorators)]
 
 

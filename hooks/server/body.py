@@ -36,7 +36,12 @@ UPGRADE_HINT = (
 )
 
 
+class _ControllerMetadata(TypedDict, total=False):
+    annotations: Any
+
+
 class _Controller(TypedDict, total=False):
+    metadata: _ControllerMetadata
     spec: Any
 
 

@@ -5,6 +5,8 @@ items:
     kind: CompositeController
     metadata:
       name: components.core.cs.sap.com
+      annotations:
+        component-operator.cs.sap.com/decorated: components,blueprints,deployments,statefulsets,daemonsets,jobs
     spec:
       generateSelector: true
       resyncPeriodSeconds: 86400
@@ -26,12 +28,15 @@ items:
         customize:
           version: v2
           webhook:
-            url: /v2/components/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
+            url: /v2/components/customize
             timeout: 5s
+            responseUnMarshallMode: strict
   - apiVersion: metacontroller.k8s.io/v1alpha1
     kind: CompositeController
     metadata:
       name: blueprints.core.cs.sap.com
+      annotations:
+        component-operator.cs.sap.com/decorated: components,blueprints,deployments,statefulsets,daemonsets,jobs
     spec:
       generateSelector: true
       resyncPeriodSeconds: 0
@@ -53,8 +58,9 @@ items:
         customize:
           version: v2
           webhook:
-            url: /v2/blueprints/customize?decorated=components,blueprints,deployments,statefulsets,daemonsets,jobs
+            url: /v2/blueprints/customize
             timeout: 5s
+            responseUnMarshallMode: strict
   - apiVersion: metacontroller.k8s.io/v1alpha1
     kind: DecoratorController
     metadata:

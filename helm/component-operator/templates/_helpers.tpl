@@ -73,8 +73,9 @@
 {{- range $kind, $decorator := .Files.Get "generated/flux.yaml" | fromYaml }}
 {{- if $.Capabilities.APIVersions.Has $kind }}
 {{- range $items }}
-{{- with .spec.hooks.customize }}
-{{- $_ := set .webhook "url" (printf "%s,%s" .webhook.url (first $decorator.spec.resources).resource) }}
+{{- with .metadata.annotations }}
+{{- $name := "component-operator.cs.sap.com/decorated" }}
+{{- $_ := set . $name (printf "%s,%s" (get . $name) (first $decorator.spec.resources).resource) }}
 {{- end }}
 {{- end }}
 {{- $items = append $items $decorator }}

@@ -96,13 +96,13 @@ def _check_controller(expected: ExpectedManifests, plural: str, controllers: lis
 
 
 def webhook_url(hook: Any) -> str:
-    """Returns the URL of a webhook, given as `url` or as `service` and `path`, without its query."""
+    """Returns the URL of a webhook, given as `url` or as `service` and `path`, without `?edition=`."""
     webhook = dig(hook, "webhook")
     service = dig(webhook, "service")
     if not isinstance(service, dict):
-        return str(dig(webhook, "url") or "").partition("?")[0]
+        return str(dig(webhook, "url") or "").partition("?edition=")[0]
     scheme, port = service.get("protocol") or "http", service.get("port") or 80
-    path = str(dig(webhook, "path") or "").partition("?")[0]
+    path = str(dig(webhook, "path") or "")
     return f"{scheme}://{service.get('name')}.{service.get('namespace')}.svc:{port}/{path.removeprefix('/')}"
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
-from urllib.parse import parse_qs
 
 from pydantic import BaseModel
 
@@ -18,19 +17,15 @@ limit.
 The function of each kind gets the unvalidated parent and a related object, and returns whether the two belong together.
 """
 
-DECORATED_PARAMETER = "decorated"
-"""Query parameter in the URL of `customize`: the plurals whose objects need no related rules, with commas between.
-
-It is part of the URL because Metacontroller forgets the earlier rules and their watches only when the spec changes.
-"""
+DECORATED = "component-operator.cs.sap.com/decorated"
+"""Annotation on a CompositeController: the plurals whose objects need no related rules, with commas between."""
 
 
 def decorated_plurals(controller: Raw) -> frozenset[str]:
-    """Returns the plurals that a CompositeController names in this parameter. That of an older release names none."""
+    """Returns the plurals in this annotation. The CompositeController of an older release has none."""
     match controller:
-        case {"spec": {"hooks": {"customize": {"webhook": {"url": str(url)} | {"path": str(url)}}}}}:
-            values = parse_qs(url.partition("?")[2]).get(DECORATED_PARAMETER, ())
-            return frozenset(plural for value in values for plural in value.split(","))
+        case {"metadata": {"annotations": dict(annotations)}} if DECORATED in annotations:
+            return frozenset(str(annotations[DECORATED]).split(","))
         case _:
             return frozenset()
 

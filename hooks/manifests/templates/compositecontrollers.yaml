@@ -10,8 +10,7 @@
 {{- range $name, $hook := $spec.hooks }}
 {{- $webhook := $hook.webhook }}
 {{- $edition := include "@operator@.text" $auth.edition }}
-{{- $separator := ternary "&" "?" (contains "?" $webhook.url) }}
-{{- $query := ternary (printf "%sedition=%s" $separator $edition) "" (ne $edition "") }}
+{{- $query := ternary (printf "?edition=%s" $edition) "" (ne $edition "") }}
 {{- $_ := set $webhook "url" (printf "%s%s%s" $base $webhook.url $query) }}
 {{- if $.Values.tls.ca }}
 {{- $_ := set $webhook "caBundle" (dict "inline" $.Values.tls.ca) }}

@@ -10,6 +10,7 @@ import pytest
 import yaml
 from pydantic.alias_generators import to_camel
 
+from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.component.manifests.rbac import operator_rbac
 from hooks.component.manifests.values import VALUES
 from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names
@@ -98,7 +99,8 @@ def test_the_controllers_are_the_generated_ones():
 
 
 def controller_specs(found):
-    return {item["metadata"]["name"]: item["spec"] for item in found if item and item["kind"].endswith("Controller")}
+    controllers = (item for item in found if item and item["kind"].endswith("Controller"))
+    return {item["metadata"]["name"]: (item["spec"], decorated_plurals(item)) for item in controllers}
 
 
 def test_only_tmp_is_writable():
