@@ -254,8 +254,10 @@ async def _asks_or_is_gone(system: System, owner: User, replaced: bool) -> bool:
     """A replace removes the annotations which prove that an adopted database came from the object's lost request."""
     if replaced and "DBaaSDatabase default/shop must be kept, because it was adopted" in str(await system.objects()):
         await system.patch("DBaaSDatabase", "shop", {"metadata": {"annotations": {DELETE_POLICY: "delete"}}})
-    service = await system.get("DBaaS", "shop") or {}
-    return await owner.all_gone() or condition(service, "Ready").get("reason") == "DatabasesExist"
+    service, project = await system.get("DBaaS", "shop") or {}, await system.get("Project", "shop") or {}
+    # A Project that is deleted alone asks before it deletes any of its children.
+    project_asks = "DBaaS default/shop has databases that no object" in project.get("status", {}).get("message", "")
+    return await owner.all_gone() or project_asks or condition(service, "Ready").get("reason") == "DatabasesExist"
 
 
 async def _made_again(system: System) -> list[str]:
