@@ -28,6 +28,8 @@ DELETE_LIMIT = {"delete": 1.2}
 START_TIME = 20
 """Seconds that a workload needs to become ready in the scenarios that are not only about overhead."""
 SLOW_LIMITS = {"apply": 1, "change": 1}
+SLOW_WORKERS = 100
+"""Flux's workers there. With 200, it once made no progress for five minutes."""
 FEW = 200
 SINGLE_CHANGES = 21
 
@@ -113,10 +115,10 @@ async def small(count: int) -> list[Figure]:
 
 
 async def slow(count: int) -> list[Figure]:
-    """A worker of Flux waits until its Kustomization is ready, so Flux gets one worker for each."""
+    """A worker of Flux waits until its Kustomization is ready, so Flux gets more workers."""
     load = loads.small(count)
     async with staged(START_TIME) as stage:
-        sides = {"ours": ours, **flux_for(load, f"--concurrent={count}")}
+        sides = {"ours": ours, **flux_for(load, f"--concurrent={SLOW_WORKERS}")}
         return await medians(partial(_race, await prepared(stage, load), sides, SLOW_LIMITS))
 
 
