@@ -31,7 +31,7 @@ def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles() ->
     assert found.fault is None, found.way(found.fault)
     assert len(found.earlier) > 50_000
     passes = (world.running for world in found.earlier if world.running)
-    assert any(one.settled for one in passes if one.component.generation == DELETED)
+    assert any(running.settled for running in passes if running.component.generation == DELETED)
     assert (restless := found.find_restless()) is None, found.way(restless)
 
 

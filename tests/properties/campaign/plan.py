@@ -11,9 +11,9 @@ from typing import NamedTuple
 from hooks.common.clock import seeded_random
 
 SETS = {
-    "groups": 90,  # a seed of the trial with this name
-    "managed": 15,  # likewise
-    "resize": 15,  # likewise
+    "groups": 90,  # "groups", "managed" and "resize" run a seed of the trial with that name
+    "managed": 15,
+    "resize": 15,
     "project": 220,  # a Project
     "key": 160,  # ... with a KeyPair
     "address": 160,  # ... with an ElasticIP

@@ -36,7 +36,7 @@ RUNNING = "The cloud has accepted the request and may still be working on it"
 
 
 def acceptance(ctx: Context, state: str = "", reason: str = "") -> Live:
-    """Returns what stands for the resource once the cloud has accepted the request."""
+    """Returns a resource with the state of an accepted request, for which the cloud keeps no record."""
     resource_id = ctx.previous.resource_id or f"{ACCEPTED}{ctx.parent.metadata.uid}"
     metadata = {"id": resource_id, "name": ctx.name, "tags": [ctx.owner_tag]}
     return Live({"metadata": metadata, "status": {"state": state, "failureReason": reason}})
