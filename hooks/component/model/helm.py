@@ -1,6 +1,6 @@
 """The events and delete policies of Helm hooks, and helpers that read annotations."""
 
-from hooks.common.kube_types.objects import Raw
+from typing import Any
 
 EVENTS = frozenset(f"{moment}-{action}" for moment in ("pre", "post") for action in ("install", "upgrade", "delete"))
 ROLLBACK_EVENTS = frozenset({"pre-rollback", "post-rollback"})
@@ -10,13 +10,13 @@ TEST_EVENTS = frozenset({TEST, "test-success"})
 BEFORE_CREATION, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
 
 
-def annotations_of(obj: Raw) -> Raw:
+def annotations_of(obj: dict[str, Any]) -> dict[str, Any]:
     """Returns the annotations of an object, which can be any JSON that a template has rendered."""
     meta = obj.get("metadata")
     found = meta.get("annotations") if isinstance(meta, dict) else None
     return found if isinstance(found, dict) else {}
 
 
-def annotation_values(obj: Raw, annotation: str) -> frozenset[str]:
+def annotation_values(obj: dict[str, Any], annotation: str) -> frozenset[str]:
     """Returns the lower-case entries of a comma-separated annotation."""
     return frozenset(word.strip().lower() for word in str(annotations_of(obj).get(annotation) or "").split(",")) - {""}

@@ -1,12 +1,15 @@
 """The kinds that the operator treats specially, and which kinds a managed type covers."""
 
-from collections.abc import Iterable
-from typing import Literal
+from __future__ import annotations
 
-from hooks.common.kube_types.objects import Raw
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, Literal
+
 from hooks.component.model.names import GROUP
-from hooks.component.model.spec import TypeSelector
-from hooks.component.model.status import Key, ManagedType
+
+if TYPE_CHECKING:  # the render worker uses this module, and pydantic would add 11 MB to each
+    from hooks.common.kube_types.objects import Raw
+    from hooks.component.model.status import Key, ManagedType
 
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")
@@ -46,7 +49,7 @@ def is_custom(key: Key) -> bool:
 
 def deletes_pvcs(obj: Raw, when: Literal["whenDeleted", "whenScaled"]) -> bool:
     """Says whether the object is a StatefulSet whose PVCs Kubernetes deletes in this case."""
-    spec = obj.get("spec") if Key.of(obj)[:2] == STATEFUL_SET else None
+    spec = obj.get("spec") if (obj["apiVersion"].rpartition("/")[0], obj["kind"]) == STATEFUL_SET else None
     if not isinstance(spec, dict) or not spec.get("volumeClaimTemplates"):
         return False
     policy = spec.get("persistentVolumeClaimRetentionPolicy")
@@ -56,11 +59,6 @@ def deletes_pvcs(obj: Raw, when: Literal["whenDeleted", "whenScaled"]) -> bool:
 def has_ttl(job: Raw) -> bool:
     spec = job.get("spec")
     return isinstance(spec, dict) and spec.get("ttlSecondsAfterFinished") is not None
-
-
-def selected_types(selectors: Iterable[TypeSelector]) -> tuple[ManagedType, ...]:
-    """Returns `spec.additionalManagedTypes` as managed types."""
-    return tuple(ManagedType(group=selector.group, version="*", kind=selector.kind) for selector in selectors)
 
 
 def covers_kind(managed_types: Iterable[ManagedType], group: str, version: str, kind: str) -> bool:

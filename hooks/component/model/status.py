@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import datetime
 from enum import StrEnum
 from typing import Annotated, NamedTuple
@@ -11,7 +12,7 @@ from pydantic import Field
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.helm import TEST
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
-from hooks.component.model.spec import ApiModel
+from hooks.component.model.spec import ApiModel, TypeSelector
 
 
 class State(StrEnum):
@@ -115,6 +116,11 @@ class ManagedType(ApiModel):
     """Version; * for all."""
     kind: str
     """Kind; * for all."""
+
+
+def selected_types(selectors: Iterable[TypeSelector]) -> tuple[ManagedType, ...]:
+    """Returns `spec.additionalManagedTypes` as managed types."""
+    return tuple(ManagedType(group=selector.group, version="*", kind=selector.kind) for selector in selectors)
 
 
 class HookRun(ApiModel):

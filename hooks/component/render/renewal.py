@@ -5,18 +5,22 @@ Pod template, or a random suffix into the name of a Job, and expect a new value 
 recognized by where their result appears. A second render with new results for them must change nothing else.
 """
 
+from __future__ import annotations
+
 import json
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from hashlib import sha256
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from hooks.common.kube_types.objects import Raw
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import RUN_KINDS, has_ttl
 from hooks.component.model.names import HOOK
 from hooks.component.render.fault import BadInput
+
+if TYPE_CHECKING:
+    from hooks.common.kube_types.objects import Raw
 
 _PREFIX_LENGTH = 4
 """Templates shorten random values, so only this many characters are searched for."""

@@ -14,12 +14,11 @@ from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.engine.read.legacy_status import infer_operation
 from hooks.component.engine.read.limits import check_spec_limits
 from hooks.component.engine.read.sap_status import convert_sap_status
-from hooks.component.model.kinds import selected_types
 from hooks.component.model.names import SAP_OPERATOR_NAME, TEST_AT
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import ComponentStatus, Item, ManagedType, SourceStatus
+from hooks.component.model.status import ComponentStatus, Item, ManagedType, SourceStatus, State, selected_types
 
 MAX_REQUEST_LENGTH = 256
 """This much of an annotation that requests something is repeated in the status."""
@@ -71,6 +70,11 @@ class Component(NamedTuple):
     @property
     def deleting(self) -> bool:
         return bool(self.raw["metadata"].get("deletionTimestamp"))
+
+    @property
+    def is_newly_deleted(self) -> bool:
+        """The Component is being deleted, and no pass has stored that yet."""
+        return self.deleting and self.status.state not in (State.DELETING, State.DELETION_PENDING)
 
     @property
     def foreign_finalizers(self) -> tuple[str, ...]:

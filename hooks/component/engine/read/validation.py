@@ -27,7 +27,6 @@ from hooks.component.model.kinds import (
     SERVING_KINDS,
     covers_kind,
     has_ttl,
-    selected_types,
 )
 from hooks.component.model.policies import (
     AdoptionPolicy,
@@ -39,7 +38,7 @@ from hooks.component.model.policies import (
     UpdatePolicy,
 )
 from hooks.component.model.spec import ComponentSpec, IgnoredFields
-from hooks.component.model.status import Item, Key, ManagedType
+from hooks.component.model.status import Item, Key, ManagedType, selected_types
 
 MAX_OBJECTS = 3500
 """Limits the inventory. etcd refuses a Component with about 3,700 objects."""

@@ -6,9 +6,9 @@ import pytest
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.engine.decide.order import apply_key, delete_key
-from hooks.component.model.kinds import covers_kind, selected_types
+from hooks.component.model.kinds import covers_kind
 from hooks.component.model.spec import TypeSelector
-from hooks.component.model.status import ManagedType
+from hooks.component.model.status import ManagedType, selected_types
 from tests.unit.component.engine.manifests import SERVED, api_service, config_map, crd, manifest, read, stored, widget
 
 RBAC = "rbac.authorization.k8s.io"

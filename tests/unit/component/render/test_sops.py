@@ -237,7 +237,7 @@ def test_files_that_only_mention_sops_pass_untouched(small):
 
 def test_plain_files_load_no_library():
     code = (
-        "import sys; from hooks.component.render import sops, substitution; sops.decrypt({'a': b'b'}, {});"
+        "import sys; from hooks.component.render import pipeline, sops, worker; sops.decrypt({'a': b'b'}, {});"
         "assert not {'yaml', 'cryptography', 'pyrage', 'pysequoia', 'pydantic'} & set(sys.modules)"
     )
     subprocess.run([sys.executable, "-c", code], cwd=Path(__file__).parents[4], check=True)
