@@ -237,6 +237,22 @@ async def test_a_renamed_component_watches_the_workload_that_it_adopts() -> None
         await user.until_live("Deployment", "web", within=0.2)
 
 
+async def test_a_deletion_removes_only_its_own_leases_and_before_the_workloads() -> None:
+    async with running_components() as cluster:
+        user, path = cluster.user(), "/apis/coordination.k8s.io/v1/leases"
+        await with_ready_workload(cluster)
+        await user.apply(blueprint("other", deployment("other")), component("other"))
+        await asyncio.sleep(REST)
+        cluster.requests.clear()
+        await user.delete("Component", "app")
+        await cluster.until_gone()
+        await asyncio.sleep(REST)
+        deleted = [path.split("/")[-2] for method, path in cluster.requests if method == "DELETE"]
+        assert deleted == ["leases", "deployments"]
+        (lease,) = (await user.client.get(path, params={"labelSelector": WATCHES_DELETION})).json()["items"]
+        assert lease["metadata"]["annotations"] == {WATCHES_DELETION: "default/other/Deployment/other"}
+
+
 async def test_copied_labels_wake_nobody() -> None:
     async with running_components() as cluster:
         await with_ready_workload(cluster)

@@ -25,7 +25,7 @@ from hooks.component.engine.report.outcome import Outcome, deletion_pending, fai
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
 from hooks.component.model.options import Options
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Artifact, State
+from hooks.component.model.status import Artifact
 from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
 
@@ -91,7 +91,7 @@ class DependencyChecker:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
         name = ComponentName.of(component.raw)
         listed = None
-        if _is_first_pass(component) and not self._is_listed_as_deleting(component.raw):
+        if component.is_newly_deleted and not self._is_listed_as_deleting(component.raw):
             async with self._listing:  # the listing of the pass before may show this deletion too
                 listed = None if self._is_listed_as_deleting(component.raw) else await self._read_graph(deadline)
         graph = listed or await self._update_last_graph(component, client, deadline) or await self._read_graph(deadline)
@@ -115,7 +115,7 @@ class DependencyChecker:
             return None
         dependers = list(graph.dependers.get(name, ()))
         # A Component that added this dependency after the listing was never applied with it. It waits and says why.
-        if _is_first_pass(component) and not dependers:
+        if component.is_newly_deleted and not dependers:
             return graph
         if not await _are_all_dependers(dependers, component.raw, client, deadline):
             return None
@@ -186,10 +186,6 @@ async def search_components(
 ) -> Sequence[Raw] | KubeFailure:
     """Returns the metadata of the Components with these labels, in a state that is not older than `since`."""
     return await client.search(COMPONENT, deadline, selector=selector, since=since["metadata"]["resourceVersion"])
-
-
-def _is_first_pass(component: Component) -> bool:
-    return component.status.state not in (State.DELETING, State.DELETION_PENDING)
 
 
 async def _are_all_dependers(

@@ -17,3 +17,4 @@ WORKLOADS = (
     ApiResource("batch", "v1", "Job", "jobs", namespaced=True),
 )
 """They are watched, so that their Component notices at once when they are ready, fail or are deleted."""
+WORKLOAD_KINDS = frozenset((kind.group, kind.kind) for kind in WORKLOADS)

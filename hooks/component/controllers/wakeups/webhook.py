@@ -12,13 +12,12 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wakeups.dependers import wake_dependers
 from hooks.component.controllers.wakeups.sources import wake_flux_users
 from hooks.component.controllers.wakeups.workloads import WorkloadWatcher
-from hooks.component.model.resources import COMPONENT, LEASES, WORKLOADS
+from hooks.component.model.resources import COMPONENT, LEASES, WORKLOAD_KINDS
 from hooks.component.model.status import Key
 from hooks.component.sources import flux
 
 RETRY_DELAY = 2.0
 """Seconds until Metacontroller repeats a call that has failed for a temporary reason."""
-_WORKLOAD_KINDS = frozenset((kind.group, kind.kind) for kind in WORKLOADS)
 _FLUX_KINDS = {(flux.GROUP, kind.name): kind for kind in flux.KINDS}
 
 
@@ -39,7 +38,7 @@ class WakeWebhook:
 
     async def _dispatch(self, live: Raw, deadline: Deadline) -> float | KubeFailure | None:
         ports, kind = self._ports, Key.of(live)[:2]
-        if kind in _WORKLOAD_KINDS:
+        if kind in WORKLOAD_KINDS:
             return await self._workloads.on_workload(live, deadline)
         if kind == (LEASES.group, LEASES.kind):
             return await self._workloads.on_lease(live, deadline)

@@ -13,13 +13,15 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wakeups.labels import wake
 from hooks.component.engine.decide.wakeups import Reaction, react_to_workload
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by, owner_id, owner_of
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.report.status import MAX_POLL_DELAY
 from hooks.component.model.names import HOOK_RUN, OBJECT_NAME, WATCHES_DELETION
-from hooks.component.model.resources import COMPONENT, LEASES, NAMESPACES
+from hooks.component.model.resources import COMPONENT, LEASES, NAMESPACES, WORKLOAD_KINDS
 from hooks.component.model.status import Key
+from hooks.kube.dynamic import DynamicClient
 
 LEASE_TTL = 3600.0
 """Seconds for which a replica remembers that it has checked a Lease."""
@@ -103,6 +105,17 @@ class WorkloadWatcher:
         return None
 
 
+async def delete_leases(component: Component, client: DynamicClient, deadline: Deadline) -> None:
+    """Deletes the Leases of a Component whose deletion begins, because it repairs no workload from now on.
+
+    The garbage collector and `on_lease` would need several requests for each. They still handle those that are missed.
+    """
+    if component.is_newly_deleted and any(item.key[:2] in WORKLOAD_KINDS for item in component.status.inventory):
+        found = await client.search(LEASES, deadline, selector=f"{WATCHES_DELETION}={short_digest(component.uid)}")
+        if not isinstance(found, KubeFailure):
+            await run_concurrently(client.delete(LEASES, lease, deadline) for lease in found)
+
+
 def _lease_manifest(component: Component, live: Raw, cluster_id: str) -> Raw:
     """The second owner is the Component. It cannot own objects in other Namespaces, so kube-system does that."""
     key, uid = Key.of(live), live["metadata"]["uid"]
@@ -111,7 +124,7 @@ def _lease_manifest(component: Component, live: Raw, cluster_id: str) -> Raw:
     metadata = {
         "name": f"component-watch-{short_digest(component.uid, uid)}",
         "namespace": key.namespace,
-        "labels": {WATCHES_DELETION: "true"},
+        "labels": {WATCHES_DELETION: short_digest(component.uid)},
         "annotations": {WATCHES_DELETION: f"{component.namespace}/{component.name}/{key.kind}/{key.name}"},
         "ownerReferences": [workload, component.owner_reference if key.namespace == component.namespace else system],
     }
