@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 from collections.abc import AsyncIterator
 from typing import Any
@@ -19,6 +20,9 @@ async def changes(kube: AsyncClient, path: str, **params: str) -> AsyncIterator[
     params |= {"watch": "true", "allowWatchBookmarks": "true", "resourceVersion": listed["metadata"]["resourceVersion"]}
     while True:
         async with kube.stream("GET", path, params=params, timeout=None) as answer:
+            if answer.status_code == 429:  # the cache of a new kind is not ready yet
+                await asyncio.sleep(0.2)
+                continue
             assert answer.status_code == 200, await answer.aread()
             async for line in answer.aiter_lines():
                 event = json.loads(line)
