@@ -5,17 +5,21 @@ from __future__ import annotations
 import asyncio
 
 import pytest
+import yaml
 from starlette.responses import JSONResponse
 
-from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, WATCHES_DELETION, WOKEN
+from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.model.names import DIGEST, HAS_DEPENDERS, OWNER_ID, WATCHES_DELETION, WOKEN
 from hooks.manifests import all_controllers, composite_controllers
-from tests.support.artifacts import Artifacts, Flux
+from tests.support.artifacts import Artifacts, Flux, Repository
 from tests.support.component import scenarios_watching as scenarios
 from tests.support.component.app import deployment
 from tests.support.component.running import BEHIND, HOOKS, RunningCluster, running_components, running_user, with_flux
+from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import deployed, until_applied, version
 from tests.support.component.scenarios_watching import depending
-from tests.support.component.user import blueprint, component, config_map
+from tests.support.component.user import blueprint, component, config_map, marks
+from tests.support.rendering import chart
 
 REST = 40
 """Seconds after which no poll of a finished rollout is left."""
@@ -43,6 +47,23 @@ def refuse(cluster: RunningCluster, status: int, refused) -> None:
         await (answer if refused(scope) else app)(scope, receive, send)
 
     cluster.net.hosts[BEHIND] = refusing
+
+
+def empty_searches(cluster: RunningCluster):
+    """Lets the API server's cache show no Component. Returns the function that ends this."""
+    app = cluster.net.hosts[BEHIND]
+
+    async def lagging(scope, receive, send) -> None:
+        is_search = scope["path"].endswith("/components") and b"resourceVersionMatch" in scope["query_string"]
+        await (JSONResponse({"items": []}) if is_search else app)(scope, receive, send)
+
+    cluster.net.hosts[BEHIND] = lagging
+    return lambda: cluster.net.hosts.update({BEHIND: app})
+
+
+async def watch_leases(cluster: RunningCluster) -> list[dict]:
+    answer = await cluster.client.get("/apis/coordination.k8s.io/v1/leases", params={"labelSelector": WATCHES_DELETION})
+    return answer.json()["items"]
 
 
 @pytest.mark.quick
@@ -105,6 +126,48 @@ async def test_a_health_check_expression_sees_every_change() -> None:
         await cluster.user().until_shown("Processing", "is not ready", within=0.2)
 
 
+async def test_drift_of_a_ready_workload_is_corrected_at_once() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(deployment("web", drift="correct", ready_after=0, team="a"))
+        await user.until_ready()
+        await asyncio.sleep(REST)
+        (name,) = marks({"team": "a"})
+        await user.patch("Deployment", "web", {"metadata": {"annotations": {name: "b"}}})
+        await user.until_live("Deployment", "web", lambda live: live["metadata"]["annotations"][name] == "a", within=1)
+
+
+async def test_a_workload_that_is_restored_to_an_older_manifest_is_applied_again_at_once() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(deployment("web", ready_after=0))
+        await user.until_ready()
+        await asyncio.sleep(REST)
+        await user.patch("Deployment", "web", {"metadata": {"annotations": {DIGEST: "old"}}})
+        await user.until_live(
+            "Deployment", "web", lambda live: live["metadata"]["annotations"][DIGEST] != "old", within=1
+        )
+
+
+@pytest.mark.parametrize("seconds", [100, 105])
+async def test_the_end_of_a_long_helm_hook_is_noticed_at_once(seconds: int) -> None:
+    async with running_user() as user:
+        await user.deploy_files(
+            chart(migrate=hook_job("migrate", "pre-install", ready_after=seconds), a=config_map("a"))
+        )
+        await user.until_ready(within=seconds + 1)
+
+
+async def test_a_wake_up_that_fails_is_repeated() -> None:
+    async with running_components() as cluster:
+        user, now = cluster.user(), asyncio.get_running_loop().time
+        await with_ready_workload(cluster)
+        end = now() + 1
+        refuse(cluster, 500, lambda scope: scope["method"] == "PATCH" and now() < end)
+        await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
+        await user.until_shown("Processing", "is not ready", within=5)
+
+
 async def test_a_workload_that_fails_while_a_pass_stores_ready_is_noticed() -> None:
     async with running_components() as cluster:
         user, app, held = cluster.user(), cluster.net.hosts[BEHIND], []
@@ -163,6 +226,14 @@ async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes() -
         await user.until_state("Ready", "later", within=0.5)
 
 
+async def test_a_new_dependency_wakes_those_that_waited_for_it() -> None:
+    async with running_user() as user:
+        await user.apply(*depending("later", "app"))
+        await asyncio.sleep(REST)
+        await user.deploy(deployment("web"))
+        await user.until_state("Pending", "later", "is not ready", within=0.5)
+
+
 async def test_a_dependency_that_fails_reaches_its_dependers() -> None:
     async with running_components() as cluster:
         user = cluster.user()
@@ -213,6 +284,107 @@ async def test_a_source_of_flux_wakes_its_components_once_for_each_version() -> 
         assert passes(cluster) == before + 2
 
 
+async def test_a_component_that_ignores_a_new_version_is_woken_only_once() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        await user.patch("Component", "app", {"spec": {"suspend": True}})
+        await asyncio.sleep(REST)
+        cluster.requests.clear()
+        await user.provide(config_map("a", text="new"))
+        await asyncio.sleep(1900)
+        assert [method for method, path in cluster.requests if path.endswith("/components/app")].count("PATCH") == 1
+
+
+async def test_a_user_of_a_source_that_the_first_search_misses_is_found_later() -> None:
+    async with running_components(controllers=with_flux) as cluster:
+        flux = await Flux(cluster.user(), Artifacts(cluster.net)).install()
+        await deployed(flux, "app")
+        await asyncio.sleep(REST)
+        catch_up = empty_searches(cluster)
+        await flux.publish("app", version("app", "v2"), "v2")
+        await asyncio.sleep(10)
+        catch_up()
+        await flux.user.until_live("ConfigMap", "app", lambda live: live["data"]["text"] == "v2", within=50)
+
+
+async def test_a_source_that_is_back_with_the_same_version_wakes_its_waiting_components() -> None:
+    async with running_components(controllers=with_flux) as cluster:
+        user, flux = cluster.user(), await Flux(cluster.user(), Artifacts(cluster.net)).install()
+        await deployed(flux, "app")
+        await user.delete("GitRepository", "app")
+        await user.patch("Component", "app", {"metadata": {"labels": {"starts": "a-pass"}}})
+        await user.until_shown("Pending", "does not exist")
+        await asyncio.sleep(1)
+        await flux.publish("app", flux.releases[Repository("app", "GitRepository", "default")]["v1"])
+        await user.until_state("Ready", "app", within=0.5)
+
+
+async def test_a_blueprint_that_is_created_during_the_first_pass_is_noticed() -> None:
+    async with running_components() as cluster:
+        user, app, held = cluster.user(), cluster.net.hosts[BEHIND], []
+
+        async def creating_after_the_read(scope, receive, send) -> None:
+            await app(scope, receive, send)
+            if scope["path"].endswith("/components") and not held:  # a new Component looks for dependers
+                held.append(await user.provide(config_map("a")))
+                await asyncio.sleep(1)
+
+        cluster.net.hosts[BEHIND] = creating_after_the_read
+        await user.apply(component("app"))
+        await user.until_ready(within=2)
+
+
+async def test_a_blueprint_in_use_is_kept_although_the_cache_shows_no_user() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        empty_searches(cluster)
+        await user.delete("Blueprint", "app")
+        await asyncio.sleep(REST)
+        assert "Deletion blocked" in (await user.live("Blueprint", "app"))["status"]["message"]
+
+
+async def test_a_lease_that_loses_its_component_is_replaced() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await with_ready_workload(cluster)
+        (meta,) = (lease["metadata"] for lease in await watch_leases(cluster))
+        await user.patch("Lease", meta["name"], {"metadata": {"ownerReferences": meta["ownerReferences"][:1]}})
+        await user.until_gone("Lease", meta["name"])
+        await user.set_status("Deployment", "web", collisionCount=1)
+        await user.until_live("Lease", meta["name"], within=1)
+
+
+@pytest.mark.parametrize(("kind", "name"), [("Component", "app"), ("Deployment", "web")])
+async def test_no_lease_is_created_during_a_deletion(kind: str, name: str) -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await with_ready_workload(cluster)
+        (lease,) = await watch_leases(cluster)
+        await user.delete("Lease", lease["metadata"]["name"])
+        finalizers = [*(await user.live(kind, name))["metadata"].get("finalizers", ()), "example.org/hold"]
+        await user.patch(kind, name, {"metadata": {"finalizers": finalizers}})
+        await user.delete(kind, name)
+        await asyncio.sleep(REST)
+        await user.restart_hooks()
+        await user.set_status("Deployment", "web", collisionCount=1)
+        await asyncio.sleep(REST)
+        assert await watch_leases(cluster) == []
+
+
+async def test_a_workload_of_a_component_in_another_cluster_is_left_alone() -> None:
+    async with running_components() as cluster:
+        await with_ready_workload(cluster)
+        foreign, owner = yaml.safe_load(deployment("foreign")), owner_id("other-cluster", "default", "app")
+        foreign["metadata"] |= {"labels": {OWNER_ID: owner.label}, "annotations": {OWNER_ID: owner.text}}
+        await cluster.user().apply(foreign)
+        await asyncio.sleep(REST)
+        assert len(await watch_leases(cluster)) == 1
+
+
 async def test_a_refused_lease_is_reported_and_stops_nothing() -> None:
     async with running_components() as cluster:
         refuse(cluster, 403, lambda scope: "/leases/component-watch" in scope["path"])
@@ -239,7 +411,7 @@ async def test_a_renamed_component_watches_the_workload_that_it_adopts() -> None
 
 async def test_a_deletion_removes_only_its_own_leases_and_before_the_workloads() -> None:
     async with running_components() as cluster:
-        user, path = cluster.user(), "/apis/coordination.k8s.io/v1/leases"
+        user = cluster.user()
         await with_ready_workload(cluster)
         await user.apply(blueprint("other", deployment("other")), component("other"))
         await asyncio.sleep(REST)
@@ -249,7 +421,7 @@ async def test_a_deletion_removes_only_its_own_leases_and_before_the_workloads()
         await asyncio.sleep(REST)
         deleted = [path.split("/")[-2] for method, path in cluster.requests if method == "DELETE"]
         assert deleted == ["leases", "deployments"]
-        (lease,) = (await user.client.get(path, params={"labelSelector": WATCHES_DELETION})).json()["items"]
+        (lease,) = await watch_leases(cluster)
         assert lease["metadata"]["annotations"] == {WATCHES_DELETION: "default/other/Deployment/other"}
 
 
@@ -268,6 +440,7 @@ async def test_copied_labels_wake_nobody() -> None:
             await user.apply({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": meta})
         await asyncio.sleep(REST)
         assert passes(cluster) == before
+        assert await user.get("Lease", "invalid", "kube-system") is None
 
 
 async def test_the_mode_observe_writes_nothing() -> None:
