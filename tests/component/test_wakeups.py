@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DIGEST, HAS_DEPENDERS, OWNER_ID, WATCHES_DELETION, WOKEN
 from hooks.manifests import all_controllers, composite_controllers
-from tests.support.artifacts import Artifacts, Flux, Repository
+from tests.support.artifacts import Artifacts, Flux
 from tests.support.component import scenarios_watching as scenarios
 from tests.support.component.app import deployment
 from tests.support.component.running import BEHIND, HOOKS, RunningCluster, running_components, running_user, with_flux
@@ -153,7 +153,7 @@ async def test_a_workload_that_is_restored_to_an_older_manifest_is_applied_again
 async def test_the_end_of_a_long_helm_hook_is_noticed_at_once(seconds: int) -> None:
     async with running_user() as user:
         await user.deploy_files(
-            chart(migrate=hook_job("migrate", "pre-install", ready_after=seconds), a=config_map("a"))
+            chart(migrate=hook_job("migrate", "pre-install", takes=f"{seconds}s"), a=config_map("a"))
         )
         await user.until_ready(within=seconds + 1)
 
@@ -168,22 +168,22 @@ async def test_a_wake_up_that_fails_is_repeated() -> None:
         await user.until_shown("Processing", "is not ready", within=5)
 
 
-async def test_a_workload_that_fails_while_a_pass_stores_ready_is_noticed() -> None:
+async def test_a_workload_that_only_a_pass_has_seen_ready_is_checked_again() -> None:
+    """Metacontroller merges the two changes of a workload that is ready for a moment."""
     async with running_components() as cluster:
-        user, app, held = cluster.user(), cluster.net.hosts[BEHIND], []
+        user, app = cluster.user(), cluster.net.hosts[BEHIND]
+        await with_ready_workload(cluster)
+        answers = [JSONResponse({"items": [await user.live("Deployment", "web")]})]
+        await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
+        await asyncio.sleep(REST)
 
-        async def failing_after_the_read(scope, receive, send) -> None:
-            await app(scope, receive, send)
-            if scope["path"].endswith("/components") and not held:  # the pass looks for dependers when it is ready
-                held.append(await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0))
-                await asyncio.sleep(1)
+        async def ready_once(scope, receive, send) -> None:
+            await (answers.pop() if answers and scope["path"].endswith("/deployments") else app)(scope, receive, send)
 
-        await user.deploy(deployment("web"))
-        await asyncio.sleep(REST + 1)
-        cluster.net.hosts[BEHIND] = failing_after_the_read
-        await user.run_deployment("web")
-        await asyncio.sleep(30)
-        assert (held, (await user.status())["state"]) == ([None], "Processing")
+        cluster.net.hosts[BEHIND] = ready_once
+        await user.set_status("Deployment", "web", collisionCount=1)
+        await user.until_ready()
+        await user.until_shown("Processing", "is not ready", within=11)
 
 
 async def test_nothing_is_written_at_rest_although_metacontroller_reports_all_objects_again() -> None:
@@ -309,16 +309,16 @@ async def test_a_user_of_a_source_that_the_first_search_misses_is_found_later() 
         await flux.user.until_live("ConfigMap", "app", lambda live: live["data"]["text"] == "v2", within=50)
 
 
-async def test_a_source_that_is_back_with_the_same_version_wakes_its_waiting_components() -> None:
-    async with running_components(controllers=with_flux) as cluster:
-        user, flux = cluster.user(), await Flux(cluster.user(), Artifacts(cluster.net)).install()
-        await deployed(flux, "app")
-        await user.delete("GitRepository", "app")
-        await user.patch("Component", "app", {"metadata": {"labels": {"starts": "a-pass"}}})
-        await user.until_shown("Pending", "does not exist")
+async def test_a_blueprint_that_is_back_with_the_same_generation_wakes_its_waiting_components() -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        await user.delete("Blueprint", "app")
+        await user.until_shown("Pending")
+        await user.patch("Blueprint", "app", {"metadata": {"finalizers": None}})
         await asyncio.sleep(1)
-        await flux.publish("app", flux.releases[Repository("app", "GitRepository", "default")]["v1"])
-        await user.until_state("Ready", "app", within=0.5)
+        await user.provide(config_map("a", text="new"))
+        await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.5)
 
 
 async def test_a_blueprint_that_is_created_during_the_first_pass_is_noticed() -> None:
@@ -326,10 +326,11 @@ async def test_a_blueprint_that_is_created_during_the_first_pass_is_noticed() ->
         user, app, held = cluster.user(), cluster.net.hosts[BEHIND], []
 
         async def creating_after_the_read(scope, receive, send) -> None:
-            await app(scope, receive, send)
             if scope["path"].endswith("/components") and not held:  # a new Component looks for dependers
-                held.append(await user.provide(config_map("a")))
+                held.append(True)
+                await user.provide(config_map("a"))
                 await asyncio.sleep(1)
+            await app(scope, receive, send)
 
         cluster.net.hosts[BEHIND] = creating_after_the_read
         await user.apply(component("app"))
