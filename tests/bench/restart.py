@@ -21,7 +21,8 @@ from tests.bench.planes import WORKERS
 from tests.bench.rig import Rig, running_rig
 from tests.support.manifests import name_of
 
-LIMITS = {10_000: {"hooks_memory": 100, "first_wave_cloud_calls": 111}}
+LIMITS = {10_000: {"hooks_memory": 100, "first_wave_cloud_calls": 222}}
+"""The calls are a ninth more than the 200 pages of 50 resources."""
 PASSES = 2_000
 """The passes after the first wave. Few would not do: the kernel reports CPU time in steps of 10 ms."""
 BURST = 20
