@@ -23,6 +23,8 @@ spec:
         - jsonPath: .spec.sourceRef.fluxOciRepository.name
         - jsonPath: .spec.sourceRef.fluxBucket.name
         - jsonPath: .spec.sourceRef.fluxHelmChart.name
+        - jsonPath: .spec.sourceRef.blueprint.namespace
+        - jsonPath: .spec.sourceRef.fluxGitRepository.namespace
         - jsonPath: .status.sourceRef.artifact.url
       additionalPrinterColumns:
         - name: State

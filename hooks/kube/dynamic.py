@@ -6,7 +6,7 @@ A `KubeFailure` is permanent if the API server will refuse the same request agai
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
 from typing import Any
@@ -97,20 +97,20 @@ class DynamicClient:
         *,
         selector: str = "",
         namespace: str = "",
-        field: tuple[str, str] = ("", ""),
+        fields: Mapping[str, str] | None = None,
         metadata_only: bool = False,
         limit: int | None = None,
         summary: Callable[[Raw], Raw] | None = None,
     ) -> list[Raw] | KubeFailure:
         """Returns the objects that match the label selector, in all Namespaces by default.
 
-        With the path and value of a `field`, the API server may leave out all others. `limit` ends the list early, for
-        callers that only ask whether there are any. `summary` replaces each object, so that only a few whole ones are
-        in memory at a time.
+        With values of `fields` by their path, the API server may leave out all other objects. `limit` ends the list
+        early, for callers that only ask whether there are any. `summary` replaces each object, so that only a few whole
+        ones are in memory at a time.
         """
         found: list[Raw] = []
         size = SMALL_PAGE if summary else PAGE
-        query = {"limit": str(min(size, limit or size)), **_selector_query(selector, field)}
+        query = {"limit": str(min(size, limit or size)), **_selector_query(selector, fields)}
         headers = {"Accept": METADATA_LIST} if metadata_only else {}
         while True:
             response = await self._request("GET", resource, namespace, None, deadline, query=query, headers=headers)
@@ -134,7 +134,7 @@ class DynamicClient:
         *,
         selector: str = "",
         namespace: str = "",
-        field: tuple[str, str] = ("", ""),
+        fields: Mapping[str, str] | None = None,
         since: str = "0",
         summary: Callable[[Raw], Raw] | None = None,
     ) -> Sequence[Raw] | KubeFailure:
@@ -143,7 +143,7 @@ class DynamicClient:
         The result may be outdated, but not older than the resourceVersion `since` of an object of this kind. For an
         ordinary list, some API servers read and decode all objects from etcd, however few of them match.
         """
-        query = {"resourceVersion": since, "resourceVersionMatch": "NotOlderThan", **_selector_query(selector, field)}
+        query = {"resourceVersion": since, "resourceVersionMatch": "NotOlderThan", **_selector_query(selector, fields)}
         limited, headers = copy(self), {} if summary else {"Accept": METADATA_LIST}
         limited.transport = self.transport.with_allowance(MemoryAllowance(SEARCH_BYTES))
         response = await limited._request("GET", resource, namespace, None, deadline, query=query, headers=headers)  # noqa: SLF001 - the same class
@@ -156,7 +156,7 @@ class DynamicClient:
             deadline,
             selector=selector,
             namespace=namespace,
-            field=field,
+            fields=fields,
             metadata_only=not summary,
             summary=summary,
         )
@@ -293,11 +293,11 @@ class DynamicClient:
         return await self.transport.request(method, path, deadline, resource=resource.plural, **request)
 
 
-def _selector_query(selector: str, field: tuple[str, str]) -> dict[str, str]:
-    query, (path, value) = {"labelSelector": selector} if selector else {}, field
-    if value and set(value).isdisjoint("\\,="):  # a selector would need escapes, as for the names of some Roles
-        query["fieldSelector"] = f"{path}={value}"
-    return query
+def _selector_query(selector: str, fields: Mapping[str, str] | None) -> dict[str, str]:
+    """Leaves out the fields whose value would need escapes, such as the names of some Roles."""
+    tests = (f"{path}={value}" for path, value in (fields or {}).items() if set(value).isdisjoint("\\,="))
+    query = {"labelSelector": selector, "fieldSelector": ",".join(tests)}
+    return {name: text for name, text in query.items() if text}
 
 
 def _items_of(page: Raw, resource: ApiResource, summary: Callable[[Raw], Raw] | None) -> list[Raw]:

@@ -269,6 +269,11 @@ async def test_a_blueprint_wakes_only_its_own_components(selectable: bool) -> No
         assert passes(cluster) == before + 2
 
 
+async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_elsewhere() -> None:
+    async with running_user() as user:
+        await scenarios.only_the_users_of_a_source_are_read(user)
+
+
 async def test_a_source_of_flux_wakes_its_components_once_for_each_version() -> None:
     async with running_components(controllers=with_flux) as cluster:
         flux = await Flux(cluster.user(), Artifacts(cluster.net)).install()

@@ -21,9 +21,12 @@ from hooks.component.names import FLUX_API_VERSION, NAMESPACE, operator_names
 from hooks.kube.dynamic import DynamicClient
 from hooks.manifests import all_controllers
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
+from tests.e2e.components import install_components
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.programs import binary
 from tests.manifests.component.test_chart import CHART, controller_specs
+from tests.support.component import scenarios_watching
+from tests.support.component.app import AppUser
 from tests.unit.component.engine.manifests import read
 
 pytestmark = pytest.mark.real_time
@@ -37,6 +40,12 @@ def test_the_kinds_of_flux_get_a_decorator_only_if_they_are_served(tmp_path: Pat
     auth = WebhookAuth(bearer=SecretLocation(NAMESPACE, "token", "token"), edition="second")
     wanted = all_controllers(operator_names(flux_plurals=("gitrepositories",)), auth=auth)
     assert controller_specs(found) == controller_specs(wanted)
+
+
+async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_elsewhere(cluster: Cluster) -> None:
+    async with cluster.client() as kube:
+        await install_components(kube)
+        await scenarios_watching.only_the_users_of_a_source_are_read(AppUser(kube, SystemClock(), str, None))
 
 
 @pytest.mark.parametrize("policy", ["ssa-override", "replace"])

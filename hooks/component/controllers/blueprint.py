@@ -134,7 +134,7 @@ class BlueprintController:
         """Returns the metadata of the Blueprint's versions."""
         _, namespace, name = _source_name(parent)
         found = await self.client.search(
-            BLUEPRINT_VERSION, deadline, namespace=namespace, field=("spec.blueprint", name)
+            BLUEPRINT_VERSION, deadline, namespace=namespace, fields={"spec.blueprint": name}
         )
         if isinstance(found, KubeFailure):
             return found

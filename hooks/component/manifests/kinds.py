@@ -6,7 +6,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.manifests import samples
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintStatus, BlueprintVersionSpec
 from hooks.component.model.names import GROUP, VERSION
-from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.spec import SELECTABLE_NAMESPACES, ComponentSpec
 from hooks.component.model.status import ComponentStatus
 from hooks.component.sources import flux
 from hooks.manifests import ServedKind, custom_resource_definition
@@ -35,7 +35,11 @@ def served_kinds() -> tuple[ServedKind, ...]:
         spec=strip_keyword(structural_schema(ComponentSpec), "default"),
         status=_component_status(),
         samples=samples.COMPONENTS,
-        selectable=[*(f".spec.sourceRef.{field}.name" for field in _SOURCE_OBJECTS), ".status.sourceRef.artifact.url"],
+        selectable=[
+            *(f".spec.sourceRef.{field}.name" for field in _SOURCE_OBJECTS),
+            *(f".spec.sourceRef.{field}.namespace" for field in SELECTABLE_NAMESPACES),
+            ".status.sourceRef.artifact.url",
+        ],
     )
     spec = structural_schema(BlueprintSpec)
     status = structural_schema(BlueprintStatus)

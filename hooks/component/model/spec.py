@@ -77,6 +77,10 @@ def _require_exactly_one(schema: dict[str, Any]) -> None:
     schema["x-kubernetes-validations"] = [{"rule": rule, "message": message}]
 
 
+SELECTABLE_NAMESPACES = ("blueprint", "fluxGitRepository")
+"""The sources by whose Namespace the API server can select Components. A CRD has at most eight selectable fields."""
+
+
 class SourceRef(ApiModel):
     """Where the manifests come from. Set exactly one of these fields."""
 

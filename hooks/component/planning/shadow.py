@@ -3,7 +3,7 @@
 import json
 import re
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 from uuid import UUID
@@ -99,7 +99,7 @@ class ShadowCluster(DynamicClient):
         *,
         selector: str = "",
         namespace: str = "",
-        field: tuple[str, str] = ("", ""),
+        fields: Mapping[str, str] | None = None,
         metadata_only: bool = False,
         limit: int | None = None,
         summary: Callable[[Raw], Raw] | None = None,
@@ -113,7 +113,7 @@ class ShadowCluster(DynamicClient):
                 deadline,
                 selector=selector,
                 namespace=namespace,
-                field=field,
+                fields=fields,
                 metadata_only=metadata_only,
                 limit=limit,
             )
@@ -121,7 +121,7 @@ class ShadowCluster(DynamicClient):
             return found
         self.redactor.learn(found)
         present = ((key, obj) for key, obj in planned.items() if obj)
-        name = field[1] if field[0] == "metadata.name" else ""
+        name = (fields or {}).get("metadata.name", "")
         in_scope = (obj for key, obj in present if namespace in ("", key.namespace) and name in ("", key.name))
         written = [obj for obj in in_scope if matches_selector(selector, obj["metadata"].get("labels") or {})]
         found = sorted([*(obj for obj in found if Key.of(obj) not in planned), *written], key=Key.of)

@@ -6,7 +6,10 @@ from functools import partial
 
 import yaml
 
+from hooks.common.deadline import Deadline
+from hooks.component.controllers.wakeups.sources import SourceName, search_users
 from hooks.component.model.names import DRIFT, WATCHES_DELETION
+from hooks.kube.dynamic import DynamicClient
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.user import Object, User, blueprint, component, config_map
 
@@ -105,6 +108,28 @@ async def workloads_are_watched_in_any_namespace(user: AppUser, within: float = 
     await user.remove()
     for namespace in ("default", "kube-public"):
         await user.until(partial(_has_leases, user, namespace, []))
+
+
+async def only_the_users_of_a_source_are_read(user: AppUser) -> None:
+    """Each search must be selective, because many Namespaces can have a source of the same name."""
+    places = {"implicit": ("default", ""), "explicit": ("default", "default"), "across": ("kube-system", "default")}
+    others = {"elsewhere": ("kube-system", ""), "outwards": ("default", "kube-system")}
+    for name, (namespace, theirs) in (places | others).items():
+        ref = {"blueprint": {"name": "shared"} | ({"namespace": theirs} if theirs else {})}
+        last = await user.apply(component(name, sourceRef=ref) | {"metadata": {"name": name, "namespace": namespace}})
+    read = []
+
+    class Recording(DynamicClient):
+        async def search(self, *arguments, **options):
+            found = await super().search(*arguments, since=last["metadata"]["resourceVersion"], **options)
+            read.extend(raw["metadata"]["name"] for raw in found)
+            return found
+
+    client, deadline = Recording(user.client, user.clock, "test"), Deadline(user.clock.monotonic() + 60)
+    users = await search_users(SourceName("blueprint", "default", "shared"), client, deadline)
+    assert sorted(raw["metadata"]["name"] for raw in users) == sorted(read) == sorted(places)
+    for name, (namespace, _) in (places | others).items():
+        await user.delete("Component", name, namespace)
 
 
 async def _has_leases(user: AppUser, namespace: str, workload_uids: list[str]) -> bool:

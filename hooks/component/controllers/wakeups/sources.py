@@ -11,9 +11,12 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import parse_time
 from hooks.component.controllers.wakeups.labels import wake
+from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.workloads import value_at, values_at
 from hooks.component.model.resources import COMPONENT
+from hooks.component.model.spec import SELECTABLE_NAMESPACES
 from hooks.component.model.status import SourceStatus, State
 from hooks.component.sources import flux
 from hooks.kube.dynamic import DynamicClient
@@ -77,21 +80,26 @@ async def search_users(
         ref = value_at(raw, "spec", "sourceRef", source.field)
         return (value_at(ref, "namespace") or raw["metadata"]["namespace"], value_at(ref, "name")) == source[1:]
 
-    read = client.list if consistent else client.search
-    found = await read(
-        COMPONENT, deadline, field=(f"spec.sourceRef.{source.field}.name", source.name), summary=_summary
+    read, path = client.list if consistent else client.search, f"spec.sourceRef.{source.field}"
+    by_name = {f"{path}.name": source.name}
+    queries = [("", by_name)]
+    # Many Namespaces can have a source of this name. But two lists could both miss a Component that is being edited.
+    if source.field in SELECTABLE_NAMESPACES and not consistent:
+        implicit, explicit = (by_name | {f"{path}.namespace": value} for value in ("", source.namespace))
+        queries = [(source.namespace, implicit), ("", explicit)]
+    lists = await gather_or_fail(
+        read(COMPONENT, deadline, namespace=namespace, fields=fields, summary=_summary) for namespace, fields in queries
     )
-    return (
-        found
-        if isinstance(found, KubeFailure)
-        else [raw for raw in found if names_source(raw) and not is_deleting(raw)]
-    )
+    if isinstance(lists, KubeFailure):
+        return lists
+    users = {ComponentName.of(raw): raw for found in lists for raw in found if names_source(raw)}
+    return [raw for raw in users.values() if not is_deleting(raw)]
 
 
 async def search_version_users(url: str, client: DynamicClient, deadline: Deadline) -> list[Raw] | KubeFailure:
     """Returns a summary of each Component whose status names the version with this URL."""
     path = ("status", "sourceRef", "artifact", "url")
-    found = await client.search(COMPONENT, deadline, field=(".".join(path), url), summary=_summary)
+    found = await client.search(COMPONENT, deadline, fields={".".join(path): url}, summary=_summary)
     if isinstance(found, KubeFailure):
         return found
     return [raw for raw in found if value_at(raw, *path) == url and not is_deleting(raw)]

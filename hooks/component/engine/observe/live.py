@@ -154,9 +154,9 @@ class _LiveReader(NamedTuple):
             found = await self.client.list_with_status(resource, self.deadline, selector)
         else:
             meta_only = kind in _METADATA_ONLY and kind not in self.full_kinds
-            by_name = ("metadata.name", name)
+            by_name = {"metadata.name": name} if name else None
             found = await self.client.list(
-                resource, self.deadline, selector=selector, namespace=namespace, field=by_name, metadata_only=meta_only
+                resource, self.deadline, selector=selector, namespace=namespace, fields=by_name, metadata_only=meta_only
             )
         return await self._get(resource, keys) if isinstance(found, KubeFailure) and found.permanent else found
 
