@@ -34,7 +34,7 @@ async def test_a_thousand_config_maps_in_ten_waves() -> None:
         passes, requests = _since_the_last_look(cluster)
         assert passes >= 2
         assert requests.keys() == {"GET"}
-        assert requests["GET"] <= 10 * passes + 10, "the Blueprint has its own passes, every five minutes"
+        assert requests["GET"] <= 10 * passes + 3 * 6, "the Blueprint has up to six passes with three searches"
 
         await user.remove()
         passes, requests = _since_the_last_look(cluster)
