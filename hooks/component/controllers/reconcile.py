@@ -38,7 +38,7 @@ from hooks.component.controllers.rollback.history import record_revision, trim_h
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.rollback.roll_back import FetchResult, roll_back, wants_rollback
 from hooks.component.controllers.wakeups.dependers import DependencyWatch
-from hooks.component.controllers.wakeups.workloads import delete_leases
+from hooks.component.controllers.wakeups.workloads import delete_watch_leases
 from hooks.component.engine.decide.history import pending_rollback
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.digest import component_digest
@@ -79,7 +79,7 @@ async def reconcile_component(call: SyncCall, ports: Ports, backoff: BackoffTrac
         ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
         if COMPONENT.plural in decorated_plurals(call.controller):
             watch = DependencyWatch(component, ports, deadline)
-            await delete_leases(component, ports.client, deadline)
+            await delete_watch_leases(component, ports.client, deadline)
         result = await _apply_or_delete(call, component, ports, deadline, watch.subscribe if watch else None)
     ports.recorder.counters.count_error(result)
     outcome = backoff.to_outcome(call.parent, result)

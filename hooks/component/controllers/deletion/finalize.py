@@ -47,7 +47,7 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
     inventory, operation = component.status.inventory, component.status.operation
     records, propagation = (*inventory, *component.hooks), Propagation.DELETE
     has_delete_hooks = bool(operation and operation.deleteHooksIn)
-    if may_delete := has_delete_hooks or any(item.deletePolicy is not DeletePolicy.ORPHAN for item in records):
+    if reads_lease := has_delete_hooks or any(item.deletePolicy is not DeletePolicy.ORPHAN for item in records):
         found = await ports.cascade.read_propagation(component, deadline)
         if isinstance(found, KubeFailure):
             return await _handle_failure(found, component, ports, deadline)
@@ -65,7 +65,7 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
         failure = await ports.history.clear(component, deadline)
     if failure and not failure.permanent:
         return failure
-    if not may_delete:  # otherwise this pass has seen that the Lease is gone or still has its owner
+    if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner
         await ports.cascade.delete_lease(component, deadline)
     return DELETED
 

@@ -83,7 +83,8 @@ async def search_users(
     read, path = client.list if consistent else client.search, f"spec.sourceRef.{source.field}"
     by_name = {f"{path}.name": source.name}
     queries = [("", by_name)]
-    # Many Namespaces can have a source of this name. But two lists could both miss a Component that is being edited.
+    # Many Namespaces can have a source of this name, so two narrow searches are cheaper. A consistent result needs one
+    # list, because both searches could miss a Component that is edited between them.
     if source.field in SELECTABLE_NAMESPACES and not consistent:
         implicit, explicit = (by_name | {f"{path}.namespace": value} for value in ("", source.namespace))
         queries = [(source.namespace, implicit), ("", explicit)]

@@ -105,7 +105,7 @@ class WorkloadWatcher:
         return None
 
 
-async def delete_leases(component: Component, client: DynamicClient, deadline: Deadline) -> None:
+async def delete_watch_leases(component: Component, client: DynamicClient, deadline: Deadline) -> None:
     """Deletes the Leases of a Component whose deletion begins, because it repairs no workload from now on.
 
     The garbage collector and `on_lease` would need several requests for each. They still handle those that are missed.
