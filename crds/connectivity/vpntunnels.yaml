@@ -271,6 +271,11 @@ spec:
                     yet.
                   type: string
                   format: date-time
+                refusedSince:
+                  description: Time when the cloud first refused the request that the operator is repeating. The backoff
+                    grows from here.
+                  type: string
+                  format: date-time
                 missingSince:
                   description: 'During a deletion: when the operator first found both the resource and its project missing
                     in the cloud.'
@@ -292,6 +297,12 @@ spec:
                 defaultedFields:
                   description: Fields of an adopted resource for which the spec only has the schema's default. The operator
                     does not change them.
+                  type: array
+                  items:
+                    type: string
+                hiddenFields:
+                  description: Fields that the cloud has accepted but does not show, such as the tags of a security rule.
+                    They are not compared.
                   type: array
                   items:
                     type: string

@@ -67,7 +67,7 @@ config:
   gateway: "https://api.arubacloud.com"
   auth:
     # setting `keycloak-url`: base URL of the identity provider
-    idp: "https://login.aruba.it/auth"
+    idp: "https://mylogin.aruba.it/auth"
     # setting `realm-api`: realm of the identity provider
     realm: "cmp-new-apikey"
     # `single`: one API key for all tenants; `multi`: one for each tenant, from Vault

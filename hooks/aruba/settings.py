@@ -20,7 +20,7 @@ class Settings(CommonSettings):
     PREFIX: ClassVar[str] = "ARUBA_"
 
     api_gateway: str = field(default="https://api.arubacloud.com", metadata=parsed_by(url, protects=True))
-    keycloak_url: str = field(default="https://login.aruba.it/auth", metadata=parsed_by(url, protects=True))
+    keycloak_url: str = field(default="https://mylogin.aruba.it/auth", metadata=parsed_by(url, protects=True))
     realm_api: str = field(default="cmp-new-apikey", metadata=parsed_by(path))
     client_id: str = field(default="", metadata=parsed_by(text, in_secret=True))
     client_secret: str = field(default="", repr=False, metadata=parsed_by(text))
@@ -96,10 +96,13 @@ class Settings(CommonSettings):
         return {name: _DESCRIPTIONS[name] for name in names}
 
     def remarks(self) -> tuple[str, ...]:
+        remarks = []
         if self.propagation_window < MIN_CREATE_WINDOW:
             cause = f"propagation-window: too short to be safe, so {MIN_CREATE_WINDOW.seconds}s is used"
-            return (f"{cause}: set at least that value",)
-        return ()
+            remarks.append(f"{cause}: set at least that value")
+        if self.keycloak_url.startswith(f"https://{_FORMER_TOKEN_HOST}/"):
+            remarks.append(f"keycloak-url: Aruba has left {_FORMER_TOKEN_HOST}: set it to {Settings.keycloak_url}")
+        return tuple(remarks)
 
     def conflicts(self) -> tuple[str, ...]:
         if self.credentials_kept < self.credentials_age:
@@ -109,6 +112,7 @@ class Settings(CommonSettings):
 
 MIN_CREATE_WINDOW = timedelta(seconds=10)
 """Lower limit of the create window. The fenced write and the POST must both fit into a fifth of it."""
+_FORMER_TOKEN_HOST = "login.aruba.it"  # noqa: S105 - a host name
 _VAULT_LOGINS = {"approle": ("role_id", "role_secret"), "kubernetes": ("vault_role",), "token": ("vault_token_file",)}
 _DESCRIPTIONS = {
     "client_id": "an API key of Aruba Cloud",

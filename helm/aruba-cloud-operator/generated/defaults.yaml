@@ -107,7 +107,7 @@ items:
       - config
       - auth
     name: idp
-    default: https://login.aruba.it/auth
+    default: https://mylogin.aruba.it/auth
     always: true
   - section:
       - config

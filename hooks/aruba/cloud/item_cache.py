@@ -138,6 +138,8 @@ class ItemCache:
             return ItemRead(None, started)  # another resource has this name now
         if live is None or last_segment(url) not in (live.id.lower(), live.name.lower()):
             text = f"the response to GET {url} (HTTP {response.status}) does not contain this resource"
+            if live is not None and not live.id:
+                text += f": it lacks {self._parser.id_member(path)}"
             return Failure(Cause.TECHNICAL, text)
         self._session.record_seen(url)
         return ItemRead(_unless_deleted(live), started)

@@ -17,5 +17,9 @@ class BodyParser:
         """Returns the resource in a body. `path` is the path of its collection."""
         return next((shape.live(path, body) for collection, shape in self._flat if collection.ids(path)), Live(body))
 
+    def id_member(self, path: str) -> str:
+        """Returns the member that identifies a resource of the collection at `path`."""
+        return next((collection for collection, _ in self._flat if collection.ids(path)), Collection(path)).id_member
+
 
 DEFAULT_PARSER = BodyParser()

@@ -2,7 +2,8 @@
 
 import re
 from collections.abc import Mapping
-from ipaddress import ip_network
+from contextlib import suppress
+from ipaddress import ip_interface, ip_network
 from typing import Annotated, Any, Literal
 
 from pydantic import BeforeValidator, WithJsonSchema
@@ -36,7 +37,7 @@ class Target(Schema):
     type: Annotated[Literal["Ip", "SecurityGroup"], At("target.kind")]
     """Ip for an address range, SecurityGroup for the members of a group in the same VPC."""
     value: Annotated[str | None, At("target.value"), Column("Target")] = None
-    """A CIDR such as 0.0.0.0/0, or the API path of a security group that has no object."""
+    """A CIDR such as 0.0.0.0/0, one address, or the API path of a security group that has no object."""
     securityGroupReference: Annotated[
         Ref | None, To("SecurityGroup"), Supplies("target.value"), Column("Target group", priority=1)
     ] = None
@@ -104,8 +105,10 @@ def target_group(spec: SecurityRuleSpec) -> str | None:
 
 
 def to_request(properties: Raw) -> Raw:
-    """Converts protocol ALL to `ANY` and port ALL to `*`, and removes the port for `ANY` and ICMP."""
+    """Converts protocol ALL to `ANY`, port ALL to `*` and an address to a CIDR. `ANY` and ICMP get no port."""
     request = dict(properties)
+    with suppress(KeyError, ValueError):  # the target may be a group
+        request["target"] = {**request["target"], "value": ip_interface(request["target"]["value"]).with_prefixlen}
     request["protocol"] = _normalize_protocol(request.get("protocol"))
     port = _normalize_port(request.pop("port", None), request["protocol"])
     return request if port is None else {**request, "port": port}
@@ -188,7 +191,8 @@ SECURITY_RULE = Kind(
     spec=SecurityRuleSpec,
     status=SecurityRuleStatus,
     collection=Collection(
-        "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups/{securitygroup}/securityRules"
+        "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups/{securitygroup}/securityRules",
+        drops_tags=True,
     ),
     located=False,
     # The API refuses a PUT with a location and ignores the properties (api §8.5).

@@ -48,11 +48,18 @@ class Collection(NamedTuple):
     tag_in_name: TagInName | None = None
     cloud_names: bool = False
     """The cloud replaces the name of a new resource, and may drop its tags."""
+    drops_tags: bool = False
+    """The cloud is known not to return the tags of this kind, so a resource without them may still be ours."""
 
     @property
     def flat(self) -> ByName | TagInName | None:
         """The shape of the bodies, if they lack `metadata` and `properties`."""
         return self.by_name or self.tag_in_name
+
+    @property
+    def id_member(self) -> str:
+        """The member of a response that identifies a resource."""
+        return self.by_name.at if self.by_name else self.tag_in_name.id if self.tag_in_name else "metadata.id"
 
     @property
     def placeholders(self) -> tuple[str, ...]:

@@ -137,6 +137,8 @@ class CommonStatus(Schema):
     """Time of the last progress since phaseStartTime, if any. The timeout counts from here."""
     nextAttemptTime: datetime | None = None
     """Earliest time at which the operator repeats a request that failed or has not taken effect yet."""
+    refusedSince: datetime | None = None
+    """Time when the cloud first refused the request that the operator is repeating. The backoff grows from here."""
     missingSince: datetime | None = None
     """During a deletion: when the operator first found both the resource and its project missing in the cloud."""
     lastChange: str | None = None
@@ -147,6 +149,8 @@ class CommonStatus(Schema):
     """Digest of the spec that the cloud resource last matched. If the spec is still the same, a difference is drift."""
     defaultedFields: list[str] | None = None
     """Fields of an adopted resource for which the spec only has the schema's default. The operator does not change them."""  # noqa: E501 - one text, shown whole by kubectl explain
+    hiddenFields: list[str] | None = None
+    """Fields that the cloud has accepted but does not show, such as the tags of a security rule. They are not compared."""  # noqa: E501 - one text, shown whole by kubectl explain
     differingFields: Annotated[list[Annotated[str, Field(max_length=64)]] | None, Field(max_length=64)] = None
     """Fields whose value in the cloud differs from the spec. You can edit them even if they are immutable."""
     boundReferences: list[str] | None = None

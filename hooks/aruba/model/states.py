@@ -14,6 +14,9 @@ class StateClass(Enum):
     UNKNOWN = "unknown"
 
 
+NO_STATE = "no state yet (status.state is missing)"
+"""What messages say in place of a state that the response lacks."""
+
 _CLASSES = {
     StateClass.IN_PROGRESS: "InCreation Creating Pending Provisioning Updating Enabling Disabling",
     StateClass.READY: "Active Running Stopped NotUsed Used InUse Reserved Available PoweredOff Shutdown "

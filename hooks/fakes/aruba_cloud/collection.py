@@ -14,6 +14,7 @@ from starlette.routing import Route
 from hooks.fakes.aruba_cloud import bodies, lifecycle, listing
 from hooks.fakes.aruba_cloud.api import ApiRequest, Handler, can_see_project, endpoint, locate
 from hooks.fakes.aruba_cloud.errors import forbidden, invalid, not_found, not_settled, wrong_state
+from hooks.fakes.aruba_cloud.omissions import with_omissions
 from hooks.fakes.aruba_cloud.resource import TRANSITORY_STATES, Json, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import BodyReader, read_name, read_region, read_tags
@@ -29,11 +30,13 @@ class Collection:
         self.kind = rules.kind
 
     def routes(self) -> list[Route]:
-        item_handlers: dict[str, Handler] = {"GET": self.handle_get, "DELETE": self.handle_delete}
+        omitting = with_omissions(self.world, self.kind.name)
+        item_handlers: dict[str, Handler] = {"GET": omitting("read", self.handle_get), "DELETE": self.handle_delete}
         if self.rules.put_status is not None:
             item_handlers["PUT"] = self.handle_update
         pattern = self.kind.pattern
-        collection = endpoint(self.world, pattern, {"GET": self.handle_list, "POST": self.handle_create})
+        handlers = {"GET": omitting("list", self.handle_list), "POST": omitting("create", self.handle_create)}
+        collection = endpoint(self.world, pattern, handlers)
         return [collection, endpoint(self.world, f"{pattern}/{{{self.kind.name.lower()}}}", item_handlers)]
 
     def handle_list(self, request: ApiRequest) -> Response:
@@ -51,6 +54,9 @@ class Collection:
         self._check_name(parent, request)
         resource = self.create_resource(parent, self._with_unsafe_defaults(request.body), request.query, request.client)
         thin_create, body = self.world.quirks.thin_create, self.body(resource)
+        if tag_loss := self.world.quirks.drops_tags.get(self.kind.name):
+            resource.tags = []
+            body = body if tag_loss == "afterCreate" else self.body(resource)
         if thin_create in ("noBody", "204"):
             return Response(status_code=204 if thin_create == "204" else 201)
         if thin_create == "noUri":
@@ -76,7 +82,8 @@ class Collection:
         if not resource.settled and resource.state != self.rules.paused_state:
             raise wrong_state()
         self.rules.apply_update(self.world, resource, metadata, properties)
-        resource.name, resource.tags = name, tags
+        stores_tags = self.world.quirks.drops_tags.get(self.kind.name) in (None, "onCreate")
+        resource.name, resource.tags = name, tags if stores_tags else []
         resource.updated, resource.revision = self.world.now(), resource.revision + 1
         on_updated = partial(self.rules.on_updated, self.world, resource)
         lifecycle.begin_transition(self.world, resource, "Updating", "update", on_updated)

@@ -1,4 +1,4 @@
-"""What the real cloud may do instead of the default. All quirks but `uniqueNames` are off at first.
+"""What the real cloud may do instead of the default. Only `uniqueNames` and `dropsTags` are on at first.
 
 The default is what live runs report, or else the most likely reading of the API. Each doubt is a quirk.
 
@@ -11,6 +11,19 @@ from pydantic import BaseModel, ConfigDict, Field
 from pydantic.alias_generators import to_camel
 
 Seconds = float
+ResponseType = Literal["create", "read", "list"]
+TagLoss = Literal["always", "onCreate", "afterCreate"]
+
+
+class Omission(BaseModel):
+    """A member that some responses of a kind lack."""
+
+    model_config = ConfigDict(extra="forbid", frozen=True, strict=True)
+
+    kind: str
+    member: str = Field(min_length=1)
+    """The dotted path in the body of one resource, such as `metadata.tags` or `properties.nodePools.name`."""
+    responses: list[ResponseType] = ["create", "read", "list"]
 
 
 class Quirks(BaseModel):
@@ -75,6 +88,11 @@ class Quirks(BaseModel):
     trial_account: bool = False
     """Every flavor but `CSO1A2` is refused, for the field `FlavorId` (api §10.3)."""
 
+    omitted: list[Omission] = []
+    """Members that responses lack, although the cloud stores them."""
+    drops_tags: dict[str, TagLoss] = {"SecurityRule": "always"}
+    """By CR kind: the tags of a request are not stored. With `onCreate`, a PUT stores them. With `afterCreate`, only
+    the response to the create repeats them (api §8.5)."""
     lists_omit_tags: bool = False
     """The items of a list have no tags; a GET shows them."""
     unique_names: bool = True

@@ -310,7 +310,7 @@ metadata:
     app.kubernetes.io/part-of: aruba-cloud-operator
 data:
   api-gateway: "https://api.arubacloud.com"
-  keycloak-url: "https://login.aruba.it/auth"
+  keycloak-url: "https://mylogin.aruba.it/auth"
   realm-api: "cmp-new-apikey"
   vault-enabled: "true"
   vault-address: "https://vault.example:8200"

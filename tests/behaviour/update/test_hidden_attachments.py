@@ -42,6 +42,7 @@ OTHERS: list[Object] = [
     {"emptyListIs404": True, "pageLimit": 2},
 ]
 ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
+ELSEWHERE |= {"omitted", "drops_tags"}
 """Quirks that are always on, or that cause refusals. They have tests of their own."""
 OF_OTHER_KINDS = {
     *("mirrors_have_tags", "cloud_subnet", "refusal_quotes_key", "database_lag", "database_backup_drops_tags"),

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 from dataclasses import fields
 from datetime import timedelta
+from pathlib import Path
 
 import pytest
 
@@ -18,7 +19,8 @@ def test_the_documented_defaults():
     made, faults, warnings = load()
     assert (faults, warnings) == ((), ())
     assert made.api_gateway == "https://api.arubacloud.com"
-    assert made.token_url == "https://login.aruba.it/auth/realms/cmp-new-apikey/protocol/openid-connect/token"
+    assert made.token_url == "https://mylogin.aruba.it/auth/realms/cmp-new-apikey/protocol/openid-connect/token"
+    assert f"POST {made.token_url}\n" in (Path(__file__).parents[3] / "docs/background/aruba-api.md").read_text()
     assert (made.client_id, made.client_secret) == ("id", "s3cr3t")
     assert (made.tenant_policy, made.reference_policy, made.mode) == ("any", "any", "manage")
     assert (made.role_path, made.kv_mount, made.kv_prefix, made.vault_enabled) == ("approle", "kv", "", False)

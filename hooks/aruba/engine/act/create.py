@@ -10,7 +10,7 @@ from hooks.aruba.engine.observe import overwrite_consent
 from hooks.aruba.engine.observe.invocation import acceptance, check_references_ready
 from hooks.aruba.engine.observe.name_checks import check_name_free
 from hooks.aruba.engine.observe.owned_items import added_items_annotation
-from hooks.aruba.engine.observe.ownership import check_no_rival, has_other_source
+from hooks.aruba.engine.observe.ownership import check_no_rival, confirms_create
 from hooks.aruba.engine.observe.preflight import check_exclusive_use, check_prerequisites
 from hooks.aruba.engine.observe.replacement import create_only_digest
 from hooks.aruba.engine.observe.values import as_set
@@ -119,11 +119,10 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         failure = await _handle_failure(assessment, ports, deadline, fence, redacted)
         return await rename_replaced(assessment, failure, ports, deadline) if assessment.pending_replaced else failure
     response = acceptance(assessment) if kind.invocation else response
-    untagged = kind.collection.cloud_names and not response.tags and not has_other_source(assessment, response)
     if name:  # it is unique, so this request has made it. A lookup adds the stamp, as all later ones will see it
         response = Live({"metadata": {"id": name}})
-    elif not response.id or not (assessment.owner_tag in response.tags or untagged):
-        return Done(Live({}))  # the reply names no resource, or another one: later lookups search for the tag
+    elif not confirms_create(assessment, response):
+        return Done(Live({}))  # the reply names no resource, or another one: later lookups search for it
     # If this patch fails, the status has the ID, and a later pass writes the annotation.
     await patch_self(assessment, ports, deadline, mark_created(meta, response.id), version=_resource_version(fence))
     return Done(response, account=account, secret=values.fingerprint(assessment))

@@ -75,7 +75,7 @@ async def rename_replaced(assessment: Assessment, refusal: Failure, ports: Ports
             response = await ports.cloud.write(assessment.tenant, Call("PUT", old.path, body), deadline)
             if isinstance(response, Failure):
                 return response._replace(sent=False)
-            text = f"the replaced resource {old.id} had the same name and was renamed"
+            text = f"the replaced resource {old.id} has the same name, so the operator sent the request to rename it"
             refusal = refusal._replace(cause=Cause.NOT_READY, text=text)
     return refusal
 

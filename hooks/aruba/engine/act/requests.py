@@ -133,8 +133,8 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
     """Returns the body of a PUT: the cloud's current values, overridden by the changed `fields`.
 
     The API resets a missing member to its default. A member that the response lacks therefore gets the value of the
-    create, and a member that the spec leaves unset keeps the cloud's value. Schema defaults of immutable fields are not
-    sent, because the resource may never have had them, such as the zone of an adopted volume.
+    create, and a member that the spec leaves unset keeps the cloud's value. Schema defaults of immutable fields are
+    sent only if the create had them: an adopted volume may never have had a zone.
     """
     kind = subject.kind
     body: Raw = {"metadata": _put_metadata(subject, put, live)}
@@ -146,7 +146,9 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
             requested = field.name in put.if_changed and field.name in fields
             if field.at is None or not (requested or field.at.path.split(".")[0] in put.body):
                 continue
-            missing = field.read(live) is None and (field.name in kind.mutable or field.default is None)
+            missing = field.read(live) is None and (
+                subject.created_by_us or field.name in kind.mutable or field.default is None
+            )
             changed = field.name in fields or missing
             if field.to is not None and not changed:
                 continue

@@ -19,7 +19,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Action, Put, Rotate
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
-from hooks.aruba.model.states import StateClass
+from hooks.aruba.model.states import NO_STATE, StateClass
 from hooks.aruba.model.wire import Call
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched, Stale
@@ -47,7 +47,7 @@ async def update(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     if ownership_of(assessment, live) is Ownership.OTHERS:
         return Stale("the resource now has the tag of another object")
     if state_of(assessment, live) is not StateClass.READY:
-        return Failure(Cause.NOT_READY, f"the cloud reports {live.state or 'no state'}", sent=False)
+        return Failure(Cause.NOT_READY, f"the cloud reports {live.state or NO_STATE}", sent=False)
     conflict = await check_no_rival(assessment, live, ports.kube, deadline)
     conflict = conflict or await check_exclusive_use(assessment, pending.add, ports, deadline)
     if conflict is not None:

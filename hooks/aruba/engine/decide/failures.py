@@ -1,12 +1,19 @@
 """What each class of failure means: the reason to report, whether a person must act, and the backoff (protocol §13)."""
 
+from datetime import datetime
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.reconcile import requeue
 
 MINUTE, HOUR = 60.0, 3600.0
+QUICK_RETRY_PERIOD = 5 * MINUTE
+"""How long after its first refusal a request is repeated quickly, whatever the error says."""
+QUICK_RETRY = 50.0
+"""Seconds until such a retry. The rest of a minute is left for the reads before the request."""
+FIRST_RETRY_IF_INVALID = 15.0
 
 
 class FailureRule(NamedTuple):
@@ -71,12 +78,34 @@ def rule_for(failure: Failure, deleting: bool) -> FailureRule:
     return rule._replace(reason=failure.reason or rule.reason, advice=failure.advice or rule.advice)
 
 
-def backoff(failure: Failure, rule: FailureRule, elapsed: float, uid: str, max_if_invalid: bool) -> float:
-    """Returns the seconds until the retry. They grow with `elapsed`, and are at least the cloud's `Retry-After`.
+class Retry(NamedTuple):
+    """When a failed request is repeated."""
 
-    With `max_if_invalid`, a request that the cloud found invalid gets the maximum backoff at once.
+    delay: float
+    refused_since: datetime | None
+    """When the cloud first refused the request; None if this failure is no refusal."""
+
+
+def plan_retry(ctx: Context, failure: Failure, rule: FailureRule, began: datetime | None) -> Retry:
+    """Returns when to repeat a request. The delay grows from the first refusal, or else from `began`.
+
+    The cloud's errors do not tell reliably whether their cause will pass. So every refused request is repeated within
+    a minute at first, and for as long as a resize has the server down. Only the cloud's `Retry-After` overrides that.
     """
-    if max_if_invalid and failure.cause is Cause.SEMANTIC:
-        return rule.max_backoff
-    delay = requeue.backoff(elapsed, uid, rule.max_backoff)
-    return max(delay, failure.retry_after) if failure.retry_after else delay
+    is_invalid = failure.cause is Cause.SEMANTIC and ctx.goal is Goal.KEEP
+    refused_since = _refused_since(ctx, rule, is_invalid) if 400 <= failure.status < 500 else None
+    elapsed = (ctx.now - (refused_since or began or ctx.now)).total_seconds()
+    if is_invalid:
+        delay = min(max(FIRST_RETRY_IF_INVALID, elapsed), rule.max_backoff) if refused_since else rule.max_backoff
+    else:
+        delay = requeue.backoff(elapsed, ctx.parent.metadata.uid, rule.max_backoff)
+    is_down = ctx.previous.resize is not None and ctx.goal is Goal.KEEP
+    if is_down or (refused_since and elapsed < QUICK_RETRY_PERIOD):
+        delay = min(delay, QUICK_RETRY)
+    return Retry(max(delay, failure.retry_after or 0.0), refused_since)
+
+
+def _refused_since(ctx: Context, rule: FailureRule, is_invalid: bool) -> datetime:
+    """Returns the start of the series of refusals. An edit starts a new one, and so does a first validation error."""
+    is_new = ctx.edited or (is_invalid and ctx.previous.condition("Ready").get("reason") != rule.reason)
+    return ctx.now if is_new else min(ctx.previous.refused_since or ctx.now, ctx.now)

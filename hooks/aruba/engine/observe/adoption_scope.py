@@ -5,13 +5,24 @@ two proofs that the author cannot forge: the ID in the status, and the owner tag
 """
 
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.ownership import is_from_lost_request
+from hooks.aruba.engine.observe.ownership import has_other_source, is_from_lost_request
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import CREATED_ID, DELETE_POLICY, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME, owner_tag
+from hooks.aruba.model.annotations import (
+    CREATED_ID,
+    DELETE_POLICY,
+    MAX_SKEW,
+    MOVED_FROM,
+    RESOURCE_ID,
+    RESOURCE_NAME,
+    is_owner_tag,
+    owner_tag,
+)
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.phases import Phase
+from hooks.common.times import parse_time
 
 
 def restrict_to_scope(ctx: Context, found: Observation) -> Observation:
@@ -51,11 +62,27 @@ def _is_offered(ctx: Context, live: Live) -> bool:
 
 def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
     """Whether an untagged resource is in a parent that the object may refer to. Only then is that ID recorded."""
-    if ctx.kind.collection.by_name is None:
+    if ctx.kind.collection.by_name is None and not _may_be_own_untagged(ctx, live):
         return False
     adopts = found.state is ResourceState.ADOPTABLE and not is_from_lost_request(ctx, live)
     refused = any(violation.reason == NOT_PERMITTED for violation in ctx.violations)
     return not adopts and (not refused or recorded_parents(ctx.kind, ctx.previous) is not None)
+
+
+def _may_be_own_untagged(ctx: Context, live: Live) -> bool:
+    """Whether the resource lacks a tag, and only an annotation says that this object's create made it.
+
+    The annotation is believed for a resource that is newer than the creation in the status, is where the status says,
+    and gives no access to other data than that of a referenced object.
+    """
+    kind, created = ctx.kind, parse_time(live.meta("creationDate"))
+    began = parse_time(ctx.previous.condition(Phase.CREATING).get("lastTransitionTime"))
+    if kind.privileged or not (kind.recreate or kind.source) or any(map(is_owner_tag, live.tags)):
+        return False
+    is_claimed = is_from_lost_request(ctx, live) or live.id.lower() == ctx.previous.resource_id.lower()
+    in_place = recorded_parents(kind, ctx.previous) == kind.collection.ids(ctx.path or "")
+    is_new = created is not None and began is not None and created >= began - MAX_SKEW
+    return is_claimed and in_place and is_new and live.name == ctx.name and not has_other_source(ctx, live)
 
 
 def refuse_adoption(ctx: Context) -> Observation:

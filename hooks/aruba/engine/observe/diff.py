@@ -10,6 +10,7 @@ from datetime import timedelta
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
+from hooks.aruba.engine.observe.hidden_fields import find_hidden_fields
 from hooks.aruba.engine.observe.owned_items import owned_keys
 from hooks.aruba.engine.observe.values import (
     Values,
@@ -100,6 +101,8 @@ class Diff(NamedTuple):
     """The edited fields that require a replacement of the resource."""
     irreplaceable: str = ""
     """Why the resource is not replaced, although its kind supports replacement."""
+    hidden: tuple[str, ...] = ()
+    """The fields that the cloud has accepted but does not show."""
 
     @property
     def unresolved_fields(self) -> list[str]:
@@ -118,7 +121,11 @@ def compute_diff(ctx: Context, live: Live | None) -> Diff:
     """Compares the spec with a resource that is ready. Without a resource or a valid spec there is no difference."""
     if live is None or ctx.references.spec is None:
         return Diff()
-    return _refuse_redirected(ctx, _compare_values(ctx, live), live)
+    desired, actual = compared_values(ctx, live)
+    hidden = find_hidden_fields(ctx, live, desired, actual)
+    unknown = dict.fromkeys(name for name in hidden if desired[name])
+    diff = _compare_values(ctx, live, desired, {**actual, **unknown})
+    return _refuse_redirected(ctx, diff._replace(hidden=hidden), live)
 
 
 def _refuse_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
@@ -137,9 +144,8 @@ def _refuse_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
     return diff._replace(immutable=(*diff.immutable, *immutable), waits=(*diff.waits, *waits))
 
 
-def _compare_values(ctx: Context, live: Live) -> Diff:
+def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -> Diff:
     kind, references = ctx.kind, ctx.references
-    desired, actual = compared_values(ctx, live)
     foreign = tuple(_foreign_items(kind, live, actual))
     differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]
     ids_known = all(reference.id for reference in references.objects) and not references.update_waits
@@ -194,7 +200,8 @@ def _unconfirmed_fields(ctx: Context, desired: Values, actual: Values, desired_d
     for put in ctx.kind.changes if edited or previous.last_change else ():
         if isinstance(put, Put) and not (previous.change_accepted and previous.last_change == _digest_of(put, desired)):
             names = [name for name in put.fields if actual[name] is None and desired[name] is not None]
-            yield from (ctx.kind.by_name[name] for name in names)
+            is_dropped = ctx.kind.collection.drops_tags  # a PUT would not store them either
+            yield from (ctx.kind.by_name[name] for name in names if not (name == "tags" and is_dropped))
 
 
 def _digest_of(change: Change, desired: Values) -> str:

@@ -1,13 +1,15 @@
 """Decides whether a cloud resource belongs to this object, and finds the owners of other resources (protocol §3).
 
 Every step that uses a resource calls `ownership_of`. The owner tag alone proves nothing, because anybody can copy it in
-the console. The object must have recorded the ID, or tag, name and creation time must match its last create.
+the console. The object must have recorded the ID, or tag, name and creation time must match its last create. Nor is the
+tag required, because the cloud may drop it: the response to the create is proof enough.
 """
 
 import re
 from enum import Enum, auto
 
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.observe.replacement import has_requested_values
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.status import CREATED, Origin
@@ -26,6 +28,7 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.paths import is_id
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -62,10 +65,22 @@ def ownership_of(ctx: Context, live: Live) -> Ownership:
     return Ownership.UNPROVEN if same_name else Ownership.OTHERS
 
 
+def confirms_create(ctx: Context, response: Live) -> bool:
+    """Whether the response to a create names the new resource. Only a value that it shows can contradict that."""
+    if not is_id(response.id) or ctx.previous.is_replaced(response.id):
+        return False
+    if ctx.owner_tag in response.tags:
+        return True
+    has_other_name = response.name not in ("", ctx.name) and not ctx.kind.collection.cloud_names
+    sources = ((f.read(response), unstamped(str(ctx.references.ids(f)))) for f in ctx.kind.references if f.source)
+    copies_other = any(shown not in (None, wanted) for shown, wanted in sources)
+    return not (foreign_tag(ctx, response) or has_other_name or copies_other)
+
+
 def has_matching_name(ctx: Context, live: Live) -> bool:
-    """Whether the resource has this object's name or, if the cloud chooses the names, may come from its request."""
+    """Whether the resource may have this object's name or, if the cloud chooses names, may come from its request."""
     if not ctx.kind.collection.cloud_names:
-        return live.name == ctx.name
+        return live.name in (ctx.name, "")
     created, meta = parse_time(live.meta("creationDate")), ctx.parent.metadata
     older = created and meta.creationTimestamp and created < meta.creationTimestamp - ctx.settings.create_window
     sources_known = all(field.read(live) and ctx.references.ids(field) for field in ctx.kind.references if field.source)
@@ -92,19 +107,34 @@ def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
 
 
 def is_from_lost_request(ctx: Context, live: Live) -> bool:
-    """Whether an untagged resource matches a create whose response was lost. A person may have created it instead."""
-    lost = not ctx.previous.resource_id and ctx.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED)
-    return bool(ctx.kind.collection.by_name) and lost and live.name == ctx.name and _fits_attempt_time(ctx, live)
+    """Whether an untagged resource matches a create whose response was lost. A person may have created it instead.
+
+    If names are not unique, the resource must also show its creation time, and all the values of the request.
+    """
+    if ctx.previous.resource_id or live.name != ctx.name or not _fits_attempt_time(ctx, live):
+        return False
+    lost = ctx.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+    if ctx.kind.collection.by_name:
+        return lost
+    created = parse_time(live.meta("creationDate"))
+    if created is None or ctx.attempt.at is None or any(map(is_owner_tag, live.tags)):
+        return False
+    # A gateway may have repeated the request, so that the cloud refused the second one.
+    repeated = ctx.create_mark is CreateMark.REFUSED and created <= ctx.attempt.at
+    return (lost or repeated) and not ctx.previous.is_replaced(live.id) and has_requested_values(ctx, live)
 
 
 def creation_tag(ctx: Context, live: Live) -> str:
     """Returns the tag with which an adoption counts as a creation. Empty for data that a person may have created."""
     meta = ctx.parent.metadata
     restored = ctx.policies.restoring and not ctx.annotated_id
-    if ctx.kind.collection.by_name is None:
+    if any(map(is_owner_tag, live.tags)):
         return proven_tag(meta, live.tags) or (foreign_tag(ctx, live) if restored else "")
-    if is_from_lost_request(ctx, live):
+    by_name = ctx.kind.collection.by_name
+    is_confirmed = not by_name and ctx.annotated_id and ownership_of(ctx, live) is Ownership.UNPROVEN
+    if is_from_lost_request(ctx, live) or is_confirmed:
         return ctx.owner_tag if ctx.kind.recreate else ""
+    restored = restored and bool(by_name or ctx.kind.collection.drops_tags)  # otherwise ours would have a tag
     # There is no tag. The ID in a saved object has the time of the creation; Git has only the manifest.
     has_saved_id = meta.annotations.get(CREATED_ID, "").partition(" ")[0] == live.id
     owners = ctx.references.for_field(ctx.kind.owner.name) if ctx.kind.owner is not None else ()
@@ -122,13 +152,14 @@ def _fits_attempt_time(ctx: Context, live: Live) -> bool:
 def _ownership_of_recorded(ctx: Context, live: Live) -> Ownership:
     """Returns the ownership of the recorded ID. Another object's tag contradicts it, unless it was adopted.
 
-    If only the status has the ID, and the tag is gone too, a person must confirm the deletion.
+    If only the status has the ID, and a tag that the cloud used to show is gone, a person must confirm the deletion.
     """
     if ctx.owner_tag in live.tags:
         return Ownership.OURS
     if ctx.origin is not Origin.ADOPTED and any(map(is_owner_tag, live.tags)):
         return Ownership.OTHERS
     confirmed = ctx.policies.own_deletion or ctx.annotated_id.lower() == live.id.lower()
+    confirmed = confirmed or (ctx.tags_hidden and ctx.previous.origin == CREATED)
     unproven = ctx.origin is Origin.UNPROVEN and ctx.goal is Goal.DELETE and not confirmed
     return Ownership.UNPROVEN if unproven else Ownership.OURS
 
@@ -280,5 +311,5 @@ def owns(other: OtherObject, live: Live) -> bool:
     tag = other.recorded_value(OWNER_TAG) or owner_tag(other.uid)
     if other.kind.collection.by_name and other.id == live.name:  # it has just created a resource with this name
         return True
-    created_id = other.recorded_value(CREATED_ID) if other.kind.collection.by_name else ""  # after a move or a restore
+    created_id = "" if any(map(is_owner_tag, live.tags)) else other.recorded_value(CREATED_ID)  # the status may lag
     return tag in live.tags or (other.id or created_id or adopted_id).lower() == live.id.lower()

@@ -1,7 +1,7 @@
 """Decides whether an edit of immutable fields replaces the resource (protocol §16)."""
 
 from hooks.aruba.engine.observe.diff import Diff
-from hooks.aruba.engine.observe.values import actual_values, desired_values, digest
+from hooks.aruba.engine.observe.values import actual_values, desired_values, differs, digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
@@ -13,6 +13,17 @@ def create_only_digest(ctx: Context) -> str:
     """Returns the digest of the values that only a create can send."""
     desired = desired_values(ctx.kind, ctx.references)
     return digest({name: desired[name] for name in ctx.kind.replace.fields if name in desired})
+
+
+def has_requested_values(ctx: Context, live: Live) -> bool:
+    """Whether the resource has the values that the last create sent, even if the spec has changed since."""
+    kind, actual = ctx.kind, actual_values(ctx.kind, live)
+    desired = desired_values(kind, ctx.references) if ctx.references.spec is not None else actual
+    values = {name: actual[name] for name in kind.replace.fields if name in actual}
+    for name, value in values.items():  # the digest has the spelling of the spec
+        if None not in (value, desired[name]) and not differs(kind, kind.by_name[name], desired[name], value):
+            values[name] = desired[name]
+    return bool(values) and digest(values) == recorded_value(ctx.parent.metadata, REQUESTED)
 
 
 def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:

@@ -41,7 +41,7 @@ from hooks.aruba.model.annotations import (
     recorded_value,
 )
 from hooks.aruba.model.by_name import unstamped
-from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Failure
+from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import Phase
@@ -214,11 +214,15 @@ async def _read_recent(
 
 
 def _may_be_incomplete(ctx: Context, reading: Reading) -> bool:
-    """Whether the row of a list lacks what a GET may show: tags that it should have, or all of a server's network."""
+    """Whether the row of a list lacks what a GET may show: the state, its tags, or all of a server's network."""
     live = reading.live
-    if live is None or reading.name_conflicts is None or ctx.goal is not Goal.KEEP or ctx.kind.collection.by_name:
+    if live is None or reading.name_conflicts is None or ctx.kind.collection.by_name:
         return False
-    if not live.tags and (ctx.origin is Origin.CREATED or ctx.parent.spec.get("tags")):
+    if not live.state and state_of(ctx, live) is StateClass.IN_PROGRESS:
+        return True
+    if ctx.goal is not Goal.KEEP:
+        return False
+    if not (live.tags or ctx.tags_hidden) and (ctx.origin is Origin.CREATED or ctx.parent.spec.get("tags")):
         return True
     changed = ctx.previous.phase != Phase.ACTIVE and state_of(ctx, live) is StateClass.READY
     return changed and bool(ctx.kind.attachments) and all(field.read(live) is None for field in ctx.kind.attachments)
@@ -308,7 +312,7 @@ async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: D
         never_sent = ctx.goal is Goal.DELETE and ctx.create_mark is CreateMark.INTENT
         return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, listing)
     rows = [row for row in _candidate_rows(ctx, listing) if state_of(ctx, row) is not StateClass.GONE]
-    found = _match_by_tag(ctx, rows) or _match_by_name(ctx, rows)
+    found = _check_identified(ctx, path, rows) or _match_by_tag(ctx, rows) or _match_by_name(ctx, rows)
     if found is not None:
         return found._replace(account=listing.account)
     if in_backoff:
@@ -330,12 +334,18 @@ def _candidate_rows(ctx: Context, listing: Listing) -> Sequence[Live]:
     return listing.rows if ctx.kind.collection.cloud_names else listing.matching(*keys)
 
 
+def _check_identified(ctx: Context, path: str, rows: list[Live]) -> Observation | None:
+    """Stops the lookup if a row that may be this object's has no ID, because a create could then double it."""
+    if not any(not row.id and (has_matching_name(ctx, row) or ctx.owner_tag in row.tags) for row in rows):
+        return None
+    text = f"an item of the list at {path} lacks {ctx.kind.collection.id_member}"
+    return Observation(ResourceState.UNREACHABLE, failure=Failure(Cause.TECHNICAL, text))
+
+
 def _match_by_name(ctx: Context, rows: list[Live]) -> Observation | None:
     """Looks for a resource with the same name: before the first attempt, or if the Go operator may have created it."""
     matches = (row for row in rows if row.name in ctx.names or _belongs_to_earlier_object(ctx, row))
     conflicts = [row for row in matches if not ctx.previous.is_replaced(row.id)] or _adoptable_copies(ctx, rows)
-    if conflicts and is_from_lost_request(ctx, conflicts[0]):  # the adoption checks that no other object has it
-        return Observation(ResourceState.ADOPTABLE, conflicts[0])
     if conflicts and ctx.kind.collection.by_name and ctx.goal is Goal.KEEP:
         return resolve_name_conflicts(ctx, conflicts)
     if _has_go_create_pending(ctx):
@@ -376,6 +386,10 @@ def _match_by_tag(ctx: Context, rows: list[Live]) -> Observation | None:
         return _ambiguous_observation(active)
     if ours:
         return _classify_resource(ctx, (active or ours)[0])
+    untagged = [row for row in rows if is_from_lost_request(ctx, row)]
+    if len(untagged) == 1:  # the adoption checks that no other object has it
+        return Observation(ResourceState.ADOPTABLE, untagged[0])
+    unproven = untagged or unproven
     return _ambiguous_observation(unproven) if unproven else None
 
 

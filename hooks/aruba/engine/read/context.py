@@ -263,6 +263,11 @@ class Context:
         return tag_of(self.parent.metadata)
 
     @property
+    def tags_hidden(self) -> bool:
+        """Whether the cloud is known not to show the tags of this resource, so that their absence means nothing."""
+        return self.kind.collection.drops_tags or "tags" in self.previous.hidden_fields
+
+    @property
     def overdue(self) -> bool:
         """Whether the phase has lasted longer than its timeout."""
         return self.previous.phase_start is not None and self.now - self.previous.phase_start > self.timeout

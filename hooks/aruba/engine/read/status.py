@@ -136,6 +136,14 @@ class PreviousStatus(NamedTuple):
         return self.delete_accepted or self.phase == Phase.DELETED
 
     @property
+    def hidden_fields(self) -> tuple[str, ...]:
+        return _strings(self.raw.get("hiddenFields"))
+
+    @property
+    def refused_since(self) -> datetime | None:
+        return parse_time(self.raw.get("refusedSince"))
+
+    @property
     def waiting_changes(self) -> dict[str, WaitingChange]:
         """The changes that were sent before the last one and are not done, by digest."""
         entries = [text.split() for text in _strings(self.raw.get("waitingChanges"))]

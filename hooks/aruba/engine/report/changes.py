@@ -77,7 +77,7 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         stalled = refused or bool(assessment.diff.protected)
         return _active_report(assessment, ". ".join(parts), "ChangeRefused" if refused else reason, "False", stalled)
     if error := secret_error(assessment):
-        text = f"The cloud keeps the last value, because {error}"
+        text = f"The operator sends no new value, because {error}"
         return _active_report(assessment, text, "SecretUnavailable", "False", True)
     if assessment.attach_blockers:
         text = assessment.references.describe_wait(assessment.attach_blockers)
@@ -88,6 +88,7 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         *_kind_notes(assessment),
         *_recovery_notes(assessment),
         *_default_notes(assessment),
+        *_hidden_notes(assessment),
         *_unmanaged_notes(assessment),
         *_assumption_notes(assessment),
         *_annotation_notes(assessment),
@@ -186,6 +187,12 @@ def _default_notes(assessment: Assessment) -> Iterator[str]:
             "the adopted resource keeps its values for fields that only have their default in the spec: "
             f"{_describe_differences(assessment, assessment.diff.defaulted)}"
         )
+
+
+def _hidden_notes(assessment: Assessment) -> Iterator[str]:
+    """Reports values that no read has confirmed. Tags have no effect, so only the status field lists them."""
+    if names := [f"spec.{name}" for name in assessment.diff.hidden if name != "tags"]:
+        yield f"the cloud has accepted {' and '.join(names)}, but shows no value: check it in the console"
 
 
 def _unmanaged_notes(assessment: Assessment) -> Iterator[str]:

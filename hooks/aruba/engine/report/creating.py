@@ -15,7 +15,7 @@ from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME, PassReport, ne
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, is_copy
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.aruba.model.states import States
+from hooks.aruba.model.states import NO_STATE, States
 from hooks.common.reconcile import requeue
 from hooks.common.times import format_time, parse_time
 from hooks.common.webhook_api.replies import RetryLater
@@ -177,6 +177,6 @@ def _report_in_progress(assessment: Assessment, live: Live) -> PassReport:
     if assessment.situation.resource is ResourceState.DELETING:
         text = "Somebody is deleting the resource in the cloud; waiting for the result"
         return PassReport(phase, Reason.SYNCHRONIZING, text, "BeingDeleted", requeue_after=next_poll(assessment))
-    text = f"The cloud reports {live.state or 'no state yet'}; waiting until it is ready"
+    text = f"The cloud reports {live.state or NO_STATE}; waiting until it is ready"
     text = RUNNING if assessment.kind.invocation else text
     return PassReport(phase, Reason.SYNCHRONIZING, text, str(phase), requeue_after=next_poll(assessment))

@@ -25,7 +25,7 @@ from hooks.aruba.engine.report.progress import (
 from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_state
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import retry_kubernetes
@@ -120,7 +120,7 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
             return report_unchanged(assessment)  # the result of the last DELETE is not visible yet
         return _report(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting")
     if assessment.situation.resource is ResourceState.IN_PROGRESS:
-        text = f"The cloud reports {state or 'no state yet'}; waiting until the resource can be deleted"
+        text = f"The cloud reports {state or NO_STATE}; waiting until the resource can be deleted"
         text = f"{RUNNING}; this object is deleted afterwards" if assessment.kind.invocation else text
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
     if assessment.situation.resource is ResourceState.FAILED and assessment.previous.delete_accepted:
@@ -253,8 +253,7 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
         return retry_cloud(failure, 1)
     rule = failures.rule_for(failure, deleting=True)
     began = assessment.previous.phase_start if _has_started(assessment) else None
-    elapsed = (assessment.now - (began or assessment.now)).total_seconds()
-    wait = failures.backoff(failure, rule, elapsed, assessment.parent.metadata.uid, max_if_invalid=False)
+    wait, refused_since = failures.plan_retry(assessment, failure, rule, began)
     return PassReport(
         Phase.DELETING,
         Reason.SYNCHRONIZING if failure.sent else Reason.SHALL_SYNCHRONIZE,
@@ -266,6 +265,7 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
         restart_clock=not _has_started(assessment),
         requeue_after=min(wait + 0.1, requeue.MAX_WAIT),
         backoff=wait,
+        refused_since=refused_since,
         show_retry_time=True,
     )
 

@@ -58,8 +58,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
     if retry_soon:
         rule = rule._replace(max_backoff=failures.MINUTE)
     began = None if assessment.edited else assessment.previous.phase_start  # an edit starts backoff and timeout again
-    elapsed = (assessment.now - (began or assessment.now)).total_seconds()
-    wait = failures.backoff(failure, rule, elapsed, assessment.parent.metadata.uid, max_if_invalid=True)
+    wait, refused_since = failures.plan_retry(assessment, failure, rule, began)
     creating = not assessment.previous.resource_id
     if creating and failure.cause is Cause.SEMANTIC and _TAGS_ERROR.search(failure.text):
         rule = rule._replace(advice=_tag_advice(assessment))
@@ -77,6 +76,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
             failure=failure,
             requeue_after=min(wait, requeue.MAX_WAIT),
             backoff=wait,
+            refused_since=refused_since,
             show_retry_time=True,
         )
     if unknown:
@@ -91,6 +91,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
         restart_clock=assessment.edited,
         requeue_after=min(wait + 0.1, requeue.MAX_WAIT),
         backoff=None if unknown else wait,
+        refused_since=refused_since,
         show_retry_time=True,
     )
 

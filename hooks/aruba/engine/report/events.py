@@ -134,7 +134,7 @@ def _phase_events(before: str, after: str, resource_id: str) -> Iterator[PassEve
         yield PassEvent(False, "Recovered", f"Recovered: the phase is now {after}")
     elif after == Phase.ACTIVE:
         updated = before == Phase.UPDATING
-        text = "The cloud matches the spec" if updated else f"The resource {resource_id} is ready"
+        text = "The cloud shows no difference from the spec" if updated else f"The resource {resource_id} is ready"
         yield PassEvent(False, "Updated" if updated else "Active", text)
 
 

@@ -9,7 +9,7 @@ from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.schema import CommonStatus
 from hooks.common.kube_types.objects import Raw
 
-_RESOURCE_FIELDS = ("origin", "appliedSpec", "defaultedFields", "replaces")
+_RESOURCE_FIELDS = ("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces")
 """The common fields that describe the resource, and not the progress of one object."""
 
 

@@ -39,6 +39,8 @@ class PassReport(NamedTuple):
     """Starts the timeout of the phase again: it just began, or made progress."""
     backoff: float | None = None
     """Seconds in which the request is not repeated."""
+    refused_since: datetime | None = None
+    """When the cloud first refused the request of this pass."""
     show_retry_time: bool = False
     """Whether to append the time of the retry to the message."""
     unchanged_status: Raw | None = None

@@ -57,7 +57,7 @@ def _progress(assessment: Assessment, text: str, after: float) -> PassReport:
 
 def _report_deleting(assessment: Assessment) -> PassReport:
     text = f"Waiting until the cloud has deleted the server {assessment.previous.resource_id} for the resize"
-    return _progress(assessment, f"{text}. Its volumes and its public address are kept", next_poll(assessment))
+    return _progress(assessment, text, next_poll(assessment))
 
 
 def _report_delete_not_shown(assessment: Assessment) -> PassReport:
@@ -98,7 +98,7 @@ def with_resize_note(assessment: Assessment, report: PassReport) -> PassReport:
     old_exists = assessment.deletes_for_resize and report.phase is not Phase.CREATING
     if old_exists or assessment.observation.ready is not None or not report.message or assessment.move.handed_over:
         return report
-    note = f"The server is down for a resize from {record.previous}, and its volumes are kept"
+    note = f"The server is down for a resize from {record.previous}"
     can_go_back = not assessment.previous.resource_id or assessment.situation.resource is ResourceState.FAILED
     if report.stalled and can_go_back and assessment.parent.spec.get(declared.field) != record.previous:
         note += f". To get it back as it was, set spec.{declared.field} to {record.previous}"

@@ -9,7 +9,7 @@ from typing import Any
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.step import PRESENT_STATES, Step
+from hooks.aruba.engine.decide.step import CLOUD_CHANGING_STEPS, PRESENT_STATES, Step
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
 from hooks.aruba.engine.observe.owned_items import item_records
 from hooks.aruba.engine.observe.rotation import secret_status
@@ -54,6 +54,9 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status["defaultedFields"] = list(assessment.defaulted_fields)
     if assessment.observation.ready is not None or step is Step.RECORD_INTENT:
         status["differingFields"] = [] if step is Step.RECORD_INTENT else assessment.diff.unresolved_fields
+    if step is Step.RECORD_INTENT or (assessment.observation.ready is not None and assessment.references.spec):
+        status["hiddenFields"] = [] if step is Step.RECORD_INTENT else list(assessment.diff.hidden)
+    status["refusedSince"] = _refused_since(step, assessment, outcome, report)
     status["replaces"] = _replaced_paths(step, assessment, outcome)
     status.update(_cloud_fields(step, assessment, outcome, report, live))
     status["boundReferences"] = next_bindings(assessment.kind, assessment.references, assessment.previous, status)
@@ -162,7 +165,7 @@ def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: 
     new = outcome.live if isinstance(outcome, Done) and not outcome.rival else None
     if new is not None and new.id and step in (Step.CREATE, Step.ADOPT):
         fields["resourceID"] = new.id
-        if step is Step.CREATE:  # the response showed the owner tag, which may be gone at the first lookup
+        if step is Step.CREATE:  # the response is the proof, because no lookup may show the owner tag
             fields |= {"origin": CREATED, "account": account}
         elif assessment.situation.resource is ResourceState.ADOPTABLE:
             adopted_origin = TAKEN_OVER if assessment.origin is Origin.GO_OPERATOR else ADOPTED
@@ -323,6 +326,13 @@ def _time_fields(assessment: Assessment, report: PassReport, ended: datetime, ch
         "nextAttemptTime": due,
         "missingSince": _missing_since(assessment, report, ended),
     }
+
+
+def _refused_since(step: Step, assessment: Assessment, outcome: Outcome, report: PassReport) -> str | None:
+    """Returns since when the cloud refuses the request. An edit or a step that succeeds ends the series."""
+    succeeded = isinstance(outcome, Done) and (step is Step.DONE or step in CLOUD_CHANGING_STEPS)
+    since = report.refused_since or (None if succeeded or assessment.edited else assessment.previous.refused_since)
+    return format_precise(since) if since else None
 
 
 def _missing_since(assessment: Assessment, report: PassReport, ended: datetime) -> str | None:

@@ -35,5 +35,5 @@ README_TAIL = """## Good to know
 `crds`, `config`, `controller`, `kubernetesClusterDomain` and `serviceAccount` have the same names and the same meaning
 as in the Go operator's chart. The chart rejects values that would mean something else here, and the error says what to
 set instead: the Go operator's image and arguments, `metricsService.ports`, `config.auth.multi.setup: auto` and the
-bundled Vault. The identity provider has another default: `https://login.aruba.it/auth`.
+bundled Vault.
 """

@@ -13,6 +13,7 @@ from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
 from hooks.fakes.aruba_cloud.calls import format_time
 from hooks.fakes.aruba_cloud.database.dbaas import DBAAS
 from hooks.fakes.aruba_cloud.errors import conflict, dependency, invalid, method_not_allowed, not_found, not_settled
+from hooks.fakes.aruba_cloud.omissions import with_omissions
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from hooks.fakes.aruba_cloud.validation import BodyReader
@@ -39,11 +40,12 @@ class NamedCollection:
         self.world = world
 
     def routes(self) -> list[Route]:
+        omitting = with_omissions(self.world, self.kind.name)
+        handlers = {"GET": omitting("list", self.handle_list), "POST": omitting("create", self.handle_create)}
+        item_handlers = {"GET": omitting("read", self.handle_get), "DELETE": self.handle_delete}
         return [
-            endpoint(self.world, self.kind.pattern, {"GET": self.handle_list, "POST": self.handle_create}),
-            endpoint(
-                self.world, f"{self.kind.pattern}/{{name}}", {"GET": self.handle_get, "DELETE": self.handle_delete}
-            ),
+            endpoint(self.world, self.kind.pattern, handlers),
+            endpoint(self.world, f"{self.kind.pattern}/{{name}}", item_handlers),
         ]
 
     def handle_list(self, request: ApiRequest) -> Response:

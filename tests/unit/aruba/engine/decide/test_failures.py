@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+from types import SimpleNamespace
+
 import pytest
 
-from hooks.aruba.engine.decide.failures import DELETE_RULES, WRITE_RULES, backoff, rule_for
+from hooks.aruba.engine.decide.failures import DELETE_RULES, WRITE_RULES, plan_retry, rule_for
+from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Cause, Failure
+from tests.support.time import EPOCH
 
 ROWS = {
     Cause.SEMANTIC: (("ValidationFailed", True, 3600.0), ("DeleteRefused", True, 300.0)),
@@ -45,24 +50,44 @@ def test_a_failure_can_override_the_reason_of_its_rule() -> None:
     assert held == DELETE_RULES[Cause.IN_USE]._replace(reason="SnapshotsExist")
 
 
+def delay(
+    failure: Failure, elapsed: float, goal: Goal = Goal.KEEP, resize: object = None, edited: bool = False
+) -> float:
+    """Returns the delay after a failure that has lasted for `elapsed` seconds."""
+    rule, began = rule_for(failure, goal is Goal.DELETE), EPOCH - timedelta(seconds=elapsed)
+    previous = SimpleNamespace(refused_since=began, resize=resize, condition=lambda _: {"reason": rule.reason})
+    parent = SimpleNamespace(metadata=SimpleNamespace(uid="uid"))
+    ctx = SimpleNamespace(now=EPOCH, goal=goal, edited=edited, previous=previous, parent=parent)
+    return plan_retry(ctx, failure, rule, began).delay
+
+
 @pytest.mark.parametrize("cause", Cause)
 def test_the_backoff_grows_with_the_elapsed_time_up_to_its_maximum(cause: Cause) -> None:
     failure = Failure(cause, "text")
     row = rule_for(failure, deleting=True)
-    waits = [backoff(failure, row, elapsed, "uid", max_if_invalid=False) for elapsed in (0.0, 10.0, 100_000.0)]
+    waits = [delay(failure, elapsed, Goal.DELETE) for elapsed in (0.0, 10.0, 100_000.0)]
     assert 1.6 <= waits[0] < 2.4
     assert min(5.0, row.max_backoff) * 0.8 <= waits[1] <= min(5.0, row.max_backoff) * 1.2
     assert row.max_backoff * 0.8 <= waits[2] <= row.max_backoff * 1.2
 
 
-def test_an_invalid_spec_is_retried_only_at_the_maximum_backoff() -> None:
-    failure = Failure(Cause.SEMANTIC, "text")
-    assert backoff(failure, rule_for(failure, deleting=False), 0.0, "uid", max_if_invalid=True) == 3600.0
-    other = Failure(Cause.NOT_READY, "text")
-    assert backoff(other, rule_for(other, deleting=False), 0.0, "uid", max_if_invalid=True) < 2.4
+@pytest.mark.parametrize("goal", [Goal.KEEP, Goal.DELETE])
+@pytest.mark.parametrize("cause", Cause)
+def test_every_refusal_is_retried_within_a_minute_at_first(cause: Cause, goal: Goal) -> None:
+    assert all(delay(Failure(cause, "text", 400), elapsed, goal) < 60 for elapsed in range(0, 300, 20))
 
 
-@pytest.mark.parametrize(("asked", "least", "most"), [(50.0, 50.0, 50.0), (0.5, 1.6, 2.4), (0.0, 1.6, 2.4)])
+@pytest.mark.parametrize("cause", Cause)
+def test_every_failure_is_retried_within_a_minute_while_a_server_is_down(cause: Cause) -> None:
+    assert delay(Failure(cause, "text", 400), 100_000, resize=object()) < 60
+
+
+def test_the_delay_after_a_validation_error_doubles_up_to_an_hour_and_starts_again_after_an_edit() -> None:
+    failure = Failure(Cause.SEMANTIC, "text", 400)
+    assert [delay(failure, elapsed) for elapsed in (0, 30, 299, 310, 1240, 9000)] == [15, 30, 50, 310, 1240, 3600]
+    assert delay(failure, 9000, edited=True) == 15
+
+
+@pytest.mark.parametrize(("asked", "least", "most"), [(90.0, 90.0, 90.0), (0.5, 1.6, 2.4), (0.0, 1.6, 2.4)])
 def test_retry_after_can_lengthen_the_backoff_but_not_shorten_it(asked: float, least: float, most: float) -> None:
-    failure = Failure(Cause.THROTTLED, "text", retry_after=asked)
-    assert least <= backoff(failure, rule_for(failure, deleting=False), 0.0, "uid", max_if_invalid=False) <= most
+    assert least <= delay(Failure(Cause.THROTTLED, "text", 429, retry_after=asked), 0.0) <= most

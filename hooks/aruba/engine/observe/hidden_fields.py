@@ -1,0 +1,26 @@
+"""Finds the fields that the cloud accepts but does not show, so that they count as unknown (protocol §14).
+
+Most members that a response lacks are read as None, and are never compared. Tags, a description and a list of ranges
+are read as empty instead, because a person may have removed them. `status.hiddenFields` records that such a field was
+empty even after the operator had sent a value.
+"""
+
+from hooks.aruba.engine.observe.values import Values
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.model.live import Live
+
+
+def find_hidden_fields(ctx: Context, live: Live, desired: Values, actual: Values) -> tuple[str, ...]:
+    """Returns the hidden fields of a resource that is ready. A field that shows a value again is no longer hidden."""
+    previous = ctx.previous
+    just_created = ctx.origin is Origin.CREATED and not previous.applied_spec
+    just_changed = previous.change_accepted and ctx.backoff_over
+    hidden = []
+    for name, value in actual.items():
+        is_empty = not live.tags if name == "tags" else value in ("", frozenset())
+        was_sent = bool(desired[name]) or (name == "tags" and just_created)  # every create has the owner tag
+        is_known = ctx.tags_hidden if name == "tags" else name in previous.hidden_fields
+        if is_empty and (is_known or (was_sent and (just_created or just_changed))):
+            hidden.append(name)
+    return tuple(hidden)
