@@ -123,6 +123,12 @@ class Quirks(BaseModel):
     """A volume from which a server has booted is refused as the boot volume of another one."""
     volume_takes_backups: bool = False
     """The backups of a volume are deleted with it."""
+    volume_growth: Literal["ignored", "refused"] | None = None
+    """What a PUT of a volume does with a larger size. Off: the volume grows (api §14)."""
+    full_backup_takes_incrementals: bool = False
+    """The `Incremental` backups of a volume are deleted with the `Full` backup that precedes them."""
+    incremental_restore_needs_full: bool = False
+    """The restore of an `Incremental` backup returns 400 once the `Full` backup that precedes it is deleted."""
     volume_links_copies: bool = False
     """`linkedResources` of a volume also names its snapshots and backups."""
     incremental_needs_full: bool = False
@@ -151,6 +157,8 @@ class Quirks(BaseModel):
     """What a PUT of a DBaaS does with another flavor. Off: 400."""
     put_resets_omitted: bool = False
     """A PUT of a DBaaS, KaaS or tunnel resets the optional settings that it omits. Off: they stay."""
+    put_resets_databases: bool = False
+    """A PUT of a DBaaS deletes its databases and users."""
     users_lag: Seconds = Field(0.0, ge=0)
     """Seconds in which a new DBaaS is `Active`, but calls every password too weak. Off: the timing `warmUp`."""
     longest_password: int = Field(20, ge=8)
@@ -179,6 +187,12 @@ class Quirks(BaseModel):
     """A DBaaS stays `Active` while one of its databases is restored. Off: it is `Updating`."""
     restore_recreates_database: bool = False
     """A restore gives the database a new creation date."""
+    restore_overwrites_all: bool = False
+    """A restore resets the whole DBaaS: the databases that are newer than the backup are deleted."""
+    database_takes_backups: bool = False
+    """The backups of a database are deleted with it, and so also with its DBaaS."""
+    dbaas_takes_backups: bool = False
+    """The backups of a database outlive it, but are deleted with its DBaaS."""
 
     # Scheduled jobs (api §8.18).
     deleted_job: Literal["Deleted", "Deleting"] | None = None
@@ -196,6 +210,8 @@ class Quirks(BaseModel):
     registry_fails: bool = False
     """A new registry ends in the state `Failed`, even with the rules that it needs. A failed one stays, although its
     DELETE is accepted."""
+    registry_takes_volume: bool = False
+    """The volume of a registry is deleted with it."""
     registry_needs_password: bool = False
     """The create of a registry without `adminUser.password` returns 400."""
 
@@ -210,5 +226,7 @@ class Quirks(BaseModel):
     """A PUT with `upgradeDate` upgrades the cluster at once. Off: it schedules the upgrade."""
     kubeconfig_form: Literal["plain", "exec"] | None = None
     """The kubeconfig is not in base64, or names a program for the login. Off: base64, with a token."""
+    cluster_volume: Literal["kept", "deleted"] | None = None
+    """A KaaS makes a volume in its project, as for a PVC, which its deletion keeps or deletes. Off: it makes none."""
     cluster_leaves_volume: bool = False
     """A deleted KaaS leaves a volume in its project."""

@@ -55,9 +55,6 @@ QUIRKS = [
     ("user-data", {"plainUserData": True}),
     ("second-associate", {"refuseSecondAssociate": True}),
     ("incremental", {"incrementalNeedsFull": True}),
-    *(("volumes-stay", {"serverTakesVolumes": word}) for word in ("boot", "all")),
-    ("boot-reuse", {"bootVolumeOnce": True}),
-    ("backup-stays", {"volumeTakesBackups": True}),
 ]
 """The assumption that each quirk contradicts."""
 MANAGED_QUIRKS = [
@@ -97,6 +94,22 @@ TRIAL_QUIRKS = [
     ("database-restore", "database-restore-state", {"silentDatabaseRestore": True}),
     ("database-restore", "database-restore-date", {"restoreRecreatesDatabase": True}),
 ]
+DATA_QUIRKS = [
+    *(("--billable", "volumes-stay", {"serverTakesVolumes": word}) for word in ("boot", "all")),
+    ("--billable", "boot-reuse", {"bootVolumeOnce": True}),
+    ("--billable", "backup-stays", {"volumeTakesBackups": True}),
+    ("--billable", "volume-grows", {"volumeGrowth": "ignored"}),
+    ("--trial=restore", "volume-grows", {"volumeGrowth": "refused"}),
+    ("--trial=restore", "incremental-stays", {"fullBackupTakesIncrementals": True}),
+    ("--trial=restore", "incremental-stays", {"incrementalRestoreNeedsFull": True}),
+    ("--trial=database-backup", "database-backup-stays", {"databaseTakesBackups": True}),
+    ("--trial=database-backup", "database-backup-stays", {"dbaasTakesBackups": True}),
+    ("--trial=database-restore", "database-restore-scope", {"restoreOverwritesAll": True}),
+    ("--trial=registry", "registry-volume-stays", {"registryTakesVolume": True}),
+    ("--managed", "put-harmless", {"putResetsDatabases": True}),
+    ("--managed", "cluster-volumes-stay", {"clusterVolume": "deleted"}),
+]
+"""The quirks that destroy data or keep a volume from growing, each with an option that finds it."""
 OF_TRIALS = set(list(ASSUMPTIONS)[list(ASSUMPTIONS).index("as-sent") :])
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.aruba.model.annotations import ATTACHMENTS
 from hooks.fakes.aruba_cloud.quirks import Quirks
-from tests.behaviour.commands.test_probe import MANAGED_QUIRKS
+from tests.behaviour.commands.test_probe import DATA_QUIRKS, MANAGED_QUIRKS
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.checks import condition, no_refusals, settled
 from tests.support.edits import ACTIONS, spares
@@ -101,7 +101,8 @@ async def last_call(system: System) -> int:
 def test_every_quirk_has_a_life() -> None:
     used = {name for quirks in (*SHAPES, *OTHERS) for name in Quirks.model_validate(quirks).model_fields_set}
     managed = {name for _, quirks in MANAGED_QUIRKS for name in Quirks.model_validate(quirks).model_fields_set}
-    assert used | managed | ELSEWHERE | OF_OTHER_KINDS == set(Quirks.model_fields)
+    data = {name for *_, quirks in DATA_QUIRKS for name in Quirks.model_validate(quirks).model_fields_set}
+    assert used | managed | data | ELSEWHERE | OF_OTHER_KINDS == set(Quirks.model_fields)
 
 
 @pytest.mark.parametrize("quirks", [pytest.param(BLIND, marks=pytest.mark.quick), *SHAPES, *OTHERS], ids=named)

@@ -77,6 +77,9 @@ class KaaSRules(KindRules):
         resource.hidden |= {"vpc": vpc, "subnet": subnet, "own": parts}
         for item in (vpc, subnet, *parts):
             bind_resource(resource, item, world.now())
+        if world.quirks.cluster_volume:
+            resource.hidden["volume"] = self._create_volume(resource)
+            bind_resource(resource, resource.hidden["volume"], world.now())
         kubeconfig.rotate(world, resource)
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
@@ -124,9 +127,10 @@ class KaaSRules(KindRules):
             for address in addresses_to_delete:
                 if address.alive:
                     lifecycle.delete(world, address, when)
+            if world.quirks.cluster_volume == "deleted" and "volume" in resource.hidden:
+                lifecycle.delete(world, resource.hidden["volume"], when)
             if world.quirks.cluster_leaves_volume:
-                volume = {"sizeGb": 10, "billingPeriod": "Hour"}
-                self._create_part("BlockStorage", resource.project, f"pvc-{resource.id}", volume)
+                self._create_volume(resource)
 
         return clean_up
 
@@ -147,6 +151,10 @@ class KaaSRules(KindRules):
         if world.quirks.pools_misnamed:
             result["nodesPool"] = result.pop("nodePools")
         return result
+
+    def _create_volume(self, cluster: Resource) -> Resource:
+        properties = {"sizeGb": 10, "billingPeriod": "Hour"}
+        return self._create_part("BlockStorage", cluster.project, f"pvc-{cluster.id}", properties)
 
     def _create_part(self, kind: str, parent: Resource, name: str | None, properties: Json | None = None) -> Resource:
         body = {"metadata": {"name": name, "location": {"value": REGION}}, "properties": properties or {}}

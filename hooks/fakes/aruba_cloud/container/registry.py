@@ -1,5 +1,8 @@
 """Container registries (api §8.21). A registry uses its network, address and volume until it is deleted."""
 
+from __future__ import annotations
+
+from collections.abc import Mapping
 from datetime import datetime
 
 from starlette.responses import Response
@@ -16,7 +19,7 @@ from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
 from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
 from hooks.fakes.aruba_cloud.network.subnet import SUBNET
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, unlink
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource, unlink
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.storage.volume import VOLUME
 from hooks.fakes.aruba_cloud.validation import BodyReader, last_segment, read_billing_plan
@@ -79,6 +82,12 @@ class RegistryRules(KindRules):
             uses["publicIp"] = address
             bind_resource(resource, address, world.now())
         resource.properties["billingPlan"] = plan
+
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
+        def delete_volume(when: datetime) -> None:
+            lifecycle.delete(world, resource.hidden["uses"]["blockStorage"], when)
+
+        return delete_volume if world.quirks.registry_takes_volume else None
 
     def properties(self, world: World, resource: Resource) -> Json:
         uses = resource.hidden["uses"]

@@ -67,6 +67,9 @@ class DatabaseBackupCollection(Collection):
             raise not_settled(DBAAS.typology)
         if world.quirks.restore_recreates_database:
             database.created = world.now()
+        for other in world.store.children(service, DATABASE.name) if world.quirks.restore_overwrites_all else ():
+            if other is not database and other.created > backup.created:
+                lifecycle.delete(world, other, world.now())
         if not world.quirks.silent_database_restore:
             duration = world.timings.duration("DBaaSRestore", "create")
             lifecycle.begin_timed_transition(world, service, "Updating", duration)

@@ -11,7 +11,7 @@ from starlette.routing import Route
 from hooks.fakes.aruba_cloud import bodies, lifecycle, listing
 from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
 from hooks.fakes.aruba_cloud.calls import format_time
-from hooks.fakes.aruba_cloud.database.dbaas import DBAAS
+from hooks.fakes.aruba_cloud.database.dbaas import DBAAS, backups_of
 from hooks.fakes.aruba_cloud.errors import conflict, dependency, invalid, method_not_allowed, not_found, not_settled
 from hooks.fakes.aruba_cloud.omissions import with_omissions
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
@@ -119,6 +119,13 @@ class NamedCollection:
 class DatabaseCollection(NamedCollection):
     kind = DATABASE
     name_field = "name"
+
+    def handle_delete(self, request: ApiRequest) -> Response:
+        database, response = self.find(request), super().handle_delete(request)
+        for backup in backups_of(self.world, _dbaas_of(database)) if self.world.quirks.database_takes_backups else ():
+            if backup.properties["database"]["name"] == database.name:
+                lifecycle.delete(self.world, backup, self.world.now())
+        return response
 
 
 class UserCollection(NamedCollection):

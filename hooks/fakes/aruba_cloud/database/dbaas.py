@@ -1,10 +1,12 @@
 """Database services (api §8.13). A service uses its network until it is deleted, and takes its contents with it."""
 
+from __future__ import annotations
+
 import re
 from collections.abc import Mapping
 from datetime import datetime
 
-from hooks.fakes.aruba_cloud import bodies
+from hooks.fakes.aruba_cloud import bodies, lifecycle
 from hooks.fakes.aruba_cloud.compute.errors import NO_FLAVOR, OTHER_VPC
 from hooks.fakes.aruba_cloud.compute.references import check_unused, require_resource
 from hooks.fakes.aruba_cloud.compute.server import bind_resource
@@ -14,7 +16,7 @@ from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
 from hooks.fakes.aruba_cloud.network.subnet import SUBNET
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import ZONES, BodyReader, read_billing_plan
 from hooks.fakes.aruba_cloud.world import World
@@ -80,8 +82,19 @@ class DBaaSRules(KindRules):
         if quirks.flavor_change == "works":
             stored["flavor"] = _flavor_body(flavor)
 
+    def on_updated(self, world: World, resource: Resource, when: datetime) -> None:
+        for content in world.store.descendants(resource) if world.quirks.put_resets_databases else ():
+            lifecycle.delete(world, content, when)
+
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         """A service can always be deleted: its databases, users and grants do not prevent that."""
+
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
+        def delete_backups(when: datetime) -> None:
+            for backup in backups_of(world, resource):
+                lifecycle.delete(world, backup, when)
+
+        return delete_backups if world.quirks.dbaas_takes_backups or world.quirks.database_takes_backups else None
 
     def properties(self, world: World, resource: Resource) -> Json:
         used = resource.hidden["network"]
@@ -90,6 +103,12 @@ class DBaaSRules(KindRules):
             return {"linkedResources": []} | resource.properties
         links = bodies.links(world, list(used.values()))
         return {"linkedResources": links, "networking": network} | resource.properties
+
+
+def backups_of(world: World, service: Resource) -> list[Resource]:
+    """Returns the backups of all databases of a service."""
+    backups = world.store.children(service.project, "DBaaSBackup")
+    return [backup for backup in backups if backup.hidden.get("service") is service]
 
 
 def _read_product(reader: BodyReader, name: str, member: str, catalog: tuple[str, ...]) -> str:

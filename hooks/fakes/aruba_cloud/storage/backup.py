@@ -1,6 +1,12 @@
-"""Backups (api §8.12). They are kept when their volume is deleted; chains and expiry are not simulated."""
+"""Backups (api §8.12). They are kept when their volume is deleted; expiry is not simulated."""
 
-from hooks.fakes.aruba_cloud.resource import Json, Resource
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+
+from hooks.fakes.aruba_cloud import lifecycle
+from hooks.fakes.aruba_cloud.resource import Json, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.storage import responses
 from hooks.fakes.aruba_cloud.storage.copies import CopyRules
@@ -32,6 +38,21 @@ class BackupRules(CopyRules):
         if world.quirks.incremental_needs_full and properties["type"] == "Incremental" and not has_full:
             request.properties.add_error("type", "invalid")
         return properties
+
+    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
+        super().on_stored(world, resource, request)
+        backups = responses.copies_of(world, resource.hidden["volume"], "Backup")
+        full_backups = [backup for backup in backups if backup.properties["type"] == "Full"]
+        if resource.properties["type"] == "Incremental" and full_backups:
+            resource.hidden["full"] = full_backups[-1]
+
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
+        def delete_incrementals(when: datetime) -> None:
+            for backup in world.store.children(resource.project, "Backup"):
+                if backup.hidden.get("full") is resource:
+                    lifecycle.delete(world, backup, when)
+
+        return delete_incrementals if world.quirks.full_backup_takes_incrementals else None
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.backup(world, resource)

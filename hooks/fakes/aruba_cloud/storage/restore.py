@@ -1,7 +1,7 @@
 """Restores (api §8.12). Each accepted request overwrites the volume; the resource is only its record."""
 
 from hooks.fakes.aruba_cloud import bodies
-from hooks.fakes.aruba_cloud.errors import in_use, not_settled
+from hooks.fakes.aruba_cloud.errors import in_use, invalid, not_settled
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.storage.volume import BACKUP, VOLUME
@@ -22,6 +22,9 @@ class RestoreRules(KindRules):
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         if _require_volume(world, request).used:
             raise in_use()
+        full_backup = request.parent.hidden.get("full") if request.parent else None
+        if world.quirks.incremental_restore_needs_full and full_backup is not None and not full_backup.alive:
+            raise invalid(("Backup", "the full backup of this backup is deleted"))
         return {}
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:

@@ -71,6 +71,10 @@ class VolumeRules(KindRules):
             properties.add_error("sizeGb", SHRINK)
         if size is not None and size > MAX_SIZE_GB:
             properties.add_error("sizeGb", f"at most {MAX_SIZE_GB} GB")
+        if size is not None and size > current["sizeGb"] and world.quirks.volume_growth:
+            size = None
+            if world.quirks.volume_growth == "refused":
+                properties.add_error("sizeGb", "the size cannot be modified")
         if properties.choice("type", TYPES, current["type"]) != current["type"]:
             properties.add_error("type", FIXED_TYPE)
         if "dataCenter" in properties and properties.text("dataCenter") != current["dataCenter"]:
