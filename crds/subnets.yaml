@@ -142,7 +142,7 @@ spec:
                         type: object
                         properties:
                           address:
-                            description: Destination, for example 10.20.1.128/25.
+                            description: Destination inside spec.cidr, for example 10.20.1.128/25.
                             type: string
                             pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
                             maxLength: 18

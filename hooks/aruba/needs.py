@@ -38,4 +38,53 @@ NEEDS = (
     Need("keyId", ("KMSKey",), "identifies the key", "a response that Krateo recorded"),
     Need("id", ("KMIP",), "identifies the endpoint", "a response that Krateo recorded"),
     Need("status", ("KMSKey", "KMIP"), "tells when the resource is ready", "responses that Krateo recorded"),
+    Need(
+        "properties.address",
+        ("ElasticIP",),
+        "is the target of a rule with elasticIPReference",
+        "Aruba's Terraform examples connect to it",
+    ),
+    Need(
+        "properties.privateIpAddress",
+        ("DBaaS",),
+        "is the host in the Secret of a grant",
+        "only the OpenAPI file and Aruba's SDK",
+        ("properties.engine.privateIpAddress",),
+    ),
+    *(
+        Need(
+            f"properties.nodePools.{member}",
+            ("KaaS",),
+            "must be repeated in every change, which would otherwise remove the pool",
+            "a response that Krateo recorded",
+            tuple(f"properties.{other}" for other in others),
+        )
+        for member, *others in (
+            ("name", "nodesPool.name"),
+            ("nodes", "nodesPool.nodes"),
+            ("instance.name", "nodePools.instance.code", "nodesPool.instance.name"),
+            ("dataCenter.name", "nodePools.dataCenter.code", "nodesPool.dataCenter.name"),
+        )
+    ),
+    Need(
+        "properties.volume.uri",
+        ("Snapshot",),
+        "tells which volume must not be deleted yet",
+        "a live test of Aruba's Terraform provider reads it",
+    ),
+    Need(
+        "properties.sourceVolume.uri",
+        ("Backup",),
+        "tells which volume must not be deleted yet",
+        "a live test of Aruba's Terraform provider reads it",
+    ),
+    *(
+        Need(
+            f"properties.{member}",
+            ("DBaaSBackup",),
+            "tells which database a restore overwrites",
+            "Aruba's Terraform provider reads it",
+        )
+        for member in ("dbaas.uri", "database.name")
+    ),
 )

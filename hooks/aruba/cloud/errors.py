@@ -28,6 +28,8 @@ _CAUSE_BY_STATUS = {
     429: Cause.THROTTLED,
 }
 _CAUSE_WITHOUT_FIELDS = {400: Cause.NOT_READY, 422: Cause.SEMANTIC}
+_FIELDS_OF_STATES = frozenset({"status", "resource", "resources"})
+"""Fields of errors that are not about the request: the resource is busy, or others still use it."""
 NEVER_SENT = (ConnectError, ConnectTimeout, PoolTimeout)
 _RETRYABLE_STATUSES = (0, 502, 503, 504)
 """Statuses after which a GET is repeated; 0 means no response."""
@@ -101,11 +103,11 @@ def _cause_of(status: int, problem: Problem) -> Cause:
 
 
 def _cause_from_fields(errors: tuple[FieldError, ...]) -> Cause:
-    """Classifies a 400 or 422: errors only about a status or the billing service are temporary (api §5.5)."""
-    fields = [error.field.lower() for error in errors]
-    if not all(field.startswith("ecommerce.") or field == "status" for field in fields):
+    """Classifies a 400 or 422: errors only about states or the billing service are temporary (api §5.5)."""
+    fields = {error.field.lower() for error in errors} - _FIELDS_OF_STATES
+    if not all(field.startswith("ecommerce.") for field in fields):
         return Cause.SEMANTIC
-    return Cause.NOT_READY if all(field == "status" for field in fields) else Cause.ACCOUNT
+    return Cause.ACCOUNT if fields else Cause.NOT_READY
 
 
 def _parse_retry_after(headers: Mapping[str, str], now: datetime | None) -> float | None:

@@ -1,5 +1,6 @@
 """BlockStorage: a volume, for booting or for data. Its size can only grow (api §8.8)."""
 
+from datetime import timedelta
 from typing import Annotated, Any, Literal
 
 from pydantic import Field
@@ -90,6 +91,7 @@ BLOCK_STORAGE = Kind(
     held_by=(Holder("Aruba.Storage/snapshots", "volume"),),
     impossible=IMPOSSIBLE,
     recreate=False,
+    patience=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.1)
     free_when={name: f"!has(self.spec.{name})" for name in ("snapshotReference", "backupReference")},
     sample={"sizeGB": 20, "projectReference": {"name": "shop-prod", "namespace": "default"}},
     full_sample={

@@ -54,12 +54,17 @@ class DBaaSSpec(InVpcSpec):
     """The public address of the server."""
 
 
+def private_address(live: Live) -> Any:
+    """Returns the address. Aruba's SDK expects it inside `engine`, unlike the OpenAPI file."""
+    return live.get("privateIpAddress") or live.get("engine.privateIpAddress")
+
+
 class DBaaSStatus(CommonStatus):
     """Observed state of a DBaaS."""
 
     sizeGB: Annotated[int | None, At("storage.sizeGb"), Column("Size", type="integer")] = None
     """Size of the storage in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
-    privateIP: Annotated[str | None, At("privateIpAddress"), Column("Private IP")] = None
+    privateIP: Annotated[str | None, At("privateIpAddress"), Seen(private_address), Column("Private IP")] = None
     """Address of the server in its subnet."""
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP", priority=1)] = None
     """Address of the ElasticIP that is bound to the server."""

@@ -40,7 +40,7 @@ class Route(Schema):
     """A route that DHCP announces."""
 
     address: Annotated[str, Field(pattern=CIDR, max_length=18)]
-    """Destination, for example 10.20.1.128/25."""
+    """Destination inside spec.cidr, for example 10.20.1.128/25."""
     gateway: Address
     """Address of the next hop."""
 
@@ -111,7 +111,13 @@ def dhcp_must_fit(spec: SubnetSpec) -> str | None:
     fields = [f"spec.dhcp.{name}" for name in ("range", "routes", "dns") if getattr(dhcp, name)]
     if fields and (spec.type == "Basic" or spec.cidr is None):
         return f"{fields[0]} needs an Advanced subnet: set spec.cidr, and spec.type to Advanced"
-    if dhcp.range is None or spec.cidr is None or cidr_must_be_valid(spec):
+    if spec.cidr is None or cidr_must_be_valid(spec):
+        return None
+    for route in dhcp.routes or ():
+        with suppress(ValueError):  # the cloud reports an invalid address clearly
+            if not IPv4Network(route.address, strict=False).subnet_of(IPv4Network(spec.cidr)):
+                return f"spec.dhcp.routes has {route.address}, but the cloud accepts only ranges inside {spec.cidr}"
+    if dhcp.range is None:
         return None
     with suppress(ValueError):
         start = IPv4Address(dhcp.range.start)

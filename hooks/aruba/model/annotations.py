@@ -67,6 +67,7 @@ ITEMS_REQUESTED = "arubacloud.com/items-requested"
 SECRET_REPLACED = "arubacloud.com/secret-replaced"  # noqa: S105 - the name of an annotation
 ALLOW_RESTORE = "arubacloud.com/allow-restore"
 OVERWRITTEN_BY = "arubacloud.com/overwritten-by"
+OVERWRITTEN_AT = "arubacloud.com/overwritten-at"
 ALLOW_DELETE = "arubacloud.com/allow-delete"
 ALLOW_FLAVOR = "arubacloud.com/allow-flavor"
 MOVED_FROM = "arubacloud.com/moved-from"
@@ -93,6 +94,7 @@ OPERATOR_ANNOTATIONS = (
     ITEMS_REQUESTED,
     SECRET_REPLACED,
     OVERWRITTEN_BY,
+    OVERWRITTEN_AT,
     HANDED_OVER,
     RESTORED,
 )

@@ -51,6 +51,8 @@ class Collection:
             raise not_settled(parent.kind.typology)
         if self.world.quirks.reject_tags and BodyReader(request.body).nested("metadata").items("tags"):
             raise invalid(("Tag", "tags are not allowed"))
+        if self.world.quirks.order_refused == self.kind.name:
+            raise invalid(("Ecommerce.SubscriptionServices.OrderId", "invalid"))
         self._check_name(parent, request)
         resource = self.create_resource(parent, self._with_unsafe_defaults(request.body), request.query, request.client)
         thin_create, body = self.world.quirks.thin_create, self.body(resource)
@@ -175,7 +177,8 @@ class Collection:
         return {**body, "properties": dict.fromkeys(self.rules.unsafe_flags, True) | explicit}
 
     def _begin_creation(self, resource: Resource) -> None:
-        if (reason := self.rules.failure_reason(self.world, resource)) is not None:
+        fails = self.world.quirks.create_fails == self.kind.name
+        if (reason := "" if fails else self.rules.failure_reason(self.world, resource)) is not None:
             lifecycle.begin_failing(self.world, resource, reason)
             return
         on_created = partial(self.rules.on_created, self.world, resource)

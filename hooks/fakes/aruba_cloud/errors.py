@@ -72,6 +72,11 @@ def in_use() -> ApiError:
     return dependency("used by another resource")
 
 
+def has_dependents(field: str, text: str) -> ApiError:
+    """A DELETE is refused because of another resource. This 400 has `errors`, but a later retry may succeed."""
+    return invalid((field, text))
+
+
 def conflict(detail: str) -> ApiError:
     return ApiError(409, "Conflict", detail)
 

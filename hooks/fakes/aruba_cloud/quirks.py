@@ -117,6 +117,19 @@ class Quirks(BaseModel):
     one_rule_per_port: bool = False
     """A second rule with the same direction, protocol and port in a group returns 400, whatever its target is."""
 
+    rule_busies_group: Seconds = Field(0.0, ge=0)
+    """Seconds after a new rule in which its group refuses a server, with an error for the field `SecurityGroups`."""
+    target_kind_as_sent: bool = False
+    """Responses spell the target kind of a rule `Ip`. Off: `IP` (api §3.2)."""
+    advanced_needs_dhcp: bool = False
+    """An Advanced subnet without `dhcp.enabled` returns 400."""
+    create_fails: str | None = None
+    """A new resource of this CR kind ends in the state `Failed`."""
+    order_refused: str | None = None
+    """The create of this CR kind returns 400 for a field of the billing service (api §5.5)."""
+
+    release_lag: Seconds = Field(0.0, ge=0)
+    """Seconds after the deletion of a server in which its boot volume is refused, for the field `BootVolume`."""
     server_takes_volumes: Literal["boot", "all"] | None = None
     """The volumes that are deleted with their server, whatever the DELETE asks for. Off: none (api §8.10)."""
     boot_volume_once: bool = False
@@ -135,6 +148,8 @@ class Quirks(BaseModel):
     """An `Incremental` backup returns 400 for the field `Type` unless the volume has a complete `Full` one."""
     copy_fails: bool = False
     """A new snapshot or backup of a volume ends in the state `Failed`."""
+    restore_locks_backup: bool = False
+    """A PUT of a backup returns 400 while one of its restores runs."""
     retention_limit: int | None = Field(None, ge=1)
     """The most `retentionDays` of a backup. Off: 3650."""
 
@@ -143,12 +158,18 @@ class Quirks(BaseModel):
     """The mirror of a peering or of its route gets the tags of the original. Off: only the name."""
     cloud_subnet: Literal["text", "resource", "flat"] | None = None
     """`cloudSubnet` of a VPN route is the range, the whole subnet, or its properties. Off: range and URI."""
+    peer_reserved: Seconds | None = Field(None, ge=0)
+    """A tunnel to the peer of another one is refused, also for these seconds after that one was deleted."""
     refusal_quotes_key: bool = False
     """Every key of a tunnel is refused, with a text that quotes it."""
 
     # Database services and their contents (api §8.13, §8.14).
     hidden_networking: bool = False
     """A DBaaS shows neither `networking` nor linked resources."""
+    address_in_engine: bool = False
+    """A DBaaS shows `privateIpAddress` inside `engine`, where Aruba's SDK reads it."""
+    engine_aliases: bool = False
+    """The engine `mysql` is accepted, and shown as `mysql-8.0`."""
     same_size_refused: bool = False
     """Has no effect. It is accepted so that existing scripts can still set it."""
     size_optional: bool = False
@@ -167,7 +188,7 @@ class Quirks(BaseModel):
     """A password is taken as it was sent. Off: it must be in base64."""
     refusal_quotes_password: bool = False
     """The refusal of a password quotes it, decoded and as it was sent."""
-    no_password_call: Literal[404, 405] | None = None
+    no_password_call: Literal[403, 404, 405] | None = None
     """The response to every change of a password. Off: the call works."""
     second_create: Literal[201, 409] | None = None
     """The response to the create of a database, user or grant that exists; it changes nothing. Off: 400."""

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import ClassVar
 
-from hooks.fakes.aruba_cloud.errors import in_use
+from hooks.fakes.aruba_cloud.errors import has_dependents
 from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
@@ -76,9 +76,9 @@ class KindRules:
         """Raises an error if the resource cannot be deleted; by default, while it has children or is in use."""
         parts = (part for kind in self.blocking_kinds for part in world.store.children(resource, kind))
         if any(self.blocks_deletion(part) for part in parts):
-            raise in_use()
+            raise has_dependents("Resources", f"{self.kind.name} can't be deleted because it contains resources")
         if resource.used:
-            raise in_use()
+            raise has_dependents("Resource", f"{self.kind.name} can't be deleted because it's used by another resource")
 
     def blocks_deletion(self, child: Resource) -> bool:
         """Whether this child prevents the deletion of its parent."""

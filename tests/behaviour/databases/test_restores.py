@@ -11,7 +11,7 @@ from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.checks import condition, no_refusals
-from tests.support.databases import allow_adoption
+from tests.support.databases import allow_adoption, by_hand, drop
 from tests.support.manifests import make, ref
 from tests.support.running_system import running_system
 from tests.support.second_cluster import apply_backup, second_cluster
@@ -301,3 +301,24 @@ async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
         ]
         assert codes(made)[0] != 1
         assert await sent(system) == []
+
+
+@pytest.mark.parametrize("by_restore", [True, False])
+async def test_a_database_keeps_its_resource_if_a_restore_gives_it_a_new_creation_time(by_restore):
+    async with running_system() as system:
+        await system.quirks(restoreRecreatesDatabase=by_restore)
+        await prepare(system, allow_restore="undo")
+        await asyncio.sleep(LONG)
+        await system.apply(restore())
+        await shows(system, "Available")
+        if not by_restore:  # a person replaces the database much later
+            await asyncio.sleep(3700)
+            await drop(system, DATABASE)
+            await by_hand(system, DATABASE)
+        await asyncio.sleep(400)
+        status = await system.status(DATABASE, "shop")
+        assert (status["phase"], status["origin"]) == ("Active" if by_restore else "Failed", "Created")
+        if by_restore:
+            await system.delete("Project", "shop")
+            await system.until(system.all_gone, within=400)
+            assert await system.resources() == []

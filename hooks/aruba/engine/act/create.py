@@ -20,6 +20,7 @@ from hooks.aruba.model.annotations import (
     CREATED_ID,
     MAX_SKEW,
     NOTHING_PENDING,
+    OVERWRITTEN_AT,
     OVERWRITTEN_BY,
     OWNER_TAG,
     REQUESTED,
@@ -42,6 +43,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_if_fresh
+from hooks.common.times import format_time
 
 _AUTHORIZATION_CAUSES = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.ACCOUNT)
 
@@ -153,6 +155,8 @@ async def _record_overwrite(assessment: Assessment, ports: Ports, deadline: Dead
         return Stale(f"{target} has changed since it was read")
     entries = (*overwrite_consent.overwriters(live), overwrite_consent.own_entry(assessment))
     record = {OVERWRITTEN_BY: ",".join(dict.fromkeys(entries))}
+    if target.kind.collection.by_name:  # its ID follows from its creation time, which the restore may change
+        record[OVERWRITTEN_AT] = f"{format_time(ports.clock.now())} {live.uid}"
     return await patch_other(live, record, {}, ports.kube, deadline)
 
 

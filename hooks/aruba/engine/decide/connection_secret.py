@@ -9,7 +9,8 @@ from hooks.aruba.engine.read.fingerprint import UNSENT
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.secrets import confirm_command, rotated_key
 from hooks.aruba.model.fields import raw_at
-from hooks.aruba.model.marks import CONNECTION
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.marks import CONNECTION, At
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.output import Accepted, Download, Output, Written
 from hooks.common.kube_types.objects import Raw
@@ -73,8 +74,14 @@ def plain_values(assessment: Assessment, output: Output) -> dict[str, bytes] | s
         if value:
             values[key.key] = value.encode()
         elif key.required:
-            return f"{other} shows the {key.key} in {key.path}"
+            return f"{other} shows the {key.key} in {key.path}{_describe_source(other.kind, key.path)}"
     return values
+
+
+def _describe_source(kind: Kind, path: str) -> str:
+    """Names the member of the cloud's response from which a status field is read, if there is one."""
+    paths = [mark.path for name, mark in kind.status_marks if isinstance(mark, At) and path == f"status.{name}"]
+    return f", which it reads from the cloud's properties.{paths[0]}" if paths else ""
 
 
 def _matches_resource(assessment: Assessment, other: OtherObject) -> bool:

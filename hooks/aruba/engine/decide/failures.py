@@ -54,7 +54,11 @@ WRITE_RULES = {
     Cause.NOT_VISIBLE: FailureRule("TenantUnreadable", MINUTE, "Check the credentials and the API's address"),
     Cause.THROTTLED: FailureRule("Throttled", MINUTE),
     Cause.CREDENTIALS: FailureRule("CredentialsUnavailable", 2 * MINUTE),
-    Cause.FORBIDDEN: FailureRule("Forbidden", 5 * MINUTE, "Grant the missing permission to the API key"),
+    Cause.FORBIDDEN: FailureRule(
+        "Forbidden",
+        5 * MINUTE,
+        "Grant the missing permission to the API key. If it has it, the cloud may lack this call",
+    ),
     Cause.TECHNICAL: FailureRule("ApiUnreachable", 25.0),
     Cause.BUSY: FailureRule("Throttled", 10.0),
 }

@@ -4,8 +4,15 @@ The author of an object can write every annotation that directs a lookup. The re
 two proofs that the author cannot forge: the ID in the status, and the owner tag of the UID.
 """
 
+from collections.abc import Sequence
+
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.ownership import has_other_source, is_from_lost_request
+from hooks.aruba.engine.observe.ownership import (
+    has_other_source,
+    is_from_lost_request,
+    is_recreated_by_restore,
+    missing_evidence,
+)
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED
@@ -38,7 +45,8 @@ def restrict_to_scope(ctx: Context, found: Observation) -> Observation:
             and tuple(row for row in found.name_conflicts if may_adopt(ctx, row.id)),
         )
     if found.violation is None:
-        return refuse_adoption(ctx)
+        is_unproven = found.state is ResourceState.AMBIGUOUS and not (ctx.previous.resource_id or live.tags)
+        return refuse_adoption(ctx, missing_evidence(ctx, live) if is_unproven else ())
     text = found.violation.text.replace(live.id, "ID not shown")
     return Observation(found.state, violation=found.violation._replace(text=text))
 
@@ -64,7 +72,8 @@ def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
     """Whether an untagged resource is in a parent that the object may refer to. Only then is that ID recorded."""
     if ctx.kind.collection.by_name is None and not _may_be_own_untagged(ctx, live):
         return False
-    adopts = found.state is ResourceState.ADOPTABLE and not is_from_lost_request(ctx, live)
+    adopts = found.state is ResourceState.ADOPTABLE
+    adopts = adopts and not (is_from_lost_request(ctx, live) or is_recreated_by_restore(ctx, live))
     refused = any(violation.reason == NOT_PERMITTED for violation in ctx.violations)
     return not adopts and (not refused or recorded_parents(ctx.kind, ctx.previous) is not None)
 
@@ -85,8 +94,8 @@ def _may_be_own_untagged(ctx: Context, live: Live) -> bool:
     return is_claimed and in_place and is_new and live.name == ctx.name and not has_other_source(ctx, live)
 
 
-def refuse_adoption(ctx: Context) -> Observation:
-    """Returns the refusal, which says nothing about the resource."""
+def refuse_adoption(ctx: Context, missing: Sequence[str] = ()) -> Observation:
+    """Returns the refusal, which does not identify the resource. `missing` is what a possibly own resource lacks."""
     namespace = ctx.parent.metadata.namespace
     if ctx.previous.resource_id not in ("", ctx.previous.text_of("resourceID")):
         cause = f"the annotation {CREATED_ID} names a resource without this object's tag"
@@ -94,8 +103,9 @@ def refuse_adoption(ctx: Context) -> Observation:
     elif ctx.annotated_id or ctx.move.offered_id:
         annotation = MOVED_FROM if ctx.move.offered_id else RESOURCE_ID
         cause, advice = f"the annotation {annotation} asks for an existing resource", "remove the annotation"
-    elif ctx.kind.collection.cloud_names:
+    elif missing or ctx.kind.collection.cloud_names:
         cause = "a resource without tags may belong to this object"
+        cause += f" (the cloud does not show {', '.join(missing)})" if missing else ""
         advice = f"set {DELETE_POLICY}: orphan and delete the object"
     else:
         cause = "a resource with this name already exists"

@@ -17,8 +17,8 @@ def find_hidden_fields(ctx: Context, live: Live, desired: Values, actual: Values
     just_created = ctx.origin is Origin.CREATED and not previous.applied_spec
     just_changed = previous.change_accepted and ctx.backoff_over
     hidden = []
-    for name, value in actual.items():
-        is_empty = not live.tags if name == "tags" else value in ("", frozenset())
+    for name in (field.name for field in ctx.kind.fields if field.compared and field.to is None):
+        is_empty = not live.tags if name == "tags" else actual[name] in ("", frozenset())
         was_sent = bool(desired[name]) or (name == "tags" and just_created)  # every create has the owner tag
         is_known = ctx.tags_hidden if name == "tags" else name in previous.hidden_fields
         if is_empty and (is_known or (was_sent and (just_created or just_changed))):

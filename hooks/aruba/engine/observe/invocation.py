@@ -99,7 +99,9 @@ async def _check_source(ctx: Context, cloud: CloudPort, deadline: Deadline) -> V
         actual = str(dig(value, "uri") or value or "").rstrip("/").rpartition("/")[2]
         named = next(iter(ctx.references.for_field(field.name)), None)
         if named is None or not _has_id(named, actual):
-            shown = repr(actual[:64]) if actual else "unknown"
+            shown = (
+                repr(actual[:64]) if actual else f"unknown (properties.{field.at.path if field.at else ''} is missing)"
+            )
             text = (
                 f"{copy} can be restored only into its own {field.to.kind if field.to else ''}, which is {shown} in "
                 f"the cloud, but spec.{field.name} names {named}: correct that field or spec.{copy.field}"

@@ -6,10 +6,12 @@ tag required, because the cloud may drop it: the response to the create is proof
 """
 
 import re
+from datetime import timedelta
 from enum import Enum, auto
 
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.replacement import has_requested_values
+from hooks.aruba.engine.observe.values import actual_values
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.status import CREATED, Origin
@@ -17,6 +19,7 @@ from hooks.aruba.engine.read.tenancy import Grants
 from hooks.aruba.model.annotations import (
     CREATED_ID,
     DELETE_POLICY,
+    OVERWRITTEN_AT,
     OWNER_TAG,
     RESOURCE_ID,
     RESOURCE_PATH,
@@ -24,16 +27,20 @@ from hooks.aruba.model.annotations import (
     is_owner_tag,
     owner_tag,
     proven_tag,
+    recorded_value,
 )
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
+from hooks.aruba.model.phases import Phase
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time
 
+LONGEST_RESTORE = timedelta(hours=1)
 UNKNOWN_OWNER = "an unknown owner (Kubernetes did not list the other objects)"
 
 
@@ -124,12 +131,36 @@ def is_from_lost_request(ctx: Context, live: Live) -> bool:
     return (lost or repeated) and not ctx.previous.is_replaced(live.id) and has_requested_values(ctx, live)
 
 
+def missing_evidence(ctx: Context, live: Live) -> list[str]:
+    """Returns the members that the resource lacks, and that could have shown whether a lost request created it."""
+    kind = ctx.kind
+    if kind.collection.flat:
+        return [] if live.name else ["name"]
+    names = ("name", "tags", "creationDate") if kind.replace.fields else ("name", "tags")
+    actual, wanted = actual_values(kind, live), ctx.parent.spec
+    unshown = [name for name in kind.replace.fields if actual.get(name, "") is None and raw_at(wanted, name)]
+    return [f"metadata.{name}" for name in names if not live.meta(name)] + [f"spec.{name}" for name in unshown]
+
+
+def is_recreated_by_restore(ctx: Context, live: Live) -> bool:
+    """Whether a restore of this operator has just given the resource a new creation time, and so a new ID."""
+    sent_at, created = (
+        parse_time(recorded_value(ctx.parent.metadata, OVERWRITTEN_AT)),
+        parse_time(live.meta("creationDate")),
+    )
+    if sent_at is None or created is None or ctx.previous.phase != Phase.ACTIVE or not ctx.kind.collection.by_name:
+        return False
+    return live.name == ctx.name and sent_at - ctx.settings.create_window <= created <= sent_at + LONGEST_RESTORE
+
+
 def creation_tag(ctx: Context, live: Live) -> str:
     """Returns the tag with which an adoption counts as a creation. Empty for data that a person may have created."""
     meta = ctx.parent.metadata
     restored = ctx.policies.restoring and not ctx.annotated_id
     if any(map(is_owner_tag, live.tags)):
         return proven_tag(meta, live.tags) or (foreign_tag(ctx, live) if restored else "")
+    if is_recreated_by_restore(ctx, live):
+        return ctx.owner_tag if ctx.origin is Origin.CREATED else ""
     by_name = ctx.kind.collection.by_name
     is_confirmed = not by_name and ctx.annotated_id and ownership_of(ctx, live) is Ownership.UNPROVEN
     if is_from_lost_request(ctx, live) or is_confirmed:

@@ -25,6 +25,7 @@ from hooks.aruba.engine.observe.ownership import (
     has_matching_name,
     has_other_source,
     is_from_lost_request,
+    is_recreated_by_restore,
     ownership_of,
 )
 from hooks.aruba.engine.observe.predecessor import find_predecessor_resource, refuse_empty_move
@@ -108,6 +109,8 @@ async def _confirm_absent_by_tag(ctx: Context, path: str, cloud: CloudPort, dead
         return Observation(ResourceState.UNREACHABLE, failure=listing)
     rows = [row for row in listing.rows if state_of(ctx, row) is not StateClass.GONE]
     unproven = [row for row in rows if ownership_of(ctx, row) is Ownership.UNPROVEN]
+    if unproven and is_recreated_by_restore(ctx, unproven[0]):
+        return Observation(ResourceState.ADOPTABLE, unproven[0])
     if unproven:
         return _ambiguous_observation(unproven)
     return Observation(ResourceState.GONE if listing.complete else ResourceState.NOT_FOUND)

@@ -10,7 +10,7 @@ from hooks.aruba.engine.decide.step import PRESENT_STATES
 from hooks.aruba.engine.observe.adoption import NOT_RESTORED
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.overwrite_consent import MAY_HAVE_RUN, NO_CONSENT, may_have_run_violation
-from hooks.aruba.engine.observe.ownership import has_other_source
+from hooks.aruba.engine.observe.ownership import has_other_source, missing_evidence
 from hooks.aruba.engine.observe.predecessor import CANNOT_MOVE
 from hooks.aruba.engine.observe.values import desired_values, spec_digest
 from hooks.aruba.engine.read.status import History
@@ -318,6 +318,8 @@ def describe_ambiguity(assessment: Assessment, live: Live) -> str:
         return f"{summary}. The operator neither uses nor deletes them. {choice}"
     tagged = assessment.owner_tag in live.tags
     cause = "has this object's tag, but may be a copy" if tagged else "has no owner tag"
+    if not (tagged or live.tags) and (missing := missing_evidence(assessment, live)):
+        cause += f" (the cloud does not show {', '.join(missing)})"
     if assessment.kind.collection.by_name:
         recorded = live.id == assessment.previous.resource_id  # the annotations that prove its creation are lost
         cause = (

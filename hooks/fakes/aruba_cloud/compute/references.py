@@ -43,9 +43,22 @@ def read_references(world: World, request: CreateRequest) -> ServerReferences:
     subnets = require_in_vpc(world, vpc, SUBNET, reader, "subnets")
     groups = require_in_vpc(world, vpc, SECURITY_GROUP, reader, "securityGroups")
     check_boot_volume(reader, boot_volume)
+    _check_lags(world, reader, boot_volume, groups)
     if elastic_ip is not None:
         check_unused(elastic_ip, "elasticIp")
     return ServerReferences(vpc, boot_volume, key_pair, elastic_ip, subnets, groups)
+
+
+def _check_lags(world: World, reader: BodyReader, boot_volume: Resource, groups: list[Resource]) -> None:
+    """Notes errors that pass by themselves, although they name a field (quirks `releaseLag`, `ruleBusiesGroup`)."""
+    quirks, now = world.quirks, world.now()
+    if quirks.release_lag:
+        ends = (item.deleted for item in world.store if item.hidden.get("boot") is boot_volume and item.deleted)
+        if any((now - end).total_seconds() < quirks.release_lag for end in ends):
+            reader.add_error("BootVolume", "BootVolume in use")
+    rules = (rule for group in groups for rule in world.store.children(group, "SecurityRule"))
+    if any((now - rule.created).total_seconds() < quirks.rule_busies_group for rule in rules):
+        reader.add_error("SecurityGroups", "Invalid status")
 
 
 def require_resource(world: World, project: Resource, kind: Kind, uri: str | None, label: str) -> Resource:

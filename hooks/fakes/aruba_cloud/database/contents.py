@@ -12,7 +12,15 @@ from hooks.fakes.aruba_cloud import bodies, lifecycle, listing
 from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
 from hooks.fakes.aruba_cloud.calls import format_time
 from hooks.fakes.aruba_cloud.database.dbaas import DBAAS, backups_of
-from hooks.fakes.aruba_cloud.errors import conflict, dependency, invalid, method_not_allowed, not_found, not_settled
+from hooks.fakes.aruba_cloud.errors import (
+    conflict,
+    dependency,
+    forbidden,
+    invalid,
+    method_not_allowed,
+    not_found,
+    not_settled,
+)
 from hooks.fakes.aruba_cloud.omissions import with_omissions
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
@@ -150,7 +158,7 @@ class UserCollection(NamedCollection):
 
     def handle_password_change(self, request: ApiRequest) -> Response:
         if refusal := self.world.quirks.no_password_call:
-            raise not_found() if refusal == 404 else method_not_allowed()
+            raise {403: forbidden(), 404: not_found(), 405: method_not_allowed()}[refusal]
         user, reader = _require_settled(self.find(request)), BodyReader(request.body)
         password = self._read_password(reader)
         reader.check()

@@ -18,7 +18,7 @@ from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
-from hooks.fakes.aruba_cloud.validation import ZONES, BodyReader, read_billing_plan
+from hooks.fakes.aruba_cloud.validation import ZONES, BodyReader, last_segment, read_billing_plan
 from hooks.fakes.aruba_cloud.world import World
 
 DBAAS = Kind("DBaaS", "dbaas", "dbaas", PROJECT, "Aruba.Database", binds=True)
@@ -38,7 +38,8 @@ class DBaaSRules(KindRules):
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         reader = request.properties
-        engine = _read_product(reader, "engine", "id", ENGINES)
+        is_alias = world.quirks.engine_aliases and reader.nested("engine").text("id") == "mysql"
+        engine = ENGINES[0] if is_alias else _read_product(reader, "engine", "id", ENGINES)
         flavor = _read_product(reader, "flavor", "name", FLAVORS)
         stored = {
             "dataCenter": reader.choice("dataCenter", ZONES),
@@ -63,12 +64,18 @@ class DBaaSRules(KindRules):
         resource.hidden["ready"] = when
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
-        """The engine and the data center cannot change. A request must repeat them, and must have the size."""
+        """Engine, data center and network cannot change. A request must repeat them, and must have the size."""
         stored, quirks = resource.properties, world.quirks
         if properties.nested("engine").text("id") != stored["engine"]["id"]:
             properties.add_error("Engine", NO_FLAVOR)
         if properties.text("dataCenter") != stored["dataCenter"]:
             properties.add_error("DataCenter", "DataCenter cannot be modified")
+        for name in ("vpc", "subnet", "securityGroup"):
+            if (
+                last_segment(properties.nested("networking").text(f"{name}Uri") or "")
+                != resource.hidden["network"][name].id
+            ):
+                properties.add_error(name, f"The field '{name}' cannot be modified after the DBaaS has been created.")
         flavor = (
             _read_product(properties, "flavor", "name", FLAVORS) if "flavor" in properties else stored["flavor"]["name"]
         )
@@ -99,10 +106,13 @@ class DBaaSRules(KindRules):
     def properties(self, world: World, resource: Resource) -> Json:
         used = resource.hidden["network"]
         network = {name: bodies.reference(world, other) for name, other in used.items()}
+        shown = dict(resource.properties)
+        if world.quirks.address_in_engine:
+            shown["engine"] = shown["engine"] | {"privateIpAddress": shown.pop("privateIpAddress")}
         if world.quirks.hidden_networking:
-            return {"linkedResources": []} | resource.properties
+            return {"linkedResources": []} | shown
         links = bodies.links(world, list(used.values()))
-        return {"linkedResources": links, "networking": network} | resource.properties
+        return {"linkedResources": links, "networking": network} | shown
 
 
 def backups_of(world: World, service: Resource) -> list[Resource]:

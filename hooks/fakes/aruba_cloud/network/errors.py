@@ -1,11 +1,11 @@
 """Errors of the network service, in its own words (api §5.5)."""
 
-from hooks.fakes.aruba_cloud.errors import ApiError, dependency, invalid
+from hooks.fakes.aruba_cloud.errors import ApiError, dependency, has_dependents, invalid
 
 
 def default_not_deletable(label: str) -> ApiError:
     """The deletion of a default VPC, subnet or security group must name a new default."""
-    return dependency(f"cannot delete default {label}")
+    return has_dependents("Resources", f"To delete a default {label} you must indicate a new default {label}")
 
 
 def location_invalid() -> ApiError:

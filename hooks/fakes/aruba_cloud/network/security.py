@@ -134,7 +134,7 @@ def _read_target(world: World, request: CreateRequest) -> Json:
         target.add_error("Target.Value", f"'{value}' is not a CIDR")
     if kind == "SecurityGroup" and value and not _is_in_same_vpc(world, request, value):
         target.add_error("Target.Value", "a security group of the same VPC is expected")
-    return {"kind": "IP" if kind == "Ip" else kind, "value": value}
+    return {"kind": "IP" if kind == "Ip" and not world.quirks.target_kind_as_sent else kind, "value": value}
 
 
 def _is_in_same_vpc(world: World, request: CreateRequest, uri: str) -> bool:

@@ -28,6 +28,8 @@ class SubnetRules(KindRules):
             properties = BodyReader(None)
         network = addresses.read_network(properties, in_use, required=kind == "Advanced")
         dhcp = addresses.read_dhcp(properties, network or addresses.free_network(in_use))
+        if kind == "Advanced" and world.quirks.advanced_needs_dhcp and not (dhcp and dhcp["enabled"]):
+            properties.add_error("Dhcp.Enabled", "is required for an Advanced subnet")
         request.check()
         network = network or addresses.free_network(in_use)
         address = {"address": str(network), "gateway": str(network[1])}

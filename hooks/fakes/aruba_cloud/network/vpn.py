@@ -66,6 +66,8 @@ class TunnelRules(KindRules):
         addresses.read_network(own_subnet, addresses.used_networks(world.store.children(vpc, "Subnet")), required=True)
         for _, problem in own_subnet.findings:
             reader.add_error("IpConfigurations.Subnet.Cidr", problem)
+        if _is_peer_reserved(world, stored):
+            reader.add_error("VpnClientSettings.PeerClientPublicIp", "is used by another tunnel")
         return stored
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
@@ -137,6 +139,16 @@ class VpnRouteRules(KindRules):
         tunnel = bodies.reference(world, resource.parent)
         result = {"vpnTunnel": tunnel, "cloudSubnet": shapes[world.quirks.cloud_subnet]}
         return {"linkedResources": [], **result} | resource.properties
+
+
+def _is_peer_reserved(world: World, settings: Json) -> bool:
+    """Whether another tunnel has the same peer, or was deleted a short time ago (quirk `peerReserved`)."""
+    lag, peer = world.quirks.peer_reserved, "vpnClientSettings.peerClientPublicIp"
+    if lag is None:
+        return False
+    tunnels = (item for item in world.store if item.kind is TUNNEL)
+    others = (item for item in tunnels if bodies.dig(item.properties, peer) == bodies.dig(settings, peer))
+    return any(item.deleted is None or (world.now() - item.deleted).total_seconds() < lag for item in others)
 
 
 def _require_network(world: World, request: CreateRequest) -> tuple[Resource, Resource]:

@@ -11,7 +11,7 @@ from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.storage import responses
 from hooks.fakes.aruba_cloud.storage.copies import CopyRules
 from hooks.fakes.aruba_cloud.storage.volume import BACKUP
-from hooks.fakes.aruba_cloud.validation import PERIODS
+from hooks.fakes.aruba_cloud.validation import PERIODS, BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
 TYPES = ("Full", "Incremental")
@@ -53,6 +53,12 @@ class BackupRules(CopyRules):
                     lifecycle.delete(world, backup, when)
 
         return delete_incrementals if world.quirks.full_backup_takes_incrementals else None
+
+    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
+        restores = world.store.children(resource, "VolumeRestore")
+        if world.quirks.restore_locks_backup and not all(restore.settled for restore in restores):
+            properties.add_error("Backup", "can't be deleted or modified because there is a running restore operation")
+        super().apply_update(world, resource, metadata, properties)
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.backup(world, resource)

@@ -78,7 +78,7 @@ def volume(
 
 def shown_volume(size: int = 20, **properties: Any) -> Live:
     body = {"sizeGb": size, "billingPeriod": "Hour", "dataCenter": "ITBG-1", "type": "Standard", **properties}
-    return live(body, location={"value": "ITBG-Bergamo"})
+    return live(body, location={"value": "ITBG-Bergamo"}, tags=["k8s-aaaaaaaaaaaaaaaa"])
 
 
 def test_without_a_resource_or_a_valid_spec_nothing_is_compared() -> None:

@@ -1,0 +1,167 @@
+"""The cloud may drop the tags of a resource, as it does for every security rule (api §8.5)."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.support import kinds
+from tests.support.adoption import annotations_patch
+from tests.support.checks import no_leftovers
+from tests.support.edits import up_to_date
+from tests.support.second_cluster import apply_backup, second_cluster
+from tests.support.system import System, running_system
+
+RULE = "SecurityRule"
+NAME = kinds.name(RULE)
+CONTENT = {
+    "direction": "Egress",
+    "protocol": "TCP",
+    "port": "8080-8090",
+    "target": {"kind": "Ip", "value": "0.0.0.0/0"},
+}
+SCOPED = {"ARUBA_ADOPTION_SCOPE": "none"}
+
+
+async def lose_request(system: System, when: str) -> None:
+    item = await kinds.prepared(system, RULE)
+    await system.faults({"match": {"method": "POST", "path": "securityRules$"}, "times": 1, "then": {"drop": when}})
+    await system.apply(item)
+    await system.until(lambda: kinds.posted(system, RULE))
+
+
+async def make_in_console(system: System, **properties: object) -> str:
+    [project], [group] = await system.resources("Project"), await system.resources("SecurityGroup")
+    new = {"kind": RULE, "name": NAME, "projectId": project["id"], "parentId": group["id"]}
+    return (await system.admin("POST", "resources", new | {"properties": CONTENT | properties}))["id"]
+
+
+async def delete(system: System, kind: str = RULE) -> None:
+    await system.delete(kind, kinds.name(kind))
+    await system.until(lambda: kinds.absent(system, kind))
+
+
+@pytest.mark.quick
+@pytest.mark.every_kind(RULE, "Snapshot", "VPCPeering")
+@pytest.mark.usual_bodies
+@pytest.mark.parametrize("loss", ["always", "afterCreate"])
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_a_confirmed_create_is_ours_without_a_tag_and_needs_no_put(kind: str, loss: str) -> None:
+    async with running_system(environ=SCOPED) as system:
+        await system.quirks(dropsTags={kind: loss})
+        await kinds.active(system, kind)
+        await asyncio.sleep(700)
+        status = await system.status(kind, kinds.name(kind))
+        assert await up_to_date(system, kind)
+        assert (status["origin"], status["hiddenFields"]) == ("Created", ["tags"])
+        assert (len(await kinds.posts(system, kind)), await system.calls(method="PUT")) == (1, [])
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone, within=300)
+        await no_leftovers(system)
+
+
+@pytest.mark.kinds("VPC")
+async def test_tags_that_vanish_later_are_sent_once_and_then_count_as_hidden() -> None:
+    async with running_system() as system:
+        await kinds.active(system, "VPC")
+        await system.quirks(omitted=[{"kind": "VPC", "member": "metadata.tags"}])
+        await asyncio.sleep(1200)
+        assert (await up_to_date(system, "VPC"), len(await system.calls(method="PUT"))) == (True, 1)
+        await system.quirks(omitted=[])
+        await asyncio.sleep(400)
+        assert "hiddenFields" not in await system.status("VPC", "shop")
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("edited", [False, True])
+async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(edited: bool) -> None:
+    async with running_system(environ=SCOPED) as system:
+        await lose_request(system, "after")
+        if edited:
+            await system.patch(RULE, NAME, {"spec": {"port": "443"}})
+        await system.until(lambda: up_to_date(system, RULE))
+        [rule] = await system.resources(RULE)
+        assert system.simulator.world.store.find(rule["id"]).properties["port"] == (
+            "443" if edited else CONTENT["port"]
+        )
+        assert len(await kinds.posts(system, RULE)) == 1 + edited
+        await delete(system)
+        assert await system.resources(RULE) == []
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("delay", "properties"), [(0, {"port": "22"}), (0, {"direction": "Ingress"}), (70, {})])
+async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: int, properties: dict) -> None:
+    async with running_system() as system:
+        await lose_request(system, "before")
+        await system.patch(RULE, NAME, annotations_patch(suspend="true"))
+        await asyncio.sleep(delay)
+        theirs = await make_in_console(system, **properties)
+        await system.patch(RULE, NAME, annotations_patch(suspend=None))
+        await system.until(lambda: kinds.reason_is(system, RULE, "Ambiguous"))
+        await system.delete(RULE, NAME)
+        await asyncio.sleep(200)
+        assert [rule["id"] for rule in await system.resources(RULE)] == [theirs]
+
+
+async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> None:
+    async with running_system() as system:
+        await system.quirks(omitted=[{"kind": RULE, "member": "metadata.creationDate"}])
+        await lose_request(system, "after")
+        await system.until(lambda: kinds.reason_is(system, RULE, "Ambiguous"))
+        [rule] = await system.resources(RULE)
+        await system.patch(RULE, NAME, annotations_patch(resource_id=rule["id"]))
+        await system.until(lambda: up_to_date(system, RULE))
+        await delete(system)
+        assert await system.resources(RULE) == []
+
+
+@pytest.mark.parametrize("metadata", [{"name": "another-rule"}, {"name": NAME, "tags": ["k8s-aaaaaaaaaaaaaaaa"]}])
+async def test_a_response_that_names_another_resource_is_not_believed(metadata: dict) -> None:
+    async with running_system() as system:
+        item = await kinds.prepared(system, RULE)
+        wrong = {"status": 201, "body": {"metadata": {"id": "0" * 24, **metadata}}, "work": True}
+        await system.faults({"match": {"method": "POST", "path": "securityRules$"}, "times": 1, "then": wrong})
+        await system.apply(item)
+        await system.until(system.all_active)
+        [rule] = await system.resources(RULE)
+        assert (await system.status(RULE, NAME))["resourceID"] == rule["id"]
+
+
+async def test_a_forged_record_does_not_give_an_older_rule_to_a_namespace_that_may_not_adopt() -> None:
+    async with running_system(environ=SCOPED) as system:
+        item = await kinds.prepared(system, RULE)
+        theirs = await make_in_console(system)
+        await asyncio.sleep(30)
+        await system.apply(item)
+        await system.until(lambda: kinds.reason_is(system, RULE, "AdoptionNotAllowed"))
+        uid = (await kinds.shown(system, RULE))["metadata"]["uid"]
+        await system.patch(RULE, NAME, annotations_patch(created_id=f"{theirs} {uid}"))
+        await asyncio.sleep(60)
+        await delete(system)
+        assert [rule["id"] for rule in await system.resources(RULE)] == [theirs]
+
+
+async def test_a_rule_is_still_deleted_after_kubectl_replace() -> None:
+    async with running_system() as system:
+        await kinds.active(system, RULE)
+        item = kinds.subject(RULE)
+        item["metadata"]["namespace"] = "default"
+        assert await system.replace(item) == 200
+        await asyncio.sleep(100)
+        await delete(system)
+        assert await system.resources(RULE) == []
+
+
+@pytest.mark.parametrize("source", ["backup", "git"])
+async def test_a_rule_counts_as_created_after_the_loss_of_the_cluster(source: str) -> None:
+    async with running_system() as first:
+        await kinds.active(first, RULE)
+        saved = await first.objects() if source == "backup" else [*kinds.needs(RULE), kinds.subject(RULE)]
+        async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
+            await apply_backup(saved, second)
+            await second.until(second.all_active)
+            assert (await second.status(RULE, NAME))["origin"] == "Created"
+            await delete(second)
+            assert (await first.resources(RULE), len(await kinds.posts(first, RULE))) == ([], 1)

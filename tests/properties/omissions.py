@@ -1,0 +1,166 @@
+"""Runs the life of an object while responses lack members: create, rest, edit, replace, delete.
+
+A step either succeeds, or stops with a message that names the member. The member then comes back, and the life must
+reach its end without a second resource, a lost edit or a leftover.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable, Iterator
+from typing import Any
+
+from hooks.aruba.needs import NEEDS
+from tests.kinds.data import data
+from tests.support import kinds
+from tests.support.checks import settled
+from tests.support.databases import set_password, word
+from tests.support.edits import cloud_has, in_cloud_words, laid, spares
+from tests.support.system import System
+
+Object = dict[str, Any]
+RESPONSES = ("create", "read", "list")
+PATIENCE = 200
+"""Seconds after which a step counts as stopped. That is more than two create windows."""
+
+
+def members_of(body: Any, prefix: str = "") -> Iterator[str]:
+    """Yields the dotted paths of all members that have a value."""
+    if isinstance(body, list):
+        for item in body:
+            yield from members_of(item, prefix)
+    elif isinstance(body, dict):
+        for name, value in body.items():
+            if value is not None:
+                yield prefix + name
+                yield from members_of(value, f"{prefix}{name}.")
+
+
+def is_needed(kind: str, member: str) -> bool:
+    """Whether the member is in the table of needs, or contains one that is."""
+    needs = (need for need in NEEDS if need.applies_to(kinds.KINDS[kind]))
+    return any(f"{path}.".startswith(f"{member}.") for need in needs for path in (need.member, *need.alternatives))
+
+
+async def shown_members(system: System, kind: str) -> list[str]:
+    """Returns the members that the simulated cloud shows for the existing resources of a kind."""
+    paths = {call["path"] for call in await system.calls(method="POST")}
+    found: set[str] = set()
+    for path in filter(kinds.KINDS[kind].collection.has, paths):
+        found.update(members_of((await _get(system, path)).get("values")))
+    return sorted(found)
+
+
+async def _get(system: System, path: str) -> Object:
+    form = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
+    token = (await system.cloud.post("/auth/realms/any/protocol/openid-connect/token", data=form)).json()
+    return (await system.cloud.get(path, headers={"Authorization": f"Bearer {token['access_token']}"})).json()
+
+
+async def prepare(system: System, kind: str) -> None:
+    """Creates the objects that the subject and its edits refer to."""
+    await set_password(system, word())
+    await system.apply(*kinds.needs(kind), *spares(kind, *data(kind).edits))
+    await system.until(system.all_active, within=900, every=1)
+
+
+class Life:
+    """One object of a kind in a prepared system. `stops` has the message of each step that has stopped."""
+
+    def __init__(self, system: System, kind: str, number: int) -> None:
+        self.system, self.kind, self.name = system, kind, f"life-{number}"
+        self.stops: list[str] = []
+        self._known = {resource.id for resource in system.simulator.world.store}
+        self._since = 0
+        self._expected = 0 if kinds.KINDS[kind].invocation else 1
+
+    async def run(self, omitted: list[Object], *, lose_response: bool = False) -> None:
+        await self.system.quirks(omitted=omitted)
+        await self.create(lose_response)
+        if not lose_response:
+            await self._rest()
+            await self._edit()
+            await self._replace()
+        await self.delete()
+
+    async def create(self, lose_response: bool = False) -> None:
+        self._since = max((call["n"] for call in await self.system.calls()), default=0)
+        item = kinds.subject(self.kind)
+        item["metadata"]["name"] = self.name
+        if kinds.KINDS[self.kind].output:
+            item["spec"]["connectionSecret"] = {"name": self.name}
+        if lose_response:
+            match = {"method": "POST", "path": kinds.collection(self.kind)}
+            await self.system.faults({"match": match, "times": 1, "then": {"drop": "after"}})
+            item["metadata"]["annotations"] = {"arubacloud.com/delete-policy": "delete"}
+        if target := kinds.KINDS[self.kind].overwrites:
+            consent = {"metadata": {"annotations": {"arubacloud.com/allow-restore": self.name}}}
+            await self.system.patch(target.to.kind, item["spec"][target.name]["name"], consent)
+        await self.system.apply(item)
+        await self._wait(self._is_ready)
+
+    async def delete(self) -> None:
+        await self.system.delete(self.kind, self.name)
+        await self._wait(self._is_gone)
+        self.system.simulator.world.settle()
+        created = [item for item in self.system.simulator.world.store if item.id not in self._known]
+        assert [item.uri for item in created if item.alive] == [], "left in the cloud"
+        posts = await self.system.calls(self._since, method="POST")
+        accepted = [call for call in posts if (call["status"] or 0) < 300]
+        creates = [call for call in accepted if kinds.KINDS[self.kind].collection.has(call["path"])]
+        assert len(creates) == self._expected, "created more than once"
+
+    async def _rest(self) -> None:
+        since = (await self.system.calls())[-1]["n"]
+        await self.system.patch(
+            self.kind, self.name, {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "1"}}}
+        )
+        await asyncio.sleep(2)
+        await self._wait(self._is_ready)
+        assert await self.system.writes(since) == [], "a write without an edit"
+
+    async def _edit(self) -> None:
+        edits = {field: values[0] for field, values in data(self.kind).edits.items() if values}
+        edits.pop("autoscaling.enabled", None)  # the other edits need autoscaling
+        spec: Object = {}
+        for field, value in edits.items():
+            _merge(spec, laid(field, value))
+        await self.system.patch(self.kind, self.name, {"spec": spec})
+        await self._wait(self._is_ready)
+        resource_id = (await self.system.status(self.kind, self.name))["resourceID"]
+        if kinds.KINDS[self.kind].collection.drops_tags:
+            del edits["tags"]
+        for field, value in edits.items():
+            wanted = await in_cloud_words(self.system, field, value)
+            assert cloud_has(self.system, self.kind, resource_id, field) == wanted, f"the edit of {field} is lost"
+
+    async def _replace(self) -> None:
+        fixed = data(self.kind).fixed
+        for field in [name for name in kinds.KINDS[self.kind].replace.fields if name in fixed and fixed[name].good][:1]:
+            await self.system.patch(self.kind, self.name, {"spec": laid(field, fixed[field].good)})
+            await self._wait(self._is_ready)
+            self._expected += 1
+
+    async def _wait(self, is_done: Callable[[], Awaitable[bool]]) -> None:
+        try:
+            await self.system.until(is_done, within=PATIENCE, every=1)
+        except AssertionError:
+            self.stops.append((await self.system.status(self.kind, self.name)).get("message", ""))
+            await self.system.quirks(omitted=[])
+            again = {"metadata": {"annotations": {"arubacloud.com/reconcile-at": f"stop-{len(self.stops)}"}}}
+            await self.system.patch(self.kind, self.name, again)
+            await self.system.until(is_done, within=PATIENCE, every=1)
+
+    async def _is_ready(self) -> bool:
+        return settled(await self.system.get(self.kind, self.name) or {})
+
+    async def _is_gone(self) -> bool:
+        return await self.system.get(self.kind, self.name) is None
+
+
+def _merge(into: Object, patch: Object) -> None:
+    for name, value in patch.items():
+        if isinstance(value, dict) and name in into:
+            _merge(into[name], value)
+        else:
+            into[name] = value

@@ -1,0 +1,67 @@
+"""Responses may lack any member. An object then works, or says which member it needs (`hooks.aruba.needs`)."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.properties.omissions import RESPONSES, Life, is_needed, prepare, shown_members
+from tests.support import kinds
+from tests.support.checks import no_leftovers
+from tests.support.system import System, running_system
+
+WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocation]
+
+
+async def members_by_kind(system: System, kind: str) -> dict[str, list[str]]:
+    """Prepares the system, and returns the members of the subject and of everything that it refers to."""
+    await prepare(system, kind)
+    life = Life(system, kind, 0)
+    await life.create()
+    members = {name: await shown_members(system, name) for name in system.plurals}
+    await life.delete()
+    return members
+
+
+@pytest.mark.sample(6)
+@pytest.mark.parametrize("kind", kinds.KINDS)
+async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
+    async with running_system() as system:
+        members = await members_by_kind(system, kind)
+        omitted = [{"kind": of, "member": one} for of in members for one in members[of] if not is_needed(of, one)]
+        assert omitted
+        life = Life(system, kind, 1)
+        await life.run(omitted)
+        assert life.stops == []
+        if kind != "Project":
+            await system.delete("Project", "shop")
+            await system.until(system.all_gone, within=600, every=1)
+        await no_leftovers(system)
+
+
+@pytest.mark.sample(2)
+@pytest.mark.parametrize("responses", [*RESPONSES, "create-read-list"])
+@pytest.mark.parametrize("kind", WITH_RESPONSES)
+async def test_a_life_works_without_a_member_or_names_it(kind: str, responses: str, subtests: pytest.Subtests) -> None:
+    async with running_system() as system:
+        for number, member in enumerate((await members_by_kind(system, kind))[kind], 1):
+            life = Life(system, kind, number)
+            await life.run([{"kind": kind, "member": member, "responses": responses.split("-")}])
+            with subtests.test(member):
+                assert not life.stops or is_needed(kind, member), life.stops
+                assert [message for message in life.stops if member not in message] == []
+
+
+@pytest.mark.sample(1)
+@pytest.mark.parametrize("kind", WITH_RESPONSES)
+async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
+    kind: str, subtests: pytest.Subtests
+) -> None:
+    """Tags, name and creation time are needed only here. A missing property is named by its field in the spec."""
+    async with running_system() as system:
+        members = (await members_by_kind(system, kind))[kind]
+        for number, member in enumerate((one for one in members if one.count(".") <= 1), 1):
+            life = Life(system, kind, number)
+            await life.run([{"kind": kind, "member": member}], lose_response=True)
+            with subtests.test(member):
+                names = (member, member.replace("properties", "spec"))
+                assert [message for message in life.stops if not any(name in message for name in names)] == []
