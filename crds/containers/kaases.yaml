@@ -149,7 +149,8 @@ spec:
                     type: object
                     properties:
                       name:
-                        description: Name of the pool. Renaming replaces the pool.
+                        description: Name of the pool. Renaming adds a new pool, and removes the old one when the cluster
+                          is ready again.
                         type: string
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         maxLength: 63
@@ -159,7 +160,7 @@ spec:
                         minLength: 1
                         maxLength: 63
                       zone:
-                        description: Data center of the nodes, for example ITBG-1.
+                        description: Data center of the nodes, for example ITBG-1. To change it, rename the pool too.
                         type: string
                         minLength: 1
                         maxLength: 63

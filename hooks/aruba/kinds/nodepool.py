@@ -25,11 +25,11 @@ class NodePool(Schema):
     """Nodes of one flavor in one data center."""
 
     name: Annotated[str, At("name"), Field(pattern=r"^[A-Za-z0-9][-A-Za-z0-9_.]*$", max_length=63)]
-    """Name of the pool. Renaming replaces the pool."""
+    """Name of the pool. Renaming adds a new pool, and removes the old one when the cluster is ready again."""
     flavorName: Annotated[str, At("instance"), CaseInsensitive(), Field(min_length=1, max_length=63)]
     """Flavor of the nodes, for example K2A4 with 2 CPUs and 4 GB of memory."""
     zone: Annotated[str, At("dataCenter"), CaseInsensitive(), Field(min_length=1, max_length=63)]
-    """Data center of the nodes, for example ITBG-1."""
+    """Data center of the nodes, for example ITBG-1. To change it, rename the pool too."""
     nodes: Annotated[int | None, At("nodes"), Unless("autoscaling"), Field(ge=0, le=1000)] = None
     """Number of nodes. With autoscaling, it is optional and only sets the initial size."""
     autoscaling: NodeCountRange | None = None
@@ -91,12 +91,6 @@ def flavor_advice(spec: Any) -> str:
     return f"The cloud does not offer a flavorName of spec.nodePools ({flavors}): choose another one, such as K2A4"
 
 
-def zone_advice(spec: Any) -> str:
-    return (
-        "A pool cannot change its zone: restore its zone in spec.nodePools, or give the pool a new name to replace it"
-    )
-
-
 CHECKS = (Check(("nodePools",), pools_have_a_size),)
 IMPOSSIBLE = (
     Impossible(
@@ -108,7 +102,4 @@ IMPOSSIBLE = (
         "autoscaling.min of a pool in spec.nodePools is above its max: lower it, or raise max",
     ),
 )
-REFUSALS = (
-    Refusal(r"\bInstance\b.*not found", flavor_advice, also_changes=True),
-    Refusal(r"\bDataCenter cannot be modified", zone_advice, also_changes=True),
-)
+REFUSALS = (Refusal(r"\bInstance\b.*not found", flavor_advice, also_changes=True),)

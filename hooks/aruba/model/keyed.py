@@ -35,7 +35,7 @@ def desired(field: FieldSpec, spec: BaseModel) -> Items:
 def differences(field: FieldSpec, first: Items, second: Items) -> Iterator[tuple[str, Any, Any]]:
     """Yields a name such as `nodePools[main].nodes` with both values. An item that one side lacks is one value."""
     for key in {**first, **second}:
-        name = f"{field.name}[{key}]"
+        name = item_name(field, key)
         if key not in first or key not in second:
             yield name, _describe_item(field, first.get(key)), _describe_item(field, second.get(key))
             continue
@@ -43,6 +43,23 @@ def differences(field: FieldSpec, first: Items, second: Items) -> Iterator[tuple
             left, right = first[key].get(part.name), second[key].get(part.name)
             if str(left).casefold() != str(right).casefold() if part.ignores_case else left != right:
                 yield f"{name}.{part.name}", left, right
+
+
+def item_name(field: FieldSpec, key: str) -> str:
+    return f"{field.name}[{key}]"
+
+
+def changed_parts(field: FieldSpec, first: Items, second: Items, parts: Collection[str]) -> list[tuple[str, Any, Any]]:
+    """Returns the differences in these fields of the items that both sides have."""
+    names = {f"{item_name(field, key)}.{part}" for key in first for part in parts}
+    return [found for found in differences(field, first, second) if found[0] in names]
+
+
+def postponed_removals(field: FieldSpec, wanted: Items, present: Items) -> frozenset[str]:
+    """Returns the names of the dropped items that must be kept, because the cloud does not have all wanted ones yet."""
+    remaining = {key: item for key, item in present.items() if key in wanted}
+    is_complete = not any(differences(field, wanted, remaining))
+    return frozenset() if is_complete else frozenset(item_name(field, key) for key in present if key not in wanted)
 
 
 def request(

@@ -115,6 +115,10 @@ class Keyed(NamedTuple):
 
     key: str
     dates: Callable[[Live], list[Any]]
+    fixed: tuple[str, ...] = ()
+    """Fields of an item that cannot change. No request is sent while one of them differs."""
+    disruptive: tuple[str, ...] = ()
+    """Fields of an item that the cloud can change only by rebuilding it. A plan warns about them."""
 
 
 class Unless(NamedTuple):

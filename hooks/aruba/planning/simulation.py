@@ -15,13 +15,14 @@ from hooks.aruba.engine.report.messages import SETS_SECRET
 from hooks.aruba.engine.report.resizing import RESIZING
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
 from hooks.aruba.planning.shadow_cloud import ShadowCloud
 from hooks.aruba.planning.shadow_cluster import ObjectKey, ShadowObjects
-from hooks.aruba.planning.values import FieldChange, changed_values, created_values
+from hooks.aruba.planning.values import FieldChange, changed_values, created_values, disruptions, removed_items
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
@@ -36,7 +37,8 @@ MAX_RESYNC = QUIET_PERIOD - 60
 TICK = 0.01
 PASS_TIMEOUT = 22.0
 RESIZE_WARNINGS = (
-    "the server is down until the new one is ready; its volumes and its public address are kept",
+    "the server is down until the new one is ready",
+    "the operator does not delete its volumes or its public address, and gives them to the new server",
     "its private address may change",
 )
 
@@ -76,6 +78,8 @@ class PlannedAction(NamedTuple):
     irreversible: bool = False
     """It destroys what no manifest brings back: data, a key or an address."""
     warnings: tuple[str, ...] = ()
+    item: str = ""
+    """The item of a keyed list, such as `nodePools[old]`, if only that item is destroyed."""
 
 
 class FinalStatus(NamedTuple):
@@ -186,23 +190,33 @@ class PlanSimulation:
             for used_id in ids_in(item["status"], field.id_field):
                 self._resources.release(used_id)
 
+    def _record_change(self, key: ObjectKey, call: Call, states: tuple[Live, Live], messages: dict[str, str]) -> None:
+        """Records a change, and the destruction of each item that it removes from a keyed list."""
+        kind = self._kinds[key[0]]
+        action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}", call)
+        fields = tuple(changed_values(kind, *states, self._objects.names))
+        if kind.rotation and any(SETS_SECRET in message for message in messages.values()):
+            fields += (FieldChange(kind.rotation.field, "(hidden)", "(the value of the Secret)"),)
+        remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""
+        self.planned.append(action(PlanVerb.CHANGE, fields, remark, warnings=tuple(disruptions(kind, *states))))
+        self.planned += (action(PlanVerb.DESTROY, item=name) for name in removed_items(kind, *states))
+
     def _record_actions(self, key: ObjectKey, calls: list[Call], events: list[tuple[str, str]]) -> None:
         kind, item, messages = self._kinds[key[0]], self._objects.get(key) or {}, dict(events)
         action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
         for call in calls:
             if call.method == "DELETE" and kind.resize is not None and RESIZING in messages:
                 self._record_resize(key, call, kind.resize.field, item)
+            elif call.method == "DELETE" and "Replaced" in messages:
+                remark = f"{call.path.rpartition('/')[2]}, replaced by a new one"
+                self.planned.append(action(call, PlanVerb.DESTROY, remark=remark))
             elif call.method == "DELETE":
                 # The cloud deletes only an empty project, and only the record of a restore.
                 loses_data = not (kind.recreate or kind.inventory or kind.overwrites)
                 resource_id = call.path.rpartition("/")[2]
                 self.planned.append(action(call, PlanVerb.DESTROY, remark=resource_id, irreversible=loses_data))
             elif self._resources.last_change is not None:
-                fields = tuple(changed_values(kind, *self._resources.last_change, self._objects.names))
-                if kind.rotation and any(SETS_SECRET in message for message in messages.values()):
-                    fields += (FieldChange(kind.rotation.field, "(hidden)", "(the value of the Secret)"),)
-                remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""
-                self.planned.append(action(call, PlanVerb.CHANGE, fields, remark))
+                self._record_change(key, call, self._resources.last_change, messages)
             else:
                 values, remark = tuple(created_values(item.get("spec") or {})), _describe_overwrite(kind, item)
                 self.planned.append(action(call, PlanVerb.ADD, values, remark, irreversible=bool(remark)))

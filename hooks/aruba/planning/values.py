@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.observe.values import actual_values, as_set, value_pairs
+from hooks.aruba.model import keyed
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.common.kube_types.objects import Raw
@@ -48,6 +49,25 @@ def changed_values(kind: Kind, before: Live, after: Live, names: Mapping[str, st
             yield from map(FieldChange._make, value_pairs(field, *pair))
         elif name in kind.mutable and pair[0] != pair[1] and not (field.at_least and pair[1] is None):
             yield FieldChange(name, *(sorted(value) if isinstance(value, frozenset) else value for value in pair))
+
+
+def removed_items(kind: Kind, before: Live, after: Live) -> Iterator[str]:
+    """Yields the names of the items that a change removes from keyed lists."""
+    olds, news = actual_values(kind, before), actual_values(kind, after)
+    for field in kind.keyed:
+        yield from (keyed.item_name(field, key) for key in olds[field.name] or () if key not in news[field.name])
+
+
+def disruptions(kind: Kind, before: Live, after: Live) -> Iterator[str]:
+    """Yields a warning for each item of a keyed list that the cloud must rebuild for a change."""
+    olds, news = actual_values(kind, before), actual_values(kind, after)
+    for field in kind.keyed:
+        assert field.keyed is not None
+        for name, _, _ in keyed.changed_parts(field, olds[field.name] or {}, news[field.name], field.keyed.disruptive):
+            yield (
+                f"for {name}, the cloud may rebuild the whole entry at once, or refuse; "
+                f"with a new {field.keyed.key}, the operator adds the new entry first"
+            )
 
 
 def _format_reference(value: Any) -> Any:

@@ -59,18 +59,21 @@ def _identity(item: PlannedAction | FinalStatus) -> Raw:
 
 def _build_entries(planned: Sequence[PlannedAction]) -> list[Raw]:
     """Joins the steps of an object. The changes that complete a new resource are part of its creation."""
-    entries: dict[tuple[str, str, PlanVerb], Raw] = {}
-    for step in planned:
-        entry = entries.get((step.kind, step.path, PlanVerb.ADD))
+    entries: dict[tuple[str, str, PlanVerb, int], Raw] = {}
+    for position, step in enumerate(planned):
+        destroys = step.verb is PlanVerb.DESTROY  # each destruction has an entry of its own, so that it is counted
+        entry = None if destroys else entries.get((step.kind, step.path, PlanVerb.ADD, 0))
         if entry is None:
             empty = {"action": step.verb, **_identity(step), "remark": step.remark, "fields": {}, "calls": []}
-            entry = entries.setdefault((step.kind, step.path, step.verb), empty)
+            entry = entries.setdefault((step.kind, step.path, step.verb, position if destroys else 0), empty)
             for field in step.fields:
                 entry["fields"].setdefault(field.name, {"old": field.old})["new"] = field.new
         if step.irreversible:
             entry["irreversible"] = True
         if step.warnings:
-            entry["warnings"] = list(step.warnings)
+            entry["warnings"] = list(dict.fromkeys((*entry.get("warnings", ()), *step.warnings)))
+        if step.item:
+            entry["item"] = step.item
         if step.call is not None:
             entry["calls"].append(step.call.target)  # without the body, which may contain secrets
     return list(entries.values())
@@ -78,7 +81,8 @@ def _build_entries(planned: Sequence[PlannedAction]) -> list[Raw]:
 
 def _format_entry(entry: Raw) -> Iterator[str]:
     remark = f"  ({entry['remark']})" if entry["remark"] else ""
-    yield f"{SIGNS.get(entry['action'], '=')} {entry['kind']} {entry['namespace']}/{entry['name']}{remark}"
+    part = f"{entry['item']} of " if "item" in entry else ""
+    yield f"{SIGNS.get(entry['action'], '=')} {part}{entry['kind']} {entry['namespace']}/{entry['name']}{remark}"
     if entry.get("irreversible"):
         yield "    this cannot be undone"
     yield from (f"    {warning}" for warning in entry.get("warnings", ()))

@@ -45,7 +45,8 @@ def rename_warning(kind: str, deleted: Sequence[str], created: Sequence[str], de
 
 
 def _paths_with_verb(planned: Sequence[PlannedAction], kind: Kind, verb: PlanVerb) -> list[str]:
-    return list(dict.fromkeys(step.path for step in planned if (step.kind, step.verb) == (str(kind), verb)))
+    steps = (step for step in planned if (step.kind, step.verb) == (str(kind), verb) and not step.item)
+    return list(dict.fromkeys(step.path for step in steps))
 
 
 def _comparable_spec(kind: Kind, item: Raw) -> object:

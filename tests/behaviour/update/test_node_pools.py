@@ -29,6 +29,11 @@ async def pools(system: System, made: str) -> dict[str, int]:
     return {pool["name"]: pool["nodes"] for pool in await system.admin("GET", f"resources/{made}/pools")}
 
 
+async def sent_pools(system: System) -> list[list[str]]:
+    bodies = (call["requestBody"] for call in await system.calls(method="PUT"))
+    return [[pool["name"] for pool in body["properties"]["nodePools"]] for body in bodies]
+
+
 async def at_console(system: System, made: str, name: str, nodes: int) -> None:
     await system.admin("POST", f"resources/{made}/pools", {"name": name, "nodes": nodes})
 
@@ -184,7 +189,7 @@ async def test_other_shapes_of_a_cluster() -> None:
         made = await up(system, KAAS)
         await change(system, "nodePools", [JOBS])
         await asyncio.sleep(400)
-        assert (await pools(system, made), len(await system.calls(method="PUT"))) == ({"jobs": 1}, 1)
+        assert (await pools(system, made), len(await system.calls(method="PUT"))) == ({"jobs": 1}, 2)
 
 
 async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
@@ -193,7 +198,47 @@ async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
         await up(system, KAAS)
         await edit(system, KAAS, "nodePools", [JOBS])
         await system.until(lambda: kinds.reason_is(system, KAAS, "Timeout"), within=900, every=10)
-        assert len(await system.calls(method="PUT")) == 1
+        assert await sent_pools(system) == [["main", "jobs"], ["jobs"]]
+
+
+async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one() -> None:
+    async with running_system() as system:
+        made = await up(system, KAAS)
+        await system.quirks(neverSettle=KAAS)
+        await edit(system, KAAS, "nodePools", [JOBS])
+        await told(system, "Only then does the operator remove nodePools[main]")
+        await asyncio.sleep(200)
+        assert await pools(system, made) == {"main": 2, "jobs": 1}
+        [event] = [event["message"] for event in await system.events() if event["reason"] == "Changing"]
+        assert ("nodePools[jobs]" in event, "nodePools[main]" in event) == (True, False)
+        await system.quirks(neverSettle=None)
+        await system.until(lambda: up_to_date(system, KAAS))
+        assert await sent_pools(system) == [["main", "jobs"], ["jobs"]]
+
+
+@pytest.mark.parametrize("then", [REFUSAL, {"status": 200, "body": {}}], ids=["refused", "ignored"])
+async def test_the_old_pool_is_kept_if_the_cloud_does_not_add_the_new_one(then: Object) -> None:
+    async with running_system() as system:
+        made = await up(system, KAAS)
+        await system.faults({"match": {"method": "PUT"}, "then": then})
+        await edit(system, KAAS, "nodePools", [JOBS])
+        await asyncio.sleep(700)
+        assert {tuple(names) for names in await sent_pools(system)} == {("main", "jobs")}
+        await change(system, "nodePools", [MAIN])
+        assert await pools(system, made) == {"main": 2}
+
+
+async def test_plan_says_what_happens_to_a_pool() -> None:
+    async with running_system() as system:
+        await up(system, KAAS)
+        renamed = await plan(system, kinds.subject(KAAS, nodePools=[JOBS]))
+        assert "- nodePools[main] of KaaS default/shop" in renamed.lines
+        assert renamed.summary.startswith("Plan: 0 to add, 1 to change, 1 to destroy. 1 of 1")
+        assert [entry.get("item") for entry in renamed.data["changes"]] == [None, "nodePools[main]"]
+        larger = await plan(system, kinds.subject(KAAS, nodePools=[MAIN | {"flavorName": "K4A8"}]))
+        assert "for nodePools[main].flavorName, the cloud may rebuild" in larger.data["changes"][0]["warnings"][0]
+        moved = await plan(system, kinds.subject(KAAS, nodePools=[MAIN | {"zone": "ITBG-2"}]))
+        assert (moved.data["changes"], "give that entry a new name" in moved.lines[1]) == ([], True)
 
 
 async def test_drift_names_the_pool_and_the_field() -> None:
@@ -211,7 +256,7 @@ async def test_bad_input_names_the_field_and_the_next_edit_mends_it() -> None:
             ("nodePools", [MAIN | {"nodes": 0}], "spec.nodePools[main] needs at least 1 node"),
             ("nodePools", [MAIN | {"autoscaling": {"min": 3, "max": 2}}], "autoscaling.min is above max"),
             ("nodePools", [MAIN | {"flavorName": "K9A9"}], "flavorName of spec.nodePools (K9A9)"),
-            ("nodePools", [MAIN | {"zone": "ITBG-2"}], "restore its zone in spec.nodePools"),
+            ("nodePools", [MAIN | {"zone": "ITBG-2"}], "spec.nodePools[main].zone cannot change from ITBG-1 to"),
             ("kubernetesVersion", "1.99.0", "does not offer spec.kubernetesVersion 1.99.0"),
         ):
             await edit(system, KAAS, field, value)

@@ -16,6 +16,7 @@ from tests.support.checks import condition
 from tests.support.manifests import ref
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
+from tests.unit.cli.test_plan_report import plan
 
 Object = dict[str, Any]
 RULE = ("SecurityRule", "egress-shop")
@@ -222,6 +223,13 @@ async def test_the_annotation_cannot_delete_the_rule_of_somebody_else() -> None:
         await asyncio.sleep(120)
         await ready(system)
         assert "DELETE" not in await methods(system)
+
+
+async def test_plan_counts_the_replaced_rule() -> None:
+    async with with_rule() as (system, old):
+        made = await plan(system, kinds.subject("SecurityRule", port=443))
+        assert f"- SecurityRule default/egress-shop  ({old}, replaced by a new one)" in made.lines
+        assert made.summary.startswith("Plan: 1 to add, 0 to change, 1 to destroy.")
 
 
 async def test_the_mode_observe_only_says_it() -> None:

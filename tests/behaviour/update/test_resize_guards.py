@@ -235,9 +235,10 @@ async def test_plan_shows_the_replacement_and_why_follows_an_obstacle(capsys: py
     async with with_server() as (system, old):
         items = stack(flavorName=NEW, resizePolicy="Replace")
         made = await plan(system, *items)
-        assert made.lines[:5] == [
+        assert made.lines[:6] == [
             f"- CloudServer default/shop  ({old}, replaced for a resize)",
-            "    the server is down until the new one is ready; its volumes and its public address are kept",
+            "    the server is down until the new one is ready",
+            "    the operator does not delete its volumes or its public address, and gives them to the new server",
             "    its private address may change",
             f"    flavorName: {OLD} → {NEW}",
             "+ CloudServer default/shop",

@@ -30,7 +30,7 @@ class PutSubject(NamedTuple):
     references: ResolvedRefs
     created_by_us: bool
     owned_keys: Mapping[str, Collection[str]] = MappingProxyType({})
-    """The keys of the items that the operator created, by field. The PUT omits those that the spec has dropped."""
+    """The keys of the items that the operator may remove, by field. The PUT omits those that the spec has dropped."""
 
 
 def create_request(
@@ -78,7 +78,10 @@ def change_request(assessment: Assessment, pending: PendingChange, live: Live) -
         path = f"{assessment.resource_path}/{pending.change.name}"
         return Call("PUT", path, {}, effect=(pending.change.field, None, None))
     put = next(change for change in (pending.change, *assessment.kind.changes) if isinstance(change, Put))
-    owned = {field.name: owned_keys(assessment, field, live) for field in assessment.kind.keyed}
+    owned = {
+        f.name: [key for key in owned_keys(assessment, f, live) if keyed.item_name(f, key) not in pending.postponed]
+        for f in assessment.kind.keyed
+    }
     # An adoption may follow a failed create.
     created = assessment.attempt.at is not None and assessment.origin is not Origin.ADOPTED
     subject = PutSubject(assessment.kind, assessment.parent.metadata, assessment.references, created, owned)

@@ -7,7 +7,7 @@ from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.attach import send_attachment
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import PendingChange, compute_diff
+from hooks.aruba.engine.observe.diff import PendingChange, compared_values, compute_diff
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.observe.owned_items import added_items_annotation
 from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, ownership_of
@@ -16,6 +16,7 @@ from hooks.aruba.engine.observe.rotation import current_fingerprint, sends_secre
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import SECRET_REPLACED
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Action, Put, Rotate
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
@@ -98,16 +99,28 @@ async def _rediff_and_put(
     if remaining is None:
         return Done()
     for field in assessment.kind.keyed:
-        if keyed.rows(field, assessment.kind.translated(live)) is None:
-            text = (
-                f"the cloud does not show all of spec.{field.name}, so an update would remove the entries that are "
-                "not shown"
-            )
-            return Failure(Cause.NOT_READY, text, sent=False)
+        if failure := _check_items(assessment, field, live):
+            return failure
+    if remaining.postponed != pending.postponed:  # the status would record another request than the one that is sent
+        return Stale("the items of a list have just changed in the cloud")
     has_keyed_list = any(field.name in remaining.fields for field in assessment.kind.keyed)
     annotations = added_items_annotation(assessment, live) if has_keyed_list else {}
     call = requests.change_request(assessment, remaining, live)
     return await _annotate_and_send(assessment, call, annotations, ports, deadline)
+
+
+def _check_items(assessment: Assessment, field: FieldSpec, live: Live) -> Failure | None:
+    """Checks that a PUT can repeat every item of a keyed list, and that it changes nothing that is fixed."""
+    assert field.keyed is not None
+    desired, actual = (values[field.name] for values in compared_values(assessment, live))
+    if actual is None:
+        text = f"the cloud does not show all of spec.{field.name}, so an update would remove the entries that it omits"
+        return Failure(Cause.NOT_READY, text, sent=False)
+    for name, wanted, present in keyed.changed_parts(field, desired, actual, field.keyed.fixed):
+        text = f"spec.{name} cannot change from {present} to {wanted}"
+        advice = f"Set it to {present}, or give that entry a new {field.keyed.key} to replace it"
+        return Failure(Cause.SEMANTIC, text, title="Fixed value", sent=False, advice=advice)
+    return None
 
 
 async def _annotate_and_send(

@@ -72,6 +72,8 @@ class PendingChange(NamedTuple):
     remove: frozenset[str] = frozenset()
     detached: tuple[OtherObject, ...] = ()
     """The objects of the IDs in `remove`, as far as they were looked up."""
+    postponed: frozenset[str] = frozenset()
+    """Dropped items of keyed lists, such as `nodePools[old]`, that only a later request removes."""
 
 
 class Diff(NamedTuple):
@@ -270,8 +272,9 @@ def _plan_change(
 ) -> Iterator[PendingChange]:
     """Yields the request for this change, if one is needed.
 
-    An action removes only what the operator attached, and only while the ID of every reference in the list is known: an
-    object that is briefly missing must not detach anything.
+    A keyed list loses items only when the cloud shows all the others as the spec has them. An action removes only what
+    the operator attached, and only while the ID of every reference in the list is known: an object that is briefly
+    missing must not detach anything.
     """
     desired, actual = values
     fields = [f for f in differing if f.name in change.fields and _is_changeable(ctx.kind, f, desired, actual)]
@@ -279,7 +282,10 @@ def _plan_change(
         return
     names = tuple(f.name for f in fields)
     if not isinstance(change, Action):
-        yield PendingChange(change, names, _digest_of(change, desired))
+        lists = ((f, desired[f.name], actual[f.name] or {}) for f in fields if f.keyed is not None)
+        postponed = frozenset(name for item in lists for name in keyed.postponed_removals(*item))
+        whole = _digest_of(change, desired)
+        yield PendingChange(change, names, digest([whole, postponed]) if postponed else whole, postponed=postponed)
         return
     field = fields[0]
     references = ctx.references.for_field(field.name)

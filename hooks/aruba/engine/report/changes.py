@@ -28,14 +28,16 @@ ORPHAN_CLAUSE = f"you set {DELETE_POLICY}: orphan"
 
 def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
     """Reports a change that the cloud accepted. It is sent again only after it has had time to become visible."""
-    fields = ", ".join(f"spec.{name}" for name in assessment.diff.changes[0].fields)
+    change = assessment.diff.changes[0]
+    fields = ", ".join(f"spec.{name}" for name in change.fields)
+    later = f". Only then does the operator remove {', '.join(sorted(change.postponed))}" if change.postponed else ""
     start = assessment.previous.phase_start or assessment.now
     elapsed = (assessment.now - start).total_seconds() if assessment.is_resend else 0.0
     phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING
     return PassReport(
         phase,
         Reason.SYNCHRONIZING,
-        f"Waiting until the cloud has applied {fields}",
+        f"Waiting until the cloud has applied {fields}{later}",
         str(phase),
         restart_clock=not assessment.is_resend,
         requeue_after=requeue.USUAL_FIRST_POLL,

@@ -67,7 +67,8 @@ def describe_change(assessment: Assessment, change: PendingChange, live: Live) -
     desired, actual = compared_values(assessment, live)
     fields = assessment.kind.by_name
     pairs = (pair for name in change.fields for pair in value_pairs(fields[name], actual[name], desired[name]))
-    values = (f"spec.{name} {format_value(old)} → {format_value(new)}" for name, old, new in pairs)
+    sent = (pair for pair in pairs if pair[0] not in change.postponed)
+    values = (f"spec.{name} {format_value(old)} → {format_value(new)}" for name, old, new in sent)
     suffix = "".join(f" and {SETS_SECRET}{rotation.field}" for rotation in rotations if not rotation.name)
     return f"change {', '.join(values)}{suffix}"
 
