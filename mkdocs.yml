@@ -68,6 +68,7 @@ nav:
       - Reference:
           - Kinds: [reference/kinds/*]
           - reference/catalog.md
+          - reference/needs.md
           - reference/manifests.md
           - reference/annotations.md
           - reference/phases.md

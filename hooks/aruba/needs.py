@@ -48,7 +48,7 @@ NEEDS = (
         "properties.privateIpAddress",
         ("DBaaS",),
         "is the host in the Secret of a grant",
-        "only the OpenAPI file and Aruba's SDK",
+        "none; only the OpenAPI file and Aruba's SDK have it",
         ("properties.engine.privateIpAddress",),
     ),
     *(

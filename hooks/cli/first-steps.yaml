@@ -96,7 +96,7 @@ spec:
   sizeGB: 20
   billingPeriod: Hour
   bootable: true
-  image: LU20-001
+  image: LU24-001
   projectReference: {name: shop-prod, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
@@ -108,7 +108,7 @@ spec:
   tenant: ARU-000001
   region: ITBG-Bergamo
   zone: ITBG-1
-  flavorName: CSO4A8
+  flavorName: CSO1A2
   bootVolumeReference: {name: shop-boot, namespace: default}
   keyPairReference: {name: shop-admin, namespace: default}
   elasticIPReference: {name: shop-front-ip, namespace: default}

@@ -118,7 +118,7 @@ spec:
         sizeGB: {{ .Values.diskGB }}
         billingPeriod: Hour
         bootable: true
-        image: LU20-001
+        image: LU24-001
       ---
       apiVersion: arubacloud.com/v1alpha1
       kind: CloudServer

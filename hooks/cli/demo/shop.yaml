@@ -95,7 +95,7 @@ spec:
   billingPeriod: Hour
   type: Standard
   bootable: true
-  image: LU20-001
+  image: LU24-001
   projectReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
@@ -147,7 +147,7 @@ spec:
   region: ITBG-Bergamo
   tags: [shop, web-server]
   zone: ITBG-1
-  flavorName: CSO4A8
+  flavorName: CSO1A2
   projectReference: {name: shop, namespace: default}
   vpcReference: {name: shop, namespace: default}
   subnetReferences: [{name: shop, namespace: default}]

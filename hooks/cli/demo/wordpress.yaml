@@ -191,6 +191,6 @@ spec:
                 WORDPRESS_DB_NAME={{ b64dec $login.database }}
                 WORDPRESS_DB_USER={{ b64dec $login.username }}
                 WORDPRESS_DB_PASSWORD={{ b64dec $login.password }}
-          runcmd:
-            - docker run -d --restart=always -p 80:80 --env-file=/etc/wordpress.env -v wordpress:/var/www/html wordpress:6
+          runcmd:  # Docker's own network has an MTU that is reportedly too large for a VPC
+            - docker run -d --restart=always --network=host --env-file=/etc/wordpress.env -v wordpress:/var/www/html wordpress:6
       {{- end }}

@@ -14,6 +14,7 @@ from hooks.common.http import AsyncClient
 from tests.process.local.conftest import Newcomer
 from tests.support.foreign_project import ForeignProject, make_foreign_project
 from tests.support.pages import TOP, steps
+from tests.support.plausible import plausible_quirks
 
 pytestmark = pytest.mark.real_time
 
@@ -65,6 +66,13 @@ def test_the_tutorial(reader: Newcomer) -> None:
     assert resources(reader.cloud) == set()
     reader.interrupt()
     reader.run("! kubectl get projects --request-timeout=5s 2>/dev/null")
+
+
+@pytest.mark.sample(0)
+def test_the_tutorial_with_all_plausible_quirks(reader: Newcomer) -> None:
+    in_cloud(reader.cloud, lambda http: ForeignProject(http).admin("POST", "quirks", plausible_quirks(lag=2.0)))
+    follow_tutorial(reader, "")
+    assert resources(reader.cloud) == set()
 
 
 def test_the_samples_become_ready_and_an_invalid_name_warns(reader: Newcomer) -> None:

@@ -1,0 +1,27 @@
+"""All quirks that a working live cloud may have at the same time, with `lag` seconds for each delay."""
+
+from typing import Any
+
+
+def plausible_quirks(lag: float) -> dict[str, Any]:
+    lags = ("listLag", "readLag", "deletedRuleLag", "ruleBusiesGroup", "releaseLag")
+    flags = (
+        *("networkFilter", "uriCasing", "emptyListIs404", "strictNames", "unsafeDefaults", "uniqueNames"),
+        *("firstVpcDefault", "firstSubnetDefault", "firstGroupDefault", "basicKeepsRange", "putIgnoresDhcp"),
+        *("thinServerList", "earlyActive", "refuseSecondAssociate", "trialAccount", "listsOmitTags", "deletedListed"),
+        *("oneRulePerPort", "targetKindAsSent", "advancedNeedsDhcp", "volumeLinksCopies", "bootVolumeOnce"),
+    )
+    return {
+        **dict.fromkeys(lags, lag),
+        **dict.fromkeys(flags, True),
+        "thinCreate": "noUri",
+        "errorShape": 2,
+        "secondDelete": 400,
+        "deletedRead": "Deleted",
+        "pageLimit": 2,
+        "serverInterfaces": "null",
+        "serverLinks": "null",
+        "backLinks": "null",
+        "portlessRules": "*",
+        "volumeGrowth": "refused",
+    }
