@@ -1,7 +1,7 @@
 """`probe`: checks with a real account which of the operator's assumptions about the cloud hold.
 
 It needs no cluster. It only reads, unless an option lets it create a project of its own. Start with `findings`, which
-lists the assumptions.
+lists the assumptions. `needs` checks the table of needs, and `comparison` compares responses with requests.
 """
 
 from __future__ import annotations
@@ -24,7 +24,9 @@ from hooks.cli.probe.account import AccountReader, ProbeError, or_raise
 from hooks.cli.probe.cleanup import clean_up
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.cli.probe.journal import ProbeJournal
-from hooks.cli.probe.optional_trials import TRIALS, Trial
+from hooks.cli.probe.needs import NeedChecker
+from hooks.cli.probe.optional_trials import TRIALS
+from hooks.cli.probe.options import MONTHLY_TRIAL, OPTION_BY_KIND, ProbeScope
 from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.session import ProbeSession
 from hooks.cli.shared.cloud import RetryingCloud
@@ -43,6 +45,7 @@ EXAMPLES = """
 %(prog)s --network
 %(prog)s --managed
 %(prog)s --trial peering keys
+%(prog)s --all
 %(prog)s --cleanup probe-journal.json
 """
 
@@ -50,18 +53,20 @@ EXAMPLES = """
 def add_arguments(parser: ArgumentParser) -> None:
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--project", metavar="ID", help=f"the project to read (default: the first {MAX_PROJECTS})")
-    mode.add_argument("--network", action="store_true", help=f"create and delete {trials.NETWORK_RESOURCES}")
-    mode.add_argument("--billable", action="store_true", help=f"like --network, plus {trials.BILLABLE_RESOURCES}")
-    mode.add_argument("--managed", action="store_true", help=f"like --network, plus {trials.MANAGED_RESOURCES}")
+    parser.add_argument("--network", action="store_true", help=f"create and delete {trials.NETWORK_RESOURCES}")
+    parser.add_argument("--billable", action="store_true", help=f"like --network, plus {trials.BILLABLE_RESOURCES}")
+    parser.add_argument("--managed", action="store_true", help=f"like --network, plus {trials.MANAGED_RESOURCES}")
     trial = f"like --network, plus resources that may be BILLED: {', '.join(TRIALS)}"
-    mode.add_argument("--trial", nargs="+", action="extend", choices=TRIALS, default=[], metavar="NAME", help=trial)
+    parser.add_argument("--trial", nargs="+", action="extend", choices=TRIALS, default=[], metavar="NAME", help=trial)
+    everything = f"--billable, --managed and every trial except {MONTHLY_TRIAL}; these resources are BILLED"
+    parser.add_argument("--all", action="store_true", help=everything)
     mode.add_argument("--cleanup", type=Path, metavar="JOURNAL", help="delete what an interrupted probe left behind")
     parser.add_argument("--yes", action="store_true", help="create resources without asking for confirmation")
     report = "file to write the report to (default: %(default)s)"
     parser.add_argument("--report", type=Path, default=Path("probe-report.json"), help=report)
     journal = "file that records the created project, for --cleanup (default: %(default)s)"
     parser.add_argument("--journal", type=Path, default=Path("probe-journal.json"), help=journal)
-    limit = "time limit for the trial, and again for the cleanup (default: 45m; with --managed or --trial, 3h)"
+    limit = "time limit for the run, and again for the cleanup (default: 45m; --managed or --trial: 3h; both: 8h)"
     parser.add_argument("--timeout", type=parse_duration, help=limit)
     version = "version of the cluster that --managed creates (default: %(default)s)"
     parser.add_argument("--kubernetes-version", default="1.33.2", help=version)
@@ -73,12 +78,18 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(args: Namespace) -> int:
-    """Returns 0; 1 if an assumption is contradicted; 2 if the probe could not finish, or has left something."""
+    """Returns 0; 1 if an assumption is contradicted; 2 if the probe could not finish, or has left something.
+
+    A missing need always gives 1, because it is itself the reason why the probe could not finish.
+    """
+    if ProbeScope.of(args).network and (args.project or args.cleanup):
+        _log("--project and --cleanup create nothing: remove them, or the options that create resources")
+        return 2
     watcher = SettingsWatcher(Settings, args.config_dir, args.secret_dir, os.environ)
     if watcher.current is None or watcher.faults:
         print(*watcher.faults, sep="\n", file=sys.stderr)
         return 2
-    if _creates_resources(args) and not _ask_for_confirmation(args):
+    if ProbeScope.of(args).network and not _ask_for_confirmation(args):
         return 2
 
     async def connect_and_probe(settings: Settings) -> int:
@@ -91,27 +102,16 @@ def run(args: Namespace) -> int:
         return 2
 
 
-def _creates_resources(args: Namespace) -> bool:
-    return bool(args.network or args.billable or args.managed or args.trial)
-
-
-def _selected_trials(args: Namespace) -> list[Trial]:
-    return [trial for name, trial in TRIALS.items() if name in args.trial]
-
-
 def _time_limit(args: Namespace) -> timedelta:
-    return timedelta(minutes=180 if args.managed or args.trial else 45) if args.timeout is None else args.timeout
+    return ProbeScope.of(args).default_time_limit if args.timeout is None else args.timeout
 
 
 def _ask_for_confirmation(args: Namespace) -> bool:
     if args.journal.exists():
         _warn_of_leftovers(args)
         return False
-    _log(f"this creates {trials.NETWORK_RESOURCES}")
-    if args.billable or args.managed:
-        _log(f"and {trials.BILLABLE_RESOURCES if args.billable else trials.MANAGED_RESOURCES}")
-    for trial in _selected_trials(args):
-        _log(f"and {trial.creates}, which may be BILLED")
+    for line in ProbeScope.of(args).describe_resources():
+        _log(line)
     if not args.yes:
         _log("the probe deletes all of these afterwards. Type yes to continue:")
     if args.yes or sys.stdin.readline().strip().lower() == "yes":
@@ -123,13 +123,14 @@ def _ask_for_confirmation(args: Namespace) -> bool:
 async def run_probe(
     args: Namespace, settings: Settings, http: AsyncClient, clock: Clock, connect: clusters.Connect = clusters.connect
 ) -> int:
-    findings, finished = ProbeFindings(), False
+    catalog = discover()
+    findings, finished = ProbeFindings(NeedChecker(catalog, OPTION_BY_KIND)), False
     async with RetryingCloud(settings, http, clock, args.tenant, _log) as cloud:
-        account = AccountReader(discover(), cloud, clock)
+        account = AccountReader(catalog, cloud, clock, (findings.needs.check,))
         try:
             if args.cleanup:
                 return 0 if await _clean_up_journal(account, args.cleanup, settings, _time_limit(args)) else 2
-            if _creates_resources(args):
+            if ProbeScope.of(args).network:
                 finished = await _run_trials(account, findings, settings, args, connect)
             else:
                 finished = await _probe_read_only(account, findings, args)
@@ -146,7 +147,7 @@ async def run_probe(
         _log(f"--report cannot be written: {error}")
         return 2
     _log(f"the report is in {args.report}. It contains no keys, names, IDs or addresses")
-    return int(findings.is_contradicted) if finished else 2
+    return int(findings.is_contradicted) if finished or findings.needs.is_contradicted else 2
 
 
 async def _probe_read_only(account: AccountReader, findings: ProbeFindings, args: Namespace) -> bool:
@@ -165,20 +166,21 @@ async def _run_trials(
     journal = ProbeJournal.begin(await _read_key_digest(account), account.clock.now())
     journal.save(args.journal)
     session, finished = ProbeSession(account, findings, journal, args.journal, _log), False
+    scope = ProbeScope.of(args)
     try:
         async with asyncio.timeout(_time_limit(args).total_seconds()):
             network = await trials.probe_network(session)
-            server = await trials.probe_server(session, network) if args.billable else None
-            await probe_project(account, network.project.found, findings)
+            server = await trials.probe_server(session, network) if scope.billable else None
+            await probe_project(session.account, network.project.found, findings)
             if server is not None:
                 await trials.probe_deletion(session, server)
-            if args.managed:
+            if scope.managed:
                 dbaas = await databases.probe_dbaas(session, network)
-                await probe_project(account, network.project.found, findings)
+                await probe_project(session.account, network.project.found, findings)
                 await databases.probe_deletion(session, dbaas)
                 versions = args.kubernetes_version, args.upgrade_version
                 await clusters.probe_cluster(session, network, dbaas, versions, connect)
-            for trial in _selected_trials(args):
+            for trial in scope.trials:
                 await trial.run(session, network)
             finished = True
     except (ProbeError, TimeoutError) as error:
@@ -201,7 +203,7 @@ async def _clean_up_journal(account: AccountReader, file: Path, settings: Settin
             f"{file} belongs to another API key: use that key, or delete the project {journal.project} manually"
         )
     _log(f"deleting the project {journal.project}")
-    leftovers = await clean_up(account, journal, settings.create_window, timeout)
+    leftovers = await clean_up(account._replace(observers=()), journal, settings.create_window, timeout)
     for line in leftovers or ["nothing"]:
         _log(f"left: {line}")
     if not leftovers:

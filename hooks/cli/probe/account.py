@@ -1,11 +1,15 @@
 """The probe's reads of the cloud. A failure that leaves a question open stops the probe."""
 
+from collections.abc import Callable
 from typing import NamedTuple, TypeVar
 
+from hooks.aruba.cloud.shapes import BodyParser
 from hooks.aruba.importing import FoundResource, ProjectContents, read_project
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live, last_segment
+from hooks.aruba.model.wire import Listing, Reading
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.common.clock import Clock
 
@@ -13,6 +17,8 @@ POLL_INTERVAL = 3.0
 """Seconds between two reads of a wait, far below any rate limit."""
 
 T = TypeVar("T")
+Observer = Callable[[str, FoundResource], None]
+"""Receives the type of a response, `get` or `list`, and the resource in it."""
 
 
 class ProbeError(Exception):
@@ -25,25 +31,76 @@ def or_raise(result: T | Failure) -> T:
     return result
 
 
+class _LiveWithoutId(Live):
+    """A response that lacks its ID. Its body is unchanged, so that the report shows what the cloud has sent."""
+
+    @property
+    def id(self) -> str:
+        return str(self.known["id"])
+
+
+def with_id(live: Live, requested_id: str = "") -> Live:
+    """Takes a missing ID from the request or from the resource's URI, so that the resource can still be deleted."""
+    return live if live.id else _LiveWithoutId(live.body, {"id": requested_id or last_segment(live.meta("uri"))})
+
+
 class AccountReader(NamedTuple):
+    """Reads the cloud, and shows each resource that it reads to the `observers`."""
+
     catalog: Catalog
     cloud: RetryingCloud
     clock: Clock
+    observers: tuple[Observer, ...] = ()
+
+    def kind_at(self, path: str) -> Kind | None:
+        """Returns the kind whose collection has this path."""
+        candidates = (kind for kind in self.catalog if path.endswith(f"/{kind.collection.name}"))
+        return next((kind for kind in candidates if kind.collection.has(path) and not kind.invocation), None)
+
+    async def list_resources(self, path: str) -> Listing | Failure:
+        listing = await self.cloud.list_resources(path)
+        if isinstance(listing, Failure):
+            return listing
+        return listing._replace(rows=tuple(self._observe("list", path, with_id(row)) for row in listing.rows))
+
+    async def get_resource(self, path: str, resource_id: str) -> Reading | Failure:
+        reading = await self.cloud.get_resource(path, resource_id)
+        if not isinstance(reading, Failure):
+            if reading.live is not None:
+                self._observe("get", path, reading.live)
+        elif reading.cause is Cause.TECHNICAL and self.observers:
+            await self._observe_without_id(path, resource_id)
+        return reading
+
+    async def _observe_without_id(self, path: str, resource_id: str) -> None:
+        """Reads the plain body again, because the client turns a response without an ID into a failure."""
+        body = await self.cloud.download(f"{path}/{resource_id}")
+        if body and not isinstance(body, Failure):
+            live = BodyParser(kind.collection for kind in self.catalog).parse(path, body)
+            self._observe("get", path, with_id(live, resource_id))
+
+    def _observe(self, source: str, path: str, live: Live) -> Live:
+        if self.observers and not live.is_mirror and (kind := self.kind_at(path)):
+            for observe in self.observers:
+                observe(source, FoundResource(kind, path, live))
+        return live
 
     async def list_projects(self) -> list[FoundResource]:
         kind = self.catalog["Project"]
-        listing = or_raise(await self.cloud.list_resources(kind.collection.path))
+        listing = or_raise(await self.list_resources(kind.collection.path))
         if not listing.complete:
             raise ProbeError("the list of projects is incomplete: run the command again")
         return [FoundResource(kind, kind.collection.path, row) for row in listing.rows]
 
     async def survey_project(self, project: FoundResource) -> ProjectContents | Failure:
-        return await read_project(self.catalog, project, self.cloud.list_resources, self.cloud.get_resource)
+        if not project.live.id:
+            raise ProbeError("the cloud lists a project without metadata.id, so its contents cannot be read")
+        return await read_project(self.catalog, project, self.list_resources, self.get_resource)
 
     async def read(self, found: FoundResource) -> Live | None:
-        return or_raise(await self.cloud.get_resource(found.path, found.live.id)).live
+        return or_raise(await self.get_resource(found.path, found.live.id)).live
 
     async def find_in_list(self, found: FoundResource) -> Live | None:
         """Returns the resource as the list of its collection shows it."""
-        listing = or_raise(await self.cloud.list_resources(found.path))
+        listing = or_raise(await self.list_resources(found.path))
         return next((row for row in listing.rows if row.id == found.live.id), None)

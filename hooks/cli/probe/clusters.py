@@ -10,9 +10,10 @@ from functools import partial
 
 from hooks.aruba.model.failure import Failure
 from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
+from hooks.cli.probe.data_loss import check_kept
 from hooks.cli.probe.read_only import probe_project
-from hooks.cli.probe.session import CreatedResource, ProbeSession
-from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork, rejection_of, retag
+from hooks.cli.probe.session import CreatedResource, ProbeSession, rejection_of
+from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork
 from hooks.common.http import AsyncClient, HTTPError
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
@@ -55,7 +56,7 @@ async def probe_cluster(
             session.log(f"skipping the remaining checks inside the cluster: {str(error) or type(error).__name__}")
     await _probe_pools(session, kaas)
     await _probe_scheduled_upgrade(session, kaas, later_version)
-    await session.delete(kaas, deleteOnCascade="true")
+    before |= await _probe_deletion(session, net, kaas, before)
     deadline = session.account.clock.monotonic() + DELETION_TIMEOUT
     while (leftovers := await _list_resources(session, net) - before) and session.account.clock.monotonic() < deadline:
         await session.account.clock.sleep(10 * POLL_INTERVAL)
@@ -63,18 +64,32 @@ async def probe_cluster(
         session.findings.record("cluster-leftovers", ", ".join(sorted({kind for kind, _ in leftovers})))
 
 
+async def _probe_deletion(
+    session: ProbeSession, net: TrialNetwork, kaas: CreatedResource, older: set[tuple[str, str]]
+) -> set[tuple[str, str]]:
+    """Deletes the cluster, and checks that its volumes are kept. Returns kind and ID of these volumes."""
+    contents = or_raise(await session.account.survey_project(net.project.found)).found
+    volumes = [found for found in contents if str(found.kind) == "BlockStorage" and found.key not in older]
+    await session.delete(kaas, deleteOnCascade="true")
+    if volumes:
+        await check_kept(session, "cluster-volumes-stay", "a DELETE with deleteOnCascade=true", *volumes)
+    else:
+        session.findings.note("cluster-volumes-stay", "the project has listed no volume of the cluster")
+    return {found.key for found in volumes}
+
+
 async def _list_resources(session: ProbeSession, net: TrialNetwork) -> set[tuple[str, str]]:
     """Returns kind and ID of the project's resources, including load balancers, for which we have no kind."""
     found = or_raise(await session.account.survey_project(net.project.found)).found
     path = f"{net.project.found.item_path}/providers/Aruba.Network/loadBalancers"
-    balancers = await session.account.cloud.list_resources(path)
+    balancers = await session.account.list_resources(path)
     rows = [(str(item.kind), item.live) for item in found]
     rows += [] if isinstance(balancers, Failure) else [("LoadBalancer", row) for row in balancers.rows]
     return {(kind, live.id.lower()) for kind, live in rows if live.state.lower() not in DELETION_STATES}
 
 
 async def _probe_pools(session: ProbeSession, kaas: CreatedResource) -> None:
-    await retag(session, kaas)
+    await session.retag(kaas)
     body = await session.build_put(kaas, {}, "tags")
     if not rejection_of(await session.send_put(kaas, body, {"nodePools": body["properties"]["nodePools"][:1]})):
         live = kaas.found.kind.translated((await session.wait_ready(kaas.found)).live)

@@ -8,12 +8,13 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.aruba.engine.act.requests import delete_request
-from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
 from hooks.cli.probe.account import ProbeError
-from hooks.cli.probe.session import CreatedResource, ProbeSession
-from hooks.cli.probe.trials import TrialNetwork, rejection_of, retag
+from hooks.cli.probe.data_loss import check_kept
+from hooks.cli.probe.session import CreatedResource, ProbeSession, ResourceFailedError, rejection_of
+from hooks.cli.probe.trials import TrialNetwork
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
 
@@ -39,13 +40,19 @@ class DatabaseLogin(NamedTuple):
 async def probe_dbaas(session: ProbeSession, net: TrialNetwork) -> CreatedResource:
     """Creates, probes and returns a DBaaS. It has no public address, and no rule lets anybody in."""
     dbaas = await session.create("DBaaS", "probe-dbaas", DBAAS_SPEC, *net)
-    login = await _create_user(session, dbaas, net.project)
+    login = await create_user(session, dbaas, net.project)
     await _probe_passwords(session, login)
     start = session.account.clock.now()
     database = await session.create("DBaaSDatabase", PROBE_NAME, {"name": PROBE_NAME}, dbaas, net.project)
     _record_time_zone(session, database.found.live, start)
     await _probe_names(session, database)
-    await session.create("DBaaSGrant", PROBE_NAME, {}, database, login.user, dbaas, net.project)
+    grant = await session.create("DBaaSGrant", PROBE_NAME, {}, database, login.user, dbaas, net.project)
+    try:
+        await session.retag(dbaas)
+    except ResourceFailedError:
+        session.findings.record("put-harmless", "the DBaaS has failed")
+        raise
+    await check_kept(session, "put-harmless", "the PUT", dbaas.found, database.found, login.user.found, grant.found)
     return await _probe_updates(session, dbaas)
 
 
@@ -54,7 +61,8 @@ async def probe_deletion(session: ProbeSession, dbaas: CreatedResource) -> None:
     kind = session.account.catalog["DBaaSDatabase"]
     path = f"{kind.collection.at(dbaas.found.ids)}/{PROBE_NAME}"
     result = await session.account.cloud.write(delete_request(kind, path))
-    session.findings.record("grants-hold", "" if rejection_of(result) else "deleted")
+    if not (isinstance(result, Failure) and result.cause is Cause.GONE):  # a PUT may have deleted the database
+        session.findings.record("grants-hold", "" if rejection_of(result) else "deleted")
 
 
 def _new_password() -> str:
@@ -65,7 +73,7 @@ def _new_password() -> str:
             return password
 
 
-async def _create_user(session: ProbeSession, dbaas: CreatedResource, project: CreatedResource) -> DatabaseLogin:
+async def create_user(session: ProbeSession, dbaas: CreatedResource, project: CreatedResource) -> DatabaseLogin:
     """Creates the user. A refusal means that it is too early, or that the encoding is wrong."""
     clock, start = session.account.clock, session.account.clock.monotonic()
     path = session.account.catalog["DBaaSUser"].collection.at(dbaas.found.ids)
@@ -143,9 +151,8 @@ async def _probe_names(session: ProbeSession, database: CreatedResource) -> None
 
 
 async def _probe_updates(session: ProbeSession, dbaas: CreatedResource) -> CreatedResource:
-    """Sends the operator's PUT, and then bodies that the operator avoids."""
+    """Repeats the operator's PUT, and then sends bodies that the operator avoids."""
     record = session.findings.record
-    await retag(session, dbaas)
     body = await session.build_put(dbaas, {}, "tags")
     record("same-size", rejection_of(await session.send_put(dbaas, body, {})))
     record("put-size", "" if rejection_of(await session.send_put(dbaas, body, {"storage": None})) else "accepted")

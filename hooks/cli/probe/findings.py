@@ -7,20 +7,23 @@ from typing import Any
 
 from hooks import __version__
 from hooks.aruba.importing import FoundResource
+from hooks.aruba.model.kind import Kind
+from hooks.cli.probe.needs import NeedChecker
 from hooks.common.kube_types.objects import Raw
 
 ASSUMPTIONS = MappingProxyType(
     {
         "missing": "an ID that does not exist returns 404",
-        "list-tags": "lists show the tags",
+        "list-tags": "if a GET shows tags, the list shows them too",
         "interfaces": "a server does not show its interfaces",
         "server-links": "a server links to its groups, volumes and address",
         "server-list": "a list shows as much of a server as a GET",
         "back-links": "a boot volume links to its server",
         "copy-links": "a volume does not link to its copies",
         "portless": "the port of a rule is * for ANY, and null for ICMP",
-        "create-tags": "a create request may have tags",
+        "create-tags": "a create request with tags is accepted",
         "create-response": "the response to a create has the ID",
+        "as-sent": "a ready resource shows no other values than those that were sent",
         "list-lag": "a new resource is listed at once",
         "read-lag": "a new resource can be read at once",
         "empty-project": "a new project is empty",
@@ -38,6 +41,7 @@ ASSUMPTIONS = MappingProxyType(
         "user-data": "cloud-init runs user data in base64",
         "second-associate": "a server accepts a security group that it already has",
         "incremental": "an Incremental backup needs no Full backup",
+        "volume-grows": "a PUT enlarges a volume",
         "volumes-stay": "the volumes of a deleted server are kept",
         "boot-reuse": "a new server accepts the boot volume, the address and the name of a deleted one",
         "backup-stays": "the backup of a deleted volume is kept",
@@ -56,6 +60,7 @@ ASSUMPTIONS = MappingProxyType(
         "name-case": "names of databases may differ only in case",
         "grants-hold": "a database with a grant cannot be deleted",
         "same-size": "a PUT of a DBaaS may repeat its size",
+        "put-harmless": "a PUT of a DBaaS keeps its state, databases, users and grants",
         "put-size": "a PUT of a DBaaS without its size is refused",
         "put-omits": "a PUT of a DBaaS keeps the autoscaling that it omits",
         "flavor-fixed": "a PUT of a DBaaS with another flavor is refused",
@@ -67,8 +72,8 @@ ASSUMPTIONS = MappingProxyType(
         "kubeconfig-login": "the kubeconfig has a token or certificate that a Component can use",
         "kubeconfig-life": "that login is valid for at least two days",
         "pods-reach": "a Pod reaches the private address of a DBaaS",
-        "cluster-leftovers": "volumes and load balancers of a cluster are deleted with it",
-        "as-sent": "a resource of a --trial shows the values that it was created with",
+        "cluster-leftovers": "a deleted cluster leaves nothing but the volumes that its project has listed",
+        "cluster-volumes-stay": "the volumes of a deleted cluster are kept",
         "mirror": "the other VPC shows a peering, and marks it as a mirror",
         "mirror-tags": "that mirror has no tags",
         "mirror-goes": "that mirror is deleted with the peering",
@@ -80,6 +85,7 @@ ASSUMPTIONS = MappingProxyType(
         "job-runs": "a job stops its server on time",
         "job-goes": "lists drop a deleted job",
         "restore-record": "the volume of a deleted restore is kept",
+        "incremental-stays": "an Incremental backup is kept and can be restored without its Full backup",
         "key-name": "a key and a KMIP keep a name that ends with the owner tag",
         "kmip-form": "the download of a KMIP has certificate and key in PEM",
         "kmip-delete": "the DELETE of a KMIP returns no error",
@@ -87,14 +93,28 @@ ASSUMPTIONS = MappingProxyType(
         "kms-month": "a KMS can be billed by the month",
         "registry-create": "creating a registry needs no password",
         "registry-reset": "resetAdminPassword gives the administrator of a registry a password",
+        "registry-volume-stays": "the volume of a deleted registry is kept",
         "database-lag": "a new database can be backed up at once",
         "database-backup-tags": "the backup of a database keeps its tags",
+        "database-backup-stays": "the backup of a database outlives the database and its DBaaS",
         "database-restore": "the backup of a database can be restored",
         "database-restore-state": "a DBaaS or its backup shows that a restore is running",
         "database-restore-date": "a restored database keeps its creation date",
+        "database-restore-scope": "a restore keeps another database, with its creation date, user and grant",
     }
 )
 """The assumptions, by a key that reports use and that must not change."""
+_NO_CONTENTS = "the API cannot show whether the data is intact"
+LIMITS = MappingProxyType(
+    {
+        "volume-grows": "the API cannot show the size that a server sees",
+        "put-harmless": "the API cannot show a restart, or the tables",
+        "database-restore-scope": "the API cannot show whether the tables of that database are overwritten",
+        **dict.fromkeys(("volumes-stay", "boot-reuse", "backup-stays", "incremental-stays"), _NO_CONTENTS),
+        **dict.fromkeys(("database-backup-stays", "cluster-volumes-stay", "registry-volume-stays"), _NO_CONTENTS),
+    }
+)
+"""What the confirmation of an assumption does not prove."""
 _WORD = re.compile(r"[A-Za-z]{1,40}")
 _PUBLIC_FIELDS = ("state", "type", "kind", "protocol", "direction", "billingPeriod")
 _MAX_DEPTH = 12
@@ -103,7 +123,10 @@ _MAX_DEPTH = 12
 class ProbeFindings:
     """Collects a verdict for each assumption. One contradiction outweighs any number of confirmations."""
 
-    def __init__(self) -> None:
+    def __init__(self, needs: NeedChecker) -> None:
+        self.needs = needs
+        self._notes: dict[str, dict[str, None]] = {}
+        self._differences: dict[tuple[str, str, str], set[str]] = {}
         self._observed: dict[str, str] = {}
         self._shapes: dict[str, list[Any]] = {}
 
@@ -112,6 +135,17 @@ class ProbeFindings:
         assert key in ASSUMPTIONS
         self._observed[key] = self._observed.get(key) or contradiction
 
+    def note(self, key: str, text: str) -> None:
+        """Adds to a verdict what it covers, or why there is none. That text is published too."""
+        assert key in ASSUMPTIONS
+        self._notes.setdefault(key, {})[text] = None
+
+    def record_difference(self, kind: Kind, member: str, difference: str, source: str) -> None:
+        """Records that a response differs from the request. By itself, that contradicts nothing."""
+        if kind.collection.flat:
+            member = member.partition(".")[2]
+        self._differences.setdefault((str(kind), member, difference), set()).add(source)
+
     def record_response(self, source: str, found: FoundResource) -> None:
         shapes_so_far = self._shapes.setdefault(f"{source} {found.kind}", [])
         if (new_shape := anonymize(found.live.body)) not in shapes_so_far:
@@ -119,23 +153,44 @@ class ProbeFindings:
 
     @property
     def is_empty(self) -> bool:
-        return not self._observed
+        return not (self._observed or self.needs.is_contradicted)
 
     @property
     def is_contradicted(self) -> bool:
-        return any(self._observed.values())
+        return any(self._observed.values()) or self.needs.is_contradicted
 
     def verdict(self, key: str) -> str:
         return "not tried" if key not in self._observed else "contradicted" if self._observed[key] else "confirmed"
 
+    def _notes_on(self, key: str) -> list[str]:
+        limit = [LIMITS[key]] if key in LIMITS and self.verdict(key) == "confirmed" else []
+        return [*self._notes.get(key, ()), *limit]
+
     def format_lines(self) -> Iterator[str]:
         for key, text in ASSUMPTIONS.items():
-            suffix = f"; seen: {self._observed[key]}" if self._observed.get(key) else ""
-            yield f"{self.verdict(key):<12}  {text}" + (suffix)
+            seen = [f"seen: {self._observed[key]}"] if self._observed.get(key) else []
+            yield "; ".join([f"{self.verdict(key):<12}  {text}", *seen, *self._notes_on(key)])
+        for (kind, member, difference), sources in sorted(self._differences.items()):
+            yield f"{'observed':<12}  {member} of {kind} is {difference} in: {', '.join(sorted(sources))}"
+        yield from self.needs.format_lines()
 
     def as_json(self) -> Raw:
-        verdicts = {key: {"verdict": self.verdict(key), "seen": self._observed.get(key, "")} for key in ASSUMPTIONS}
-        return {"format": 1, "version": __version__, "assumptions": verdicts, "responses": self._shapes}
+        verdicts = {
+            key: {"verdict": self.verdict(key), "seen": self._observed.get(key, ""), "notes": self._notes_on(key)}
+            for key in ASSUMPTIONS
+        }
+        differences = [
+            {"kind": kind, "member": member, "difference": difference, "responses": sorted(sources)}
+            for (kind, member, difference), sources in sorted(self._differences.items())
+        ]
+        return {
+            "format": 1,
+            "version": __version__,
+            "assumptions": verdicts,
+            "needs": [row._asdict() for row in self.needs.verdicts()],
+            "differences": differences,
+            "responses": self._shapes,
+        }
 
 
 def anonymize(value: Any, name: str = "", depth: int = _MAX_DEPTH) -> Any:

@@ -22,6 +22,8 @@ class ProbeJournal(BaseModel):
     account: str
     """A digest of the API key's ID: with another key, an empty list would prove nothing."""
     last_create: AwareDatetime
+    project_id: str = ""
+    """Finds the project if lists lack its name."""
 
     @classmethod
     def begin(cls, account: str, now: datetime) -> Self:

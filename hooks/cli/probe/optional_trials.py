@@ -7,29 +7,26 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.engine.act.requests import delete_request
-from hooks.aruba.engine.observe.values import actual_values, desired_values, differs
-from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.importing import FoundResource
 from hooks.aruba.kinds.containerregistry import password_state
 from hooks.aruba.kinds.ipsec import CLIENT
 from hooks.aruba.kinds.kmip import read_pem
-from hooks.aruba.model.annotations import listing_delay
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.fields import set_at
-from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
+from hooks.cli.probe import database_backups, volumes
 from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
-from hooks.cli.probe.databases import DBAAS_SPEC, PROBE_NAME
+from hooks.cli.probe.data_loss import check_deletion
+from hooks.cli.probe.databases import PROBE_NAME
 from hooks.cli.probe.read_only import probe_project
-from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession
-from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork, rejection_of, retag
+from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession, error_status, rejection_of
+from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork
 from hooks.common.times import format_time, parse_time
 
 PSK_PATH = f"{CLIENT}.psk.secret"
 UNUSED_PEER = "203.0.113.1"
 """Reserved for documentation (RFC 5737), so the tunnel calls no real peer."""
 JOB_DELAY, JOB_TIMEOUT = timedelta(minutes=5), 900.0
-BACKUP_POLL = 60.0
 
 
 async def _probe_peering(session: ProbeSession, net: TrialNetwork) -> None:
@@ -40,15 +37,15 @@ async def _probe_peering(session: ProbeSession, net: TrialNetwork) -> None:
     ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "10.30.1.0/24"}
     route = await session.create("VPCPeeringRoute", "probe-route", ranges, peering, net.vpc, net.project)
     path = peering.found.kind.collection.at(other.found.ids)
-    listing = or_raise(await session.account.cloud.list_resources(path))
+    listing = or_raise(await session.account.list_resources(path))
     mirrors = [FoundResource(peering.found.kind, path, row) for row in listing.rows]
     session.findings.record("mirror", "" if mirrors else "no mirror")
     for mirror in mirrors:
         session.findings.record_response("mirror", mirror)
         session.findings.record("mirror", "" if mirror.live.is_mirror else "not marked")
         session.findings.record("mirror-tags", "tags" if mirror.live.tags else "")
-    await _compare_with_spec(session, net, peering, route)
-    await retag(session, peering, route)
+    await probe_project(session.account, net.project.found, session.findings)
+    await session.retag(peering, route)
     await session.delete(route)
     await session.delete(peering)
     for mirror in mirrors:
@@ -64,13 +61,13 @@ async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
     session.findings.record("tunnel-key", "shown" if key in str(tunnel.found.live.body) else "")
     ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "192.168.129.0/24"}
     route = await session.create("VPNRoute", "probe-office", ranges, tunnel, net.project)
-    await _compare_with_spec(session, net, tunnel, route)
-    await retag(session, route)
-    body = await session.build_put(tunnel, {"ike": {"lifetime": 28800}}, "ike.lifetime")
+    await probe_project(session.account, net.project.found, session.findings)
+    await session.retag(route)
+    change = {"ike": {"lifetime": 28800}}
+    body = await session.build_put(tunnel, change, "ike.lifetime")
     set_at(body["properties"], PSK_PATH, secrets.token_hex(16))
-    lifetime = f"{CLIENT}.ike.lifetime"
-    session.findings.record("tunnel-put", await session.try_put(tunnel, body, lambda live: live.get(lifetime) == 28800))
-    subnets = or_raise(await session.account.cloud.list_resources(net.subnet.found.path)).rows
+    await session.check_change("tunnel-put", tunnel, change, "ike.lifetime", body)
+    subnets = or_raise(await session.account.list_resources(net.subnet.found.path)).rows
     own_subnets = [row for row in subnets if row.id.lower() in tunnel.found.kind.part_ids(tunnel.found.live)]
     session.findings.record("tunnel-subnet", "" if own_subnets else "not named")
     await session.delete(route)
@@ -83,13 +80,13 @@ async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
     record, clock = session.findings.record, session.account.clock
     boot = await session.create("BlockStorage", "probe-system", {"bootable": True, "image": "LU24-001"}, net.project)
     server = await session.create("CloudServer", "probe-night", {"flavorName": "CSO1A2"}, *net, boot)
+    await volumes.probe_growth(session, boot, attached=True)
     spec = {"action": "PowerOn", "cron": "0 20 * * *", "until": format_time(clock.now() + timedelta(days=2))}
     daily = await session.create("ScheduledJob", "probe-daily", spec, server, net.project)
     if (due := parse_time(daily.found.live.get("nextExecution"))) is not None:
         record("job-zone", "" if due.astimezone(UTC).hour == 20 else f"{due.astimezone(UTC):%H:%M} UTC for 20:00")
-    await _compare_with_spec(session, net, daily)
-    paused = await session.try_change(daily, {"enabled": False}, "enabled", lambda state: state.get("enabled") is False)
-    record("job-pause", paused)
+    await probe_project(session.account, net.project.found, session.findings)
+    await session.check_change("job-pause", daily, {"enabled": False}, "enabled")
     spec = {"action": "PowerOff", "at": format_time(clock.now() + JOB_DELAY)}
     await session.create("ScheduledJob", "probe-once", spec, server, net.project)
     polls = round(JOB_TIMEOUT / POLL_INTERVAL)
@@ -100,14 +97,7 @@ async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
 
 
 async def _probe_restore(session: ProbeSession, net: TrialNetwork) -> None:
-    volume = await session.create("BlockStorage", "probe-scratch", {}, net.project)
-    backup = await session.create("Backup", "probe-copy", {}, volume, net.project)
-    restore = await session.create("VolumeRestore", "probe-restore", {}, backup, volume, net.project)
-    await _compare_with_spec(session, net, restore)
-    await retag(session, restore)
-    await session.delete(restore)
-    is_gone = await session.is_gone(volume.found, DELETION_STATES)
-    session.findings.record("restore-record", "the volume was deleted" if is_gone else "")
+    await volumes.probe_restore(session, net.project)
 
 
 async def _probe_keys(session: ProbeSession, net: TrialNetwork) -> None:
@@ -116,14 +106,14 @@ async def _probe_keys(session: ProbeSession, net: TrialNetwork) -> None:
     key = await session.create("KMSKey", "probe-key", {"algorithm": "Aes"}, kms, net.project)
     kmip = await session.create("KMIP", "probe-kmip", {}, kms, net.project)
     record("key-name", "" if key.found.owner_tags and kmip.found.owner_tags else "another name")
-    await _compare_with_spec(session, net, kms, key, kmip)
-    await retag(session, kms)
+    await probe_project(session.account, net.project.found, session.findings)
+    await session.retag(kms)
     result = await session.account.cloud.download(f"{kmip.found.item_path}/download")
     if isinstance(result, Failure):
-        record("kmip-form", _error_status(result))
+        record("kmip-form", error_status(result))
     else:
         record("kmip-form", next((f"no PEM in {name}" for name in ("cert", "key") if not read_pem(name, result)), ""))
-    record("kmip-delete", _error_status(await session.send(delete_request(kmip.found.kind, kmip.found.item_path))))
+    record("kmip-delete", error_status(await session.send(delete_request(kmip.found.kind, kmip.found.item_path))))
     while not await session.is_gone(kmip.found):  # otherwise it could be the reason for the refusal
         await session.account.clock.sleep(POLL_INTERVAL)
     refusal = rejection_of(await session.account.cloud.write(delete_request(kms.found.kind, kms.found.item_path)))
@@ -145,9 +135,11 @@ async def _probe_registry(session: ProbeSession, net: TrialNetwork) -> None:
             return session.findings.record("registry-create", rejection_of(registry))
         raise ProbeError(registry.text)
     session.findings.record("registry-create")
-    await _compare_with_spec(session, net, registry)
-    await retag(session, registry)
-    return await _probe_password_reset(session, registry)
+    await probe_project(session.account, net.project.found, session.findings)
+    await session.retag(registry)
+    await _probe_password_reset(session, registry)
+    await check_deletion(session, "registry-volume-stays", registry, volume.found)
+    return None
 
 
 async def _probe_password_reset(session: ProbeSession, registry: CreatedResource) -> None:
@@ -155,7 +147,7 @@ async def _probe_password_reset(session: ProbeSession, registry: CreatedResource
     metadata = (await session.build_put(registry, {}, "tags"))["metadata"]
     result = await session.send(Call("PUT", f"{registry.found.item_path}/resetAdminPassword", {"metadata": metadata}))
     if isinstance(result, Failure):
-        return session.findings.record("registry-reset", _error_status(result))
+        return session.findings.record("registry-reset", error_status(result))
     session.findings.record_response("reset", registry.found._replace(live=result))
     found = await session.wait_ready(registry.found, lambda live: password_state(live) == "Set", MAX_ATTEMPTS)
     return session.findings.record("registry-reset", "" if password_state(found.live) == "Set" else "no password")
@@ -169,72 +161,6 @@ async def _probe_monthly_kms(session: ProbeSession, net: TrialNetwork) -> None:
         session.findings.record("kms-month", "" if kms.found.live.get("billingPeriod") == "Month" else "another period")
 
 
-async def _probe_database_backup(session: ProbeSession, net: TrialNetwork) -> None:
-    await _back_up_database(session, net, "probe")
-
-
-async def _back_up_database(
-    session: ProbeSession, net: TrialNetwork, prefix: str
-) -> tuple[FoundResource, FoundResource, FoundResource]:
-    """Creates and returns a DBaaS, a database and its backup. `prefix` keeps the names of two trials apart."""
-    dbaas = await session.create("DBaaS", f"{prefix}-dbaas", DBAAS_SPEC, *net)
-    database = await session.create("DBaaSDatabase", PROBE_NAME, {"name": PROBE_NAME}, dbaas, net.project)
-    clock, (too_early,) = session.account.clock, session.account.catalog["DBaaSBackup"].refusals
-    start, parents = clock.now(), (database, dbaas, net.project)
-    while True:
-        waited = clock.now() - start
-        backup = await session.try_create("DBaaSBackup", f"{prefix}-dump", {"zone": "ITBG-1"}, *parents)
-        if waited > too_early.early or not rejection_of(backup):
-            break
-        await clock.sleep(BACKUP_POLL)
-    lag = f"after {waited.total_seconds():.0f} s" if waited.total_seconds() >= BACKUP_POLL else ""
-    session.findings.record("database-lag", "later, or never" if rejection_of(backup) else lag)
-    session.findings.record("database-backup-tags", "" if or_raise(backup).found.owner_tags else "no tags")
-    await _compare_with_spec(session, net, or_raise(backup))
-    return dbaas.found, database.found, or_raise(backup).found
-
-
-async def _probe_database_restore(session: ProbeSession, net: TrialNetwork) -> None:
-    """Restores an empty database. The probe cannot log in, so it does not see the data."""
-    dbaas, database, backup = await _back_up_database(session, net, "probe-restored")
-    account, record = session.account, session.findings.record
-    invocation = account.catalog["DBaaSRestore"].invocation
-    assert invocation is not None
-    await session.wait_ready(dbaas)
-    session.log("restoring the database")
-    refusal = _error_status(await account.cloud.write(Call("POST", f"{backup.item_path}/{invocation.name}")))
-    record("database-restore", refusal)
-    if refusal:
-        return
-    record("database-restore-state", "" if await _shows_work(session, dbaas, backup) else "both stay ready")
-    for found in (dbaas, backup):
-        await session.wait_ready(found)
-    record("database-restore-date", "" if await account.find_in_list(database) else "another date, or no database")
-
-
-async def _shows_work(session: ProbeSession, *resources: FoundResource) -> bool:
-    """Whether one of the resources stops being ready within the time for which the operator looks for that."""
-    clock = session.account.clock
-    until = clock.now() + listing_delay(EngineSettings().create_window)
-    while clock.now() < until:
-        for found in resources:
-            live = await session.account.read(found)
-            if live is not None and classify_state(found.kind.states, live.state) is not StateClass.READY:
-                return True
-        await clock.sleep(POLL_INTERVAL)
-    return False
-
-
-async def _compare_with_spec(session: ProbeSession, net: TrialNetwork, *resources: CreatedResource) -> None:
-    """Compares resources with their spec as the operator does, which would report any difference as endless drift."""
-    await probe_project(session.account, net.project.found, session.findings)
-    for created in resources:
-        kind = created.found.kind
-        desired, actual = desired_values(kind, created.subject.references), actual_values(kind, created.found.live)
-        drifted = (name for name in desired if differs(kind, kind.by_name[name], desired[name], actual[name]))
-        session.findings.record("as-sent", next((f"another {name} in a {kind}" for name in drifted), ""))
-
-
 async def _check_disappears(
     session: ProbeSession, key: str, found: FoundResource, states: tuple[str, ...] = DELETION_STATES
 ) -> None:
@@ -246,28 +172,31 @@ async def _check_disappears(
     return session.findings.record(key, "it stays")
 
 
-def _error_status(result: object) -> str:
-    """Returns `HTTP 4xx` or the like for a failure. Stops the probe if there was no response, which proves nothing."""
-    if isinstance(result, Failure) and not result.status:
-        raise ProbeError(result.text)
-    return f"HTTP {result.status}" if isinstance(result, Failure) else ""
-
-
 class Trial(NamedTuple):
     creates: str
     run: Callable[[ProbeSession, TrialNetwork], Awaitable[None]]
+    kinds: tuple[str, ...] = ()
+    """The kinds that no other option creates, or not as cheaply."""
 
 
 TRIALS = MappingProxyType(
     {
-        "peering": Trial("a second VPC with a subnet, a peering and its route", _probe_peering),
-        "vpn": Trial("an address, a VPN tunnel and its route", _probe_vpn),
-        "job": Trial("a CSO1A2 server with its volume, and two scheduled jobs", _probe_job),
-        "restore": Trial("a volume, its backup and a restore", _probe_restore),
-        "keys": Trial("a KMS with a key and a KMIP", _probe_keys),
+        "peering": Trial(
+            "a second VPC with a subnet, a peering and its route", _probe_peering, ("VPCPeering", "VPCPeeringRoute")
+        ),
+        "vpn": Trial("an address, a VPN tunnel and its route", _probe_vpn, ("VPNTunnel", "VPNRoute")),
+        "job": Trial("a CSO1A2 server with its volume, and two scheduled jobs", _probe_job, ("ScheduledJob",)),
+        "restore": Trial("a volume, two backups and their restores", _probe_restore, ("VolumeRestore",)),
+        "keys": Trial("a KMS with a key and a KMIP", _probe_keys, ("KMS", "KMSKey", "KMIP")),
         "kms-month": Trial("a KMS with the billing period of a WHOLE MONTH", _probe_monthly_kms),
-        "registry": Trial("an address, a volume and a registry (undeletable if it fails)", _probe_registry),
-        "database-backup": Trial("a DBO1A2 database server, a database and its backup", _probe_database_backup),
-        "database-restore": Trial("a DBO1A2 database server, a backup and its restore", _probe_database_restore),
+        "registry": Trial(
+            "an address, a volume and a registry (undeletable if it fails)", _probe_registry, ("ContainerRegistry",)
+        ),
+        "database-backup": Trial(
+            "a DBO1A2 database server, a database and its backup", database_backups.probe_backup, ("DBaaSBackup",)
+        ),
+        "database-restore": Trial(
+            "a DBO1A2 database server, two databases, a backup and its restore", database_backups.probe_restore
+        ),
     }
 )

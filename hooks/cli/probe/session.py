@@ -1,4 +1,9 @@
-"""Creates, changes and deletes resources in the probe's own project, with the operator's own requests."""
+"""Creates, changes and deletes resources in the probe's own project, with the operator's own requests.
+
+Each response to these writes, and each later read, is compared with the request.
+"""
+
+from __future__ import annotations
 
 import secrets
 from collections.abc import Callable, Mapping
@@ -8,6 +13,7 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 from hooks.aruba.engine.act.requests import PutSubject, create_request, delete_request, put_body
+from hooks.aruba.engine.observe.values import actual_values, desired_values, differs
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.importing import FoundResource
@@ -16,14 +22,21 @@ from hooks.aruba.model.kind import Action, Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
-from hooks.cli.probe.account import POLL_INTERVAL, AccountReader, ProbeError, or_raise
+from hooks.cli.probe.account import POLL_INTERVAL, AccountReader, ProbeError, or_raise, with_id
+from hooks.cli.probe.comparison import RequestComparison, is_hidden
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.cli.probe.journal import ProbeJournal
+from hooks.cli.probe.needs import has_all_needs
 from hooks.common.kube_types.objects import ObjectMeta, Raw
 
 MAX_ATTEMPTS = 20
 """Attempts of a write that the cloud rejects for the moment."""
 RETRIED_CAUSES = (Cause.NOT_READY, Cause.THROTTLED, Cause.BUSY)
+FIRST_TAG, SECOND_TAG = "probing", "probed"
+
+
+class ResourceFailedError(ProbeError):
+    """A resource of the probe has failed or disappeared."""
 
 
 class CreatedResource(NamedTuple):
@@ -44,7 +57,8 @@ class ProbeSession:
         file: Path,
         log: Callable[[str], None],
     ) -> None:
-        self.account = account
+        self._comparison = RequestComparison(findings, account.clock)
+        self.account = account._replace(observers=(*account.observers, self._comparison.compare))
         self.findings = findings
         self.journal = journal
         self._journal_file = file
@@ -80,38 +94,52 @@ class ProbeSession:
             )
         ]
         names = {item.field: [{"name": "x"}] if kind.by_name[item.field].many else {"name": "x"} for item in objects}
-        references = ResolvedRefs(kind.spec.model_validate({**names, **spec}), "", tuple(objects), (), ())
+        tags = {"tags": [FIRST_TAG]} if "tags" in kind.by_name else {}
+        references = ResolvedRefs(kind.spec.model_validate({**names, **tags, **spec}), "", tuple(objects), (), ())
         meta = ObjectMeta(name=name, uid=str(UUID(secrets.token_hex(16))))
         subject = PutSubject(kind, meta, references, created_by_us=True)
         path = kind.collection.at({key: value for item in parents for key, value in item.found.ids.items()})
-        old_ids = {row.id for row in or_raise(await self.account.cloud.list_resources(path)).rows}
+        old_ids = {row.id for row in or_raise(await self.account.list_resources(path)).rows}
         self.log(f"creating {kind} {name}")
         user_data = {"userData": spec["userData"].encode()} if "userData" in spec else {}
         call = create_request(kind, subject.meta, references, path, secret or user_data)
-        result = await self._post(call._replace(body=body or call.body))
+        call, result = await self._post(call._replace(body=body or call.body))
         if isinstance(result, Failure):
             return result
-        if kind.collection.by_name:  # its ID follows from a date, in which the response and the list may differ
-            found = await self._wait_until_visible(FoundResource(kind, path, Live({})), name, old_ids)
-            if result.id:
-                self.findings.record("date-stable", "" if result.id == found.live.id else f"another one for a {kind}")
-            return CreatedResource(found, subject)
-        self.findings.record("create-response", "" if result.id else "no ID")
-        found = await self._wait_until_visible(FoundResource(kind, path, result), name, old_ids)
-        return CreatedResource(await self.wait_ready(found), subject)
+        found = await self._find_created(FoundResource(kind, path, result), name, old_ids)
+        if not with_id(result).id:  # so `send` could not know the resource
+            self._compare_create(found._replace(live=with_id(result, found.live.id)), call)
+        ready = await self.wait_ready(found, lambda live: has_all_needs(found._replace(live=live)), MAX_ATTEMPTS)
+        await self.account.find_in_list(found)  # the row of the ready resource is compared too
+        return CreatedResource(found if kind.collection.by_name else ready, subject)
 
-    async def _post(self, call: Call) -> Live | Failure:
+    async def _post(self, call: Call) -> tuple[Call, Live | Failure]:
+        """Sends a create, and again without tags if they are refused. Returns the last request and its result."""
         assert call.body is not None
         result = await self.send(call)
         if "metadata" not in call.body:
-            return result
+            return call, result
         if isinstance(result, Failure) and result.cause is Cause.SEMANTIC and "Tag" in result.text:
             self.findings.record("create-tags", "refused")
             metadata = {key: value for key, value in call.body["metadata"].items() if key != "tags"}
-            return await self.send(call._replace(body={**call.body, "metadata": metadata}))
+            call = call._replace(body={**call.body, "metadata": metadata})
+            return call, await self.send(call)
         if not isinstance(result, Failure):
             self.findings.record("create-tags")
-        return result
+        return call, result
+
+    async def _find_created(self, response: FoundResource, name: str, old_ids: set[str]) -> FoundResource:
+        """Returns the resource of a create as its list shows it."""
+        kind, created_id = response.kind, response.live.id
+        if kind.collection.by_name:  # its ID follows from a date, in which the response and the list may differ
+            found = await self._wait_until_visible(response._replace(live=Live({})), name, old_ids)
+            if created_id:
+                self.findings.record("date-stable", "" if created_id == found.live.id else f"another one for a {kind}")
+            return found
+        self.findings.record("create-response", "" if created_id else "no ID")
+        if kind.owner is None:
+            self._update_journal(project_id=created_id)
+        return await self._wait_until_visible(response._replace(live=with_id(response.live)), name, old_ids)
 
     async def _wait_until_visible(self, found: FoundResource, name: str, old_ids: set[str]) -> FoundResource:
         """Waits until the list has the resource and a GET finds it, and notes whether that took time."""
@@ -120,8 +148,11 @@ class ProbeSession:
         states, any_name = [], found.kind.collection.cloud_names or found.kind.collection.tag_in_name
         while True:
             live = await self.account.read(found) if found.live.id else None
-            rows = or_raise(await self.account.cloud.list_resources(found.path)).rows
-            row = next((item for item in rows if (any_name or item.name == name) and item.id not in old_ids), None)
+            rows = or_raise(await self.account.list_resources(found.path)).rows
+            if not all(item.id for item in rows):
+                raise ProbeError(f"the cloud lists a {found.kind} without {found.kind.collection.id_member}")
+            named = (item for item in rows if (any_name or item.name == name) and item.id not in old_ids)
+            row = next((item for item in rows if item.id == found.live.id), None) or next(named, None)
             states += [item.state for item in (live, row) if item is not None]
             if live is not None and row is not None:
                 break
@@ -142,11 +173,15 @@ class ProbeSession:
         self, found: FoundResource, predicate: Callable[[Live], bool] = lambda _: True, polls: int = -1
     ) -> FoundResource:
         """Waits until the resource is ready and `predicate` is true, for at most `polls` reads of a ready resource."""
+        without_state = 0
         while True:
             live = await self.account.read(found)
             state = classify_state(found.kind.states, live.state) if live else StateClass.GONE
             if live is None or state is StateClass.FAILED:
-                raise ProbeError(f"{found} is {state.value}. {live.failure_reason if live else ''}".strip())
+                raise ResourceFailedError(f"{found} is {state.value}. {live.failure_reason if live else ''}".strip())
+            without_state = without_state + 1 if state is StateClass.IN_PROGRESS and not live.state else 0
+            if without_state > MAX_ATTEMPTS:
+                raise ProbeError(f"{found} shows no state, so it is unknown when it is ready")
             if state is StateClass.READY:
                 polls -= 1
                 if predicate(live) or polls == 0:
@@ -158,22 +193,42 @@ class ProbeSession:
         attempts = MAX_ATTEMPTS
         while True:
             if call.method == "POST":
-                self.journal = self.journal.model_copy(update={"last_create": self.account.clock.now()})
-                self.journal.save(self._journal_file)
+                self._update_journal(last_create=self.account.clock.now())
             result = await self.account.cloud.write(call)
+            if not isinstance(result, Failure):
+                self._compare_write(call, result)
             attempts -= 1
             if not attempts or not isinstance(result, Failure) or result.cause not in RETRIED_CAUSES:
                 return result
             await self.account.clock.sleep(result.retry_after or POLL_INTERVAL)
 
+    def _update_journal(self, **changes: object) -> None:
+        self.journal = self.journal.model_copy(update=changes)
+        self.journal.save(self._journal_file)
+
+    def _compare_write(self, call: Call, response: Live) -> None:
+        """Records a create or PUT for all later comparisons, and compares its own response. Ignores other writes."""
+        path, _, resource_id = call.path.rpartition("/") if call.method == "PUT" else (call.path, "", "")
+        kind, live = self.account.kind_at(path), with_id(response, resource_id)
+        if kind is None or call.body is None or not live.id:
+            return
+        found = FoundResource(kind, path, live)
+        if call.method == "POST":
+            self._compare_create(found, call)
+        else:
+            self._comparison.record_put(found, call.body)
+            self._comparison.compare("put", found)
+
+    def _compare_create(self, response: FoundResource, call: Call) -> None:
+        assert call.body is not None
+        self._comparison.record_create(response, call.body)
+        self._comparison.compare("create", response)
+
     async def build_put(self, created: CreatedResource, spec: Raw, field: str) -> Raw:
         """Returns the body of the operator's PUT for a changed spec."""
-        kind, old = created.found.kind, created.subject.references
-        assert old.spec is not None
-        put = next(item for item in kind.changes if isinstance(item, Put))
-        new = kind.spec.model_validate({**old.spec.model_dump(exclude_unset=True), **spec})
+        put = next(item for item in created.found.kind.changes if isinstance(item, Put))
         live = (await self.wait_ready(created.found)).live
-        return put_body(created.subject._replace(references=old._replace(spec=new)), put, [field], live)
+        return put_body(_edit(created.subject, spec), put, [field], live)
 
     async def send_put(self, created: CreatedResource, body: Raw, properties: Raw) -> Live | Failure:
         """Sends the body with other properties, as soon as the resource is ready. None removes one."""
@@ -181,18 +236,31 @@ class ProbeSession:
         changed = {name: value for name, value in (body["properties"] | properties).items() if value is not None}
         return await self.send(Call("PUT", created.found.item_path, body | {"properties": changed}))
 
-    async def try_change(self, created: CreatedResource, spec: Raw, field: str, applied: Callable[[Live], bool]) -> str:
-        """Sends the PUT for a changed spec. Returns what went wrong, in words that a report may have."""
-        return await self.try_put(created, await self.build_put(created, spec, field), applied)
-
-    async def try_put(self, created: CreatedResource, body: Raw, is_applied: Callable[[Live], bool]) -> str:
+    async def check_change(
+        self, key: str, created: CreatedResource, spec: Raw, field: str, body: Raw | None = None
+    ) -> None:
+        """Sends the PUT for a changed spec, or else `body`, and records under `key` whether it changes the field."""
         kind = created.found.kind
-        result = await self.send(Call("PUT", created.found.item_path, body))
+        result = await self.send(
+            Call("PUT", created.found.item_path, body or await self.build_put(created, spec, field))
+        )
         if isinstance(result, Failure):
             self.log(result.text)
-            return f"HTTP {result.status} for a {kind}"
-        found = await self.wait_ready(created.found, is_applied, MAX_ATTEMPTS)
-        return "" if is_applied((found).live) else f"no effect on a {kind}"
+            return self.findings.record(key, f"HTTP {result.status} for a {kind}")
+        desired = desired_values(kind, _edit(created.subject, spec).references)[field]
+
+        def is_settled(live: Live) -> bool:
+            actual = actual_values(kind, live)[field]
+            return is_hidden(actual) or not differs(kind, kind.by_name[field], desired, actual)
+
+        live = (await self.wait_ready(created.found, is_settled, MAX_ATTEMPTS)).live
+        if is_hidden(actual_values(kind, live)[field]):
+            return self.findings.note(key, f"not for a {kind}, which shows no {field}")
+        return self.findings.record(key, "" if is_settled(live) else f"no effect on a {kind}")
+
+    async def retag(self, *resources: CreatedResource) -> None:
+        for created in resources:
+            await self.check_change("put-tags", created, {"tags": [SECOND_TAG]}, "tags")
 
     async def attach(self, server: CreatedResource, field: str, other: CreatedResource) -> Live | Failure:
         found = await self.wait_ready(server.found)
@@ -201,20 +269,48 @@ class ProbeSession:
         return await self.send(Call("POST", f"{found.item_path}/{action.name}", body))
 
     async def delete(self, created: CreatedResource, **query: str) -> None:
+        or_raise(await self.try_delete(created, **query))
+
+    async def try_delete(self, created: CreatedResource, **query: str) -> Failure | None:
         """Deletes a resource, waits for that, and records how the cloud shows a deleted resource."""
         found = await self.wait_ready(created.found)
         self.log(f"deleting {found.kind} {found.live.name}")
         call = delete_request(found.kind, found.item_path)
-        or_raise(await self.send(call._replace(query={**call.query, **query})))
+        if isinstance(result := await self.send(call._replace(query={**call.query, **query})), Failure):
+            return result
         while not await self.is_gone(found):
             await self.account.clock.sleep(POLL_INTERVAL)
         self.findings.record("deleted-list", "" if await self.account.find_in_list(found) is None else "Deleted")
         reading = await self.account.cloud.get_resource(found.path, found.live.id)
         self.findings.record("deleted-read", f"HTTP {reading.status}" if isinstance(reading, Failure) else "")
+        return None
 
     async def is_gone(self, found: FoundResource, states: tuple[str, ...] = ("deleted",)) -> bool:
         row = await self.account.find_in_list(found)
         return row is None or row.state.lower() in states
+
+
+def rejection_of(result: object) -> str:
+    """Returns `HTTP 4xx` for a rejection, or "". Any other failure stops the probe, because its effect is unknown."""
+    if not isinstance(result, Failure):
+        return ""
+    if result.cause not in (Cause.SEMANTIC, Cause.CONFLICT, Cause.NOT_READY):
+        raise ProbeError(result.text)
+    return f"HTTP {result.status}"
+
+
+def error_status(result: object) -> str:
+    """Returns `HTTP 4xx` or the like for a failure. Stops the probe if there was no response, which proves nothing."""
+    if isinstance(result, Failure) and not result.status:
+        raise ProbeError(result.text)
+    return f"HTTP {result.status}" if isinstance(result, Failure) else ""
+
+
+def _edit(subject: PutSubject, changes: Raw) -> PutSubject:
+    old = subject.references
+    assert old.spec is not None
+    spec = subject.kind.spec.model_validate({**old.spec.model_dump(exclude_unset=True), **changes})
+    return subject._replace(references=old._replace(spec=spec))
 
 
 def _as_object(found: FoundResource, field: str) -> OtherObject:

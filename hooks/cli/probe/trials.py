@@ -1,17 +1,17 @@
 """What `--network` and `--billable` do in the probe's project."""
 
-from collections.abc import Callable
 from typing import NamedTuple
 
-from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Call
 from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
-from hooks.cli.probe.session import CreatedResource, ProbeSession
+from hooks.cli.probe.data_loss import find_lost
+from hooks.cli.probe.session import CreatedResource, ProbeSession, rejection_of
+from hooks.cli.probe.volumes import probe_growth
 
 NETWORK_RESOURCES = "a project with a VPC, two subnets, a security group, four rules and two key pairs"
 BILLABLE_RESOURCES = (
-    "a CSO1A2 server, two volumes of 20 GB, an address, a snapshot and a backup, all BILLED by the hour"
+    "a CSO1A2 server, volumes of 20 and 30 GB, an address, a snapshot and a backup, all BILLED by the hour"
 )
 MANAGED_RESOURCES = (
     "a DBO1A2 database server and a cluster of two K2A4 nodes with a volume and a load balancer, all BILLED by the hour"
@@ -53,10 +53,9 @@ async def probe_network(session: ProbeSession) -> TrialNetwork:
     duplicate = await session.try_create("KeyPair", "probe-key", {"value": PUBLIC_KEY}, project)
     record("same-name", "" if rejection_of(duplicate) else "accepted")
     await _probe_same_port(session, group, vpc, project)
-    await retag(session, project, vpc, subnet, group, rule)
+    await session.retag(project, vpc, subnet, group, rule)
     for enabled in (False, True):  # a server needs it again
-        problem = await session.try_change(subnet, {"dhcp": {"enabled": enabled}}, "dhcp.enabled", _has_dhcp(enabled))
-        record("put-dhcp", problem)
+        await session.check_change("put-dhcp", subnet, {"dhcp": {"enabled": enabled}}, "dhcp.enabled")
     await session.delete(basic)
     return TrialNetwork(project, vpc, subnet, group, key)
 
@@ -91,7 +90,7 @@ async def probe_server(session: ProbeSession, net: TrialNetwork) -> TrialServer:
     record("incremental", rejection_of(backup))
     if isinstance(backup, Failure):
         backup = await session.create("Backup", "probe-full", {}, data, project)
-    await retag(session, data, address, snapshot, backup)
+    await session.retag(data, address, snapshot, backup)
     spec = {"flavorName": "CSO1A2", "userData": POWER_OFF}
     server = await session.create("CloudServer", "probe-server", spec, *net, boot, address)
     polls = round(BOOT_TIMEOUT / POLL_INTERVAL)
@@ -104,6 +103,8 @@ async def probe_server(session: ProbeSession, net: TrialNetwork) -> TrialServer:
     or_raise(await session.attach(server, "dataVolumeReferences", data))
     await session.wait_ready(data.found, lambda live: live.state.lower() != "notused")
     await session.wait_ready(server.found)
+    await probe_growth(session, boot, attached=True)
+    await session.wait_ready(server.found)
     return TrialServer(server, boot, data, snapshot, backup, (*net, boot, address))
 
 
@@ -112,8 +113,8 @@ async def probe_deletion(session: ProbeSession, created: TrialServer) -> None:
     record = session.findings.record
     await session.delete(created.snapshot)
     await session.delete(created.server)
-    boot_gone = await session.is_gone(created.boot.found, DELETION_STATES)
-    data_gone = await session.is_gone(created.data.found, DELETION_STATES)
+    lost = await find_lost(session, created.boot.found, created.data.found)
+    boot_gone, data_gone = created.boot.found in lost, created.data.found in lost
     record("volumes-stay", "all" if data_gone else "boot" if boot_gone else "")
     if not boot_gone:  # a resize depends on this
         again = await session.try_create("CloudServer", "probe-server", {"flavorName": "CSO1A2"}, *created.used)
@@ -122,29 +123,10 @@ async def probe_deletion(session: ProbeSession, created: TrialServer) -> None:
             await session.delete(again)
     if not data_gone:
         await session.delete(created.data)
-    record("backup-stays", "deleted" if await session.is_gone(created.backup.found, DELETION_STATES) else "")
-
-
-def _has_dhcp(enabled: bool) -> Callable[[Live], bool]:
-    return lambda live: live.get("dhcp.enabled") is enabled
-
-
-async def retag(session: ProbeSession, *resources: CreatedResource) -> None:
-    for created in resources:
-        problem = await session.try_change(created, {"tags": ["probed"]}, "tags", lambda live: "probed" in live.tags)
-        session.findings.record("put-tags", problem)
+    record("backup-stays", "deleted" if await find_lost(session, created.backup.found) else "")
 
 
 def _record_default(session: ProbeSession, created: CreatedResource) -> bool:
     default = created.found.live.get("default") is True
     session.findings.record(f"default-{created.found.kind.names.singular}", "default" if default else "")
     return default
-
-
-def rejection_of(result: object) -> str:
-    """Returns `HTTP 4xx` for a rejection, or "". Any other failure stops the probe, because its effect is unknown."""
-    if not isinstance(result, Failure):
-        return ""
-    if result.cause not in (Cause.SEMANTIC, Cause.CONFLICT, Cause.NOT_READY):
-        raise ProbeError(result.text)
-    return f"HTTP {result.status}"

@@ -81,7 +81,7 @@ MANAGED_QUIRKS = [
     ("upgrade-date", {"upgradeDateIgnored": True}),
 ]
 MANAGED = {key for key, _ in MANAGED_QUIRKS} | {"date-zone", "date-stable", "kubeconfig-life", "pods-reach"}
-MANAGED |= {"same-size", "password-sign"}
+MANAGED |= {"same-size", "password-sign", "put-harmless", "cluster-volumes-stay"}
 """The assumptions about databases and clusters."""
 TRIAL_QUIRKS = [
     ("peering", "mirror-tags", {"mirrorsHaveTags": True}),
@@ -110,7 +110,7 @@ DATA_QUIRKS = [
     ("--managed", "cluster-volumes-stay", {"clusterVolume": "deleted"}),
 ]
 """The quirks that destroy data or keep a volume from growing, each with an option that finds it."""
-OF_TRIALS = set(list(ASSUMPTIONS)[list(ASSUMPTIONS).index("as-sent") :])
+OF_TRIALS = set(list(ASSUMPTIONS)[list(ASSUMPTIONS).index("mirror") :])
 
 
 class Cloud(Loopback):
@@ -186,13 +186,22 @@ async def test_by_default_it_only_reads_and_a_trial_leaves_other_projects_alone(
 
 
 @pytest.mark.parametrize(("key", "quirk"), QUIRKS, ids=str)
-@pytest.mark.sample(10)
+@pytest.mark.sample(7)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, key, quirk):
     cloud = Cloud(tmp_path)
     await cloud.quirks(quirk)
     assert await cloud.probe("--billable") == (2 if key == "default-vpc" else 1)
     assert list(cloud.having("contradicted")) == [key]
     assert await cloud.resources() == []
+
+
+@pytest.mark.parametrize(("option", "key", "quirk"), DATA_QUIRKS, ids=str)
+@pytest.mark.sample(3)
+async def test_a_cloud_that_destroys_data_or_cannot_enlarge_a_volume_is_found(tmp_path, option, key, quirk):
+    cloud = Cloud(tmp_path)
+    await cloud.quirks(quirk)
+    assert await cloud.probe(option) == 1
+    assert (list(cloud.having("contradicted")), await cloud.resources()) == ([key], [])
 
 
 @pytest.mark.parametrize("first", range(1, 5))
@@ -237,9 +246,13 @@ def test_it_asks_first_and_keeps_an_old_journal(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(probe, "run_probe", None)
     monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
-    for option in ("--billable", "--managed", "--trial=keys"):
+    for option in ("--billable", "--managed", "--trial=keys", "--all"):
         assert main(["probe", option]) == 2
         assert re.search("BILLED.*nothing was created", capsys.readouterr().err, re.DOTALL)
+    assert main(["probe", "--all"]) == 2
+    assert "MONTH" not in capsys.readouterr().err
+    for other in ("--project=1", "--cleanup=journal.json"):
+        assert (main(["probe", "--all", "--yes", other]), "create nothing" in capsys.readouterr().err) == (2, True)
     Path("probe-journal.json").touch()
     assert main(["probe", "--network", "--yes"]) == 2
     assert "--cleanup probe-journal.json" in capsys.readouterr().err
@@ -260,14 +273,12 @@ async def test_the_simulator_can_replay_a_report(tmp_path):
     seen = having(report, "contradicted")
     again = Cloud(tmp_path)
     for key, words in seen.items():
-        quirks = [
-            quirk for known, quirk in QUIRKS + MANAGED_QUIRKS + [quirk[1:] for quirk in TRIAL_QUIRKS] if known == key
-        ]
+        quirks = [quirk for *_, known, quirk in QUIRKS + MANAGED_QUIRKS + TRIAL_QUIRKS + DATA_QUIRKS if known == key]
         assert quirks, f"no quirk for {key}"
         await again.quirks(next((quirk for quirk in quirks if str(*quirk.values()) in words), quirks[0]))
     skipped = having(report, "not tried").keys()
-    usual = "--managed" if MANAGED - skipped else "--billable"
-    await again.probe(*(["--trial", *TRIALS] if OF_TRIALS - skipped else [usual]))
+    options = ["--billable", *(["--managed"] if MANAGED - skipped else [])]
+    await again.probe(*options, *(["--trial", *TRIALS] if OF_TRIALS - skipped else []))
     assert again.having("contradicted").keys() == seen.keys()
     replayed = json.loads(again.report.read_text())["responses"]
     for name, shapes in report["responses"].items():

@@ -63,12 +63,15 @@ async def test_all_is_confirmed_in_time_and_nothing_shows_a_password_or_a_login(
     cloud = WithCluster(tmp_path)
     cloud.hosts["cloud.test"] = Simulator(LoopClock(), timings=REALISTIC).app
     await cloud.login()
+    await cloud.quirks({"clusterVolume": "kept"})
     assert await cloud.probe("--managed") == 0
     assert cloud.having("confirmed").keys() >= MANAGED
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|kaas\.test|ARU-", cloud.report.read_text())
     assert not re.search(r"aA1!|x\.eyJ", "".join(capsys.readouterr()))
-    assert not [write for write in cloud.writes if re.search("Storage|cloudServers", write.url.path)]
+    assert not [
+        write for write in cloud.writes if write.method == "POST" and re.search("Storage|cloudS", write.url.path)
+    ]
 
 
 @pytest.mark.parametrize("first", range(8))

@@ -17,13 +17,13 @@ from tests.support.time import LoopClock
 
 async def test_all_is_confirmed_and_no_kind_is_without_a_trial(tmp_path, capsys):
     cloud = Cloud(tmp_path)
-    assert await cloud.probe("--trial", *TRIALS) == 0
+    assert await cloud.probe("--all", "--trial", "kms-month") == 0
     assert cloud.having("confirmed").keys() >= OF_TRIALS
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
     report, told = cloud.report.read_text(), "".join(capsys.readouterr())
     untried = {str(kind) for kind in discover() if f"get {kind}" not in json.loads(report)["responses"]}
-    untried.remove("DBaaSRestore")  # the cloud has no record to read
-    assert untried == {"Snapshot", "KaaS", "DBaaSUser", "DBaaSGrant"}, "--billable and --managed have these"
+    assert untried == {"DBaaSRestore"}, "the cloud has no record to read"
+    assert {row["verdict"] for row in json.loads(report)["needs"]} == {"confirmed"}
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|ARU-", report)
     assert not re.search("[0-9a-f]{32}|BEGIN", told)
 

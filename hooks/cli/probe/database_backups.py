@@ -1,0 +1,85 @@
+"""The trials `database-backup` and `database-restore`. The probe cannot log in, so it does not see any data."""
+
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.importing import FoundResource
+from hooks.aruba.model.annotations import listing_delay
+from hooks.aruba.model.states import StateClass, classify_state
+from hooks.aruba.model.wire import Call
+from hooks.cli.probe.account import POLL_INTERVAL, or_raise
+from hooks.cli.probe.data_loss import check_deletion, check_kept
+from hooks.cli.probe.databases import DBAAS_SPEC, PROBE_NAME, create_user
+from hooks.cli.probe.read_only import probe_project
+from hooks.cli.probe.session import CreatedResource, ProbeSession, error_status, rejection_of
+from hooks.cli.probe.trials import TrialNetwork
+
+BACKUP_POLL = 60.0
+
+
+class _TrialBackup(NamedTuple):
+    dbaas: CreatedResource
+    database: CreatedResource
+    backup: FoundResource
+
+
+async def probe_backup(session: ProbeSession, net: TrialNetwork) -> None:
+    dbaas, database, backup = await _back_up_database(session, net, "probe-saved")
+    if await check_deletion(session, "database-backup-stays", database, backup):
+        await check_deletion(session, "database-backup-stays", dbaas, backup)
+
+
+async def probe_restore(session: ProbeSession, net: TrialNetwork) -> None:
+    """Restores one database. A second one is newer than the backup, so a restore of the whole DBaaS would remove it."""
+    dbaas, database, backup = await _back_up_database(session, net, "probe-restored")
+    account, record = session.account, session.findings.record
+    user = (await create_user(session, dbaas, net.project)).user
+    other = await session.create("DBaaSDatabase", "other", {"name": "other"}, dbaas, net.project)
+    grant = await session.create("DBaaSGrant", PROBE_NAME, {}, other, user, dbaas, net.project)
+    invocation = account.catalog["DBaaSRestore"].invocation
+    assert invocation is not None
+    await session.wait_ready(dbaas.found)
+    session.log("restoring the database")
+    refusal = error_status(await account.cloud.write(Call("POST", f"{backup.item_path}/{invocation.name}")))
+    record("database-restore", refusal)
+    if refusal:
+        return
+    record("database-restore-state", "" if await _shows_work(session, dbaas.found, backup) else "both stay ready")
+    for found in (dbaas.found, backup):
+        await session.wait_ready(found)
+    record(
+        "database-restore-date", "" if await account.find_in_list(database.found) else "another date, or no database"
+    )
+    await check_kept(session, "database-restore-scope", "the restore", other.found, user.found, grant.found)
+
+
+async def _back_up_database(session: ProbeSession, net: TrialNetwork, prefix: str) -> _TrialBackup:
+    """Creates a DBaaS, a database and its backup. `prefix` keeps the names of two trials apart."""
+    dbaas = await session.create("DBaaS", f"{prefix}-dbaas", DBAAS_SPEC, *net)
+    database = await session.create("DBaaSDatabase", PROBE_NAME, {"name": PROBE_NAME}, dbaas, net.project)
+    clock, (too_early,) = session.account.clock, session.account.catalog["DBaaSBackup"].refusals
+    start, parents = clock.now(), (database, dbaas, net.project)
+    while True:
+        waited = clock.now() - start
+        backup = await session.try_create("DBaaSBackup", f"{prefix}-dump", {"zone": "ITBG-1"}, *parents)
+        if waited > too_early.early or not rejection_of(backup):
+            break
+        await clock.sleep(BACKUP_POLL)
+    lag = f"after {waited.total_seconds():.0f} s" if waited.total_seconds() >= BACKUP_POLL else ""
+    session.findings.record("database-lag", "later, or never" if rejection_of(backup) else lag)
+    session.findings.record("database-backup-tags", "" if or_raise(backup).found.owner_tags else "no tags")
+    await probe_project(session.account, net.project.found, session.findings)
+    return _TrialBackup(dbaas, database, or_raise(backup).found)
+
+
+async def _shows_work(session: ProbeSession, *resources: FoundResource) -> bool:
+    """Whether one of the resources stops being ready within the time for which the operator looks for that."""
+    clock = session.account.clock
+    until = clock.now() + listing_delay(EngineSettings().create_window)
+    while clock.now() < until:
+        for found in resources:
+            live = await session.account.read(found)
+            if live is not None and classify_state(found.kind.states, live.state) is not StateClass.READY:
+                return True
+        await clock.sleep(POLL_INTERVAL)
+    return False

@@ -1,0 +1,90 @@
+"""`probe` against a cloud whose responses lack a member, or differ from the request."""
+
+import json
+
+import pytest
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.needs import NEEDS
+from hooks.cli.probe.options import OPTION_BY_KIND
+from tests.behaviour.commands.test_probe import Cloud
+from tests.behaviour.commands.test_probe_trials import Respelling
+
+ROWS = [
+    pytest.param(str(kind), need, id=f"{kind}-{need.member}")
+    for need in NEEDS
+    for kind in discover()
+    if need.applies_to(kind)
+]
+UNDELETABLE = {
+    ("Project", "metadata.id"): {"Project"},
+    ("KMSKey", "keyId"): {"Project", "KMS", "KMSKey"},
+    ("KMIP", "id"): {"Project", "KMS", "KMIP"},
+}
+"""What is left if no response has the ID. The other kinds have a URI, or are deleted with their owner."""
+
+
+async def omit(cloud: Cloud, *members: tuple[str, str], **more: list[str]) -> None:
+    await cloud.quirks({"omitted": [{"kind": kind, "member": member, **more} for kind, member in members]})
+
+
+def contradicted_needs(cloud: Cloud) -> list[tuple[str, str]]:
+    rows = json.loads(cloud.report.read_text())["needs"]
+    return [(row["kind"], row["member"]) for row in rows if row["verdict"] == "contradicted"]
+
+
+@pytest.mark.parametrize(("kind", "need"), ROWS)
+@pytest.mark.sample(3)
+async def test_a_missing_need_is_a_contradiction_and_nothing_is_left_unnamed(tmp_path, capsys, kind, need):
+    cloud = Cloud(tmp_path)
+    await omit(cloud, *((kind, member) for member in (need.member, *need.alternatives)))
+    assert await cloud.probe(*OPTION_BY_KIND[kind].split()) == 1
+    printed = capsys.readouterr()
+    assert f"contradicted  the operator needs {need.member} of {kind};" in printed.out
+    assert contradicted_needs(cloud) == [(kind, need.member)]
+    left = {row["kind"] for row in await cloud.resources()}
+    assert (left, cloud.journal.exists()) == (UNDELETABLE.get((kind, need.member), set()), bool(left))
+    assert all(f"left: {name} " in printed.err for name in left)
+
+
+async def test_what_the_operator_tolerates_is_only_observed(tmp_path, capsys):
+    cloud = Cloud(tmp_path)
+    members = [("Project", "metadata.name"), ("VPC", "metadata.tags"), ("Subnet", "properties.dhcp")]
+    await omit(cloud, *members, ("KeyPair", "metadata.location"))
+    assert (await cloud.probe("--network"), await cloud.resources()) == (0, [])
+    printed = capsys.readouterr().out
+    for line in (
+        "a GET shows tags, the list shows them too; a VPC shows no tags at all; a SecurityRule shows no tags at all",
+        "observed      metadata.tags of SecurityRule is missing in: create, get, list, put",
+        "observed      metadata.name of Project is missing in: create, get, list\n",
+        "observed      properties.dhcp.enabled of Subnet is missing in: create, get, list\n",
+        "observed      metadata.location.value of KeyPair is missing",
+        "not tried     a PUT changes the DHCP of a subnet; not for a Subnet, which shows no dhcp.enabled",
+        "not checked   the operator needs keyId of KMSKey; run with --trial keys",
+    ):
+        assert line in printed
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "field", "member"),
+    [
+        ('"direction":"Egress"', '"direction":"Ingress"', "direction in a SecurityRule", "properties.direction"),
+        ("ITBG-Bergamo", "ITMI-Milano", "region in a VPC", "metadata.location.value"),
+        ('"probing"', '"PROBING"', "tags in a Project", "metadata.tags"),
+    ],
+    ids=str,
+)
+@pytest.mark.sample(1)
+async def test_a_value_that_comes_back_different_is_a_contradiction(tmp_path, capsys, old, new, field, member):
+    cloud = Respelling(tmp_path, old, new)
+    assert await cloud.probe("--network") == 1
+    assert (cloud.having("contradicted"), await cloud.resources()) == ({"as-sent": f"another {field}"}, [])
+    assert f"{member} of {field.split()[-1]} is changed in: get, list" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(("kind", "member"), [("VPC", "status.state"), ("Project", "metadata.id")])
+async def test_reading_finds_a_missing_need(tmp_path, kind, member):
+    cloud = Cloud(tmp_path, kill_at=2)
+    await cloud.probe("--network")
+    await omit(cloud, (kind, member))
+    assert (await cloud.probe(), contradicted_needs(cloud), len(cloud.writes)) == (1, [(kind, member)], 2)
