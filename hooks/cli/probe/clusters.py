@@ -8,6 +8,7 @@ from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from functools import partial
 
+from hooks.aruba.kinds.dbaas import private_address
 from hooks.aruba.model.failure import Failure
 from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
 from hooks.cli.probe.data_loss import check_kept
@@ -50,7 +51,7 @@ async def probe_cluster(
     if access is not None:
         try:
             async with connect(access) as kube:
-                database_address = str(dbaas.found.live.get("privateIpAddress") or "")
+                database_address = str(private_address(dbaas.found.live) or "")
                 provisioned = await _probe_from_inside(session, kube, database_address)
         except (HTTPError, KubeconfigError, ValueError) as error:
             session.log(f"skipping the remaining checks inside the cluster: {str(error) or type(error).__name__}")

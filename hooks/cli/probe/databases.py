@@ -158,7 +158,8 @@ async def _probe_updates(session: ProbeSession, dbaas: CreatedResource) -> Creat
     record("put-size", "" if rejection_of(await session.send_put(dbaas, body, {"storage": None})) else "accepted")
     if not rejection_of(await session.send_put(dbaas, body, {"autoscaling": None})):
         live = dbaas.found.kind.translated((await session.wait_ready(dbaas.found)).live)
-        record("put-omits", "" if live.get("autoscaling.enabled") else "autoscaling is off")
+        if (enabled := live.get("autoscaling.enabled")) is not None:
+            record("put-omits", "" if enabled else "autoscaling is off")
     refusal = rejection_of(await session.send_put(dbaas, body, {"flavor": {"name": LARGER_FLAVOR}}))
     found = await session.wait_ready(dbaas.found)
     record("flavor-fixed", "" if refusal else "works" if found.live.get("flavor.name") == LARGER_FLAVOR else "ignored")

@@ -150,6 +150,8 @@ async def _probe_password_reset(session: ProbeSession, registry: CreatedResource
         return session.findings.record("registry-reset", error_status(result))
     session.findings.record_response("reset", registry.found._replace(live=result))
     found = await session.wait_ready(registry.found, lambda live: password_state(live) == "Set", MAX_ATTEMPTS)
+    if password_state(found.live) is None:
+        return session.findings.note("registry-reset", "the registry does not show whether it has a password")
     return session.findings.record("registry-reset", "" if password_state(found.live) == "Set" else "no password")
 
 

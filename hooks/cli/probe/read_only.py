@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from hooks.aruba.importing import FoundResource
 from hooks.aruba.kinds.cloudserver import subnet_ids
+from hooks.aruba.kinds.dbaas import private_address
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import COPIES, Live, last_segment, users
 from hooks.cli.probe.account import AccountReader, or_raise
@@ -71,7 +72,8 @@ def _check_rule(live: Live, findings: ProbeFindings) -> None:
 
 def _check_dbaas(live: Live, findings: ProbeFindings) -> None:
     if live.state == "Active":
-        findings.record("dbaas-network", _first_missing(live, "networking.vpc.uri", "privateIpAddress"))
+        no_address = "" if private_address(live) else "no privateIpAddress"
+        findings.record("dbaas-network", _first_missing(live, "networking.vpc.uri") or no_address)
 
 
 def _check_kaas(live: Live, findings: ProbeFindings) -> None:
