@@ -100,11 +100,13 @@ async def test_a_pod_that_fails_for_another_reason_proves_nothing(tmp_path):
     assert (await cloud.probe("--managed"), "pods-reach" in cloud.having("not tried")) == (0, True)
 
 
-async def test_a_cleanup_after_a_kill_at_later_writes_leaves_nothing(tmp_path):
+@pytest.mark.parametrize("start", [0, 4])
+@pytest.mark.sample(1)
+async def test_a_cleanup_after_a_kill_at_later_writes_leaves_nothing(tmp_path, start):
     first = Cloud(tmp_path)
     await first.probe("--managed")
     paths = [write.url.path for write in first.writes]
-    for kill_at in [number for number, path in enumerate(paths, 1) if re.search("/dbaas|/kaas", path)][::4]:
+    for kill_at in [number for number, path in enumerate(paths, 1) if re.search("/dbaas|/kaas", path)][start::8]:
         cloud = Cloud(tmp_path, kill_at)
         assert await cloud.probe("--managed") is None
         assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at

@@ -82,6 +82,13 @@ async def test_a_value_that_comes_back_different_is_a_contradiction(tmp_path, ca
     assert f"{member} of {field.split()[-1]} is changed in: get, list" in capsys.readouterr().out
 
 
+async def test_a_server_that_shows_only_some_attachments_is_tolerated(tmp_path, capsys):
+    cloud = Respelling(tmp_path, r"(?<=/securityGroups/)[0-9a-f]{24}(?=\",\"strict)", "0" * 24)
+    await cloud.probe("--billable")
+    assert "as-sent" in cloud.having("confirmed")
+    assert "properties.securityGroups of CloudServer is changed" in capsys.readouterr().out
+
+
 @pytest.mark.parametrize(("kind", "member"), [("VPC", "status.state"), ("Project", "metadata.id")])
 async def test_reading_finds_a_missing_need(tmp_path, kind, member):
     cloud = Cloud(tmp_path, kill_at=2)
