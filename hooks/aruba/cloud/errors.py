@@ -58,6 +58,7 @@ def classify_response(status: int, headers: Mapping[str, str], body: bytes, now:
         retry_after=_parse_retry_after(lowered, now),
         sent=sent,
         unexplained=not (sent or any(error.field for error in problem.errors) or status == 429),
+        fields=tuple(error.field for error in problem.errors if error.field),
     )
 
 

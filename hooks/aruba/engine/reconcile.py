@@ -18,6 +18,7 @@ from hooks.aruba.engine.observe.deletion_facts import DeletionState, observe_del
 from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, was_just_deleted
 from hooks.aruba.engine.observe.detach_guard import block_protected_detach
 from hooks.aruba.engine.observe.diff import compute_diff, prioritize_changes
+from hooks.aruba.engine.observe.exchanges import detach_first, forget_moved
 from hooks.aruba.engine.observe.job_durations import JobDurationEstimator
 from hooks.aruba.engine.observe.ownership import find_owners
 from hooks.aruba.engine.observe.replacement import with_replacement
@@ -111,13 +112,15 @@ async def _run_pass(
     observation = await observe_attachments(ctx, observation, ports.cloud, lookup_deadline)
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
+    observation = await forget_moved(ctx, observation, ports.kube, deadline)
     deletion = DeletionState(dependents) if dependents else None
     deletion = deletion or await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
     diff = with_replacement(ctx, compute_diff(ctx, observation.ready), observation.ready)
     diff = with_rotation(ctx, diff, observation.ready)
-    diff = prioritize_changes(ctx, await block_protected_detach(ctx, diff, ports.kube, deadline))
+    diff = await block_protected_detach(ctx, diff, ports.kube, deadline)
+    diff = prioritize_changes(ctx, await detach_first(ctx, diff, ports.kube, deadline))
 
     assessment = assess(ctx, observation, diff, deletion, owners)
     step = restrict_step(assessment.decided_step, ctx)

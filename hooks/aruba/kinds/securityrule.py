@@ -195,13 +195,14 @@ SECURITY_RULE = Kind(
         drops_tags=True,
     ),
     located=False,
-    # The API refuses a PUT with a location and ignores the properties (api §8.5).
-    changes=(Put(("tags",), metadata=("name", "tags")),),
+    # The API refuses a PUT with a location. It ignores the properties, but Aruba's clients send them (api §8.5).
+    changes=(Put(("tags",), metadata=("name", "tags"), repeated=("direction", "protocol", "port", "target")),),
     replace=Replace(
         (
             *("protocol", "port", "direction"),
             *("target.type", "target.value", "target.securityGroupReference", "target.elasticIPReference"),
-        )
+        ),
+        unique=("direction", "protocol", "port"),
     ),
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
     impossible=IMPOSSIBLE,

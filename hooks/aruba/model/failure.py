@@ -55,6 +55,8 @@ class Failure(NamedTuple):
     """Replaces the default `Ready.reason` of the class."""
     advice: str = ""
     """Replaces the default advice of the class."""
+    fields: tuple[str, ...] = ()
+    """The fields of the request that the API names as faulty."""
 
     @property
     def category(self) -> str:

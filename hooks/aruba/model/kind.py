@@ -101,6 +101,8 @@ class Put(NamedTuple):
     """Fields outside of `body`. A request contains such a field only if it changes it."""
     translated: bool = False
     """Responses have another shape than this request, so it is built with the kind's `Translation`."""
+    repeated: tuple[str, ...] = ()
+    """Properties that the request cannot change, but repeats exactly as the cloud shows them."""
 
 
 class Action(NamedTuple):
@@ -154,6 +156,8 @@ class Replace(NamedTuple):
     """
 
     fields: tuple[str, ...]
+    unique: tuple[str, ...] = ()
+    """Fields whose combination the cloud may allow only once in a collection. An edit may then delete first."""
 
 
 def rule(test: Callable[..., Any]) -> str:

@@ -70,6 +70,7 @@ class ShadowCloud:
         self._kinds = {kind.collection.name: kind for kind in catalog if not kind.invocation}
         self._catalog = catalog
         self._deleted: set[str] = set()
+        self._released: set[str] = set()
         self._reader = reader
         self._clock = clock
         self._rows: dict[_CollectionKey, _IndexedRows] = {}
@@ -89,11 +90,11 @@ class ShadowCloud:
         return [result for result in results if isinstance(result, Failure) and result.cause in causes]
 
     def release(self, resource_id: str) -> None:
-        """Shows a volume or an address as unused, as the cloud does after the deletion of its server."""
+        """Shows a volume or an address as unused, because it is detached or its server is deleted."""
+        self._released.add(resource_id)
         for key in self._listed_in.get(resource_id, ()):
             if live := self._rows[key].get(resource_id):
-                properties = {**(live.body.get("properties") or {}), "linkedResources": []}
-                self._rows[key].put(Live({**live.body, "status": {"state": "NotUsed"}, "properties": properties}))
+                self._rows[key].put(_as_unused(live))
 
     def begin_pass(self, requester: Requester) -> None:
         """Does nothing: passes do not compete here."""
@@ -211,7 +212,7 @@ class ShadowCloud:
             else:
                 self._rows[key] = _IndexedRows()
                 for row in (row for row in found.rows if row.id.lower() not in self._deleted):
-                    self._rows[key].put(row)
+                    self._rows[key].put(_as_unused(row) if row.id.lower() in self._released else row)
                     self._listed_in[row.id.lower()].append(key)
         return self._failed.get(key) or self._rows[key]
 
@@ -221,6 +222,11 @@ class ShadowCloud:
             found = await self._reader(tenant).get_resource(path, resource_id)
             self._items[key] = found if isinstance(found, Failure) else found.live
         return self._items[key]
+
+
+def _as_unused(live: Live) -> Live:
+    properties = {**(live.body.get("properties") or {}), "linkedResources": []}
+    return Live({**live.body, "status": {"state": "NotUsed"}, "properties": properties})
 
 
 def _is_planned(text: str) -> bool:

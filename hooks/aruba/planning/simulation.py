@@ -8,6 +8,7 @@ from functools import partial
 from math import ceil
 from typing import NamedTuple
 
+from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.other_object import ids_in
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
@@ -41,6 +42,7 @@ RESIZE_WARNINGS = (
     "the operator does not delete its volumes or its public address, and gives them to the new server",
     "its private address may change",
 )
+REPLACEMENT_WARNINGS = ("it is deleted after the new one is ready, or before, if the cloud does not allow both",)
 
 
 class ShadowClock:
@@ -200,6 +202,10 @@ class PlanSimulation:
         remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""
         self.planned.append(action(PlanVerb.CHANGE, fields, remark, warnings=tuple(disruptions(kind, *states))))
         self.planned += (action(PlanVerb.DESTROY, item=name) for name in removed_items(kind, *states))
+        for field in (field for field in kind.attachments if field.exclusive):
+            before, after = (as_set(field.read(state)) for state in states)
+            for detached_id in before - after:
+                self._resources.release(detached_id)
 
     def _record_actions(self, key: ObjectKey, calls: list[Call], events: list[tuple[str, str]]) -> None:
         kind, item, messages = self._kinds[key[0]], self._objects.get(key) or {}, dict(events)
@@ -209,7 +215,7 @@ class PlanSimulation:
                 self._record_resize(key, call, kind.resize.field, item)
             elif call.method == "DELETE" and "Replaced" in messages:
                 remark = f"{call.path.rpartition('/')[2]}, replaced by a new one"
-                self.planned.append(action(call, PlanVerb.DESTROY, remark=remark))
+                self.planned.append(action(call, PlanVerb.DESTROY, remark=remark, warnings=REPLACEMENT_WARNINGS))
             elif call.method == "DELETE":
                 # The cloud deletes only an empty project, and only the record of a restore.
                 loses_data = not (kind.recreate or kind.inventory or kind.overwrites)

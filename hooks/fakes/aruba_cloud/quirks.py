@@ -116,6 +116,8 @@ class Quirks(BaseModel):
     """The `port` of rules for ANY and ICMP in responses. Off: `*` for ANY, and null for ICMP (api §8.5)."""
     one_rule_per_port: bool = False
     """A second rule with the same direction, protocol and port in a group returns 400, whatever its target is."""
+    rule_put_needs_properties: bool = False
+    """A PUT of a rule without `properties` returns 400. Off: they are optional. They are ignored in both cases."""
 
     rule_busies_group: Seconds = Field(0.0, ge=0)
     """Seconds after a new rule in which its group refuses a server, with an error for the field `SecurityGroups`."""

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.model.annotations import DELETE_POLICY, MODE, REPLACED, RESOURCE_ID
+from hooks.aruba.model.annotations import DELETE_POLICY, MODE, REPLACED, RESOURCE_ID, SUSPEND
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.manifests import ref
@@ -22,11 +22,19 @@ Object = dict[str, Any]
 RULE = ("SecurityRule", "egress-shop")
 POST = {"method": "POST", "path": "securityRules"}
 DELETE = {"method": "DELETE", "path": "securityRules"}
+PUT = {"method": "PUT", "path": "securityRules"}
+MERGE_PATCH = "application/merge-patch+json"
+NARROW = {"value": "10.1.0.0/16"}
+
+
+def refusal(status: int, field: str = "") -> Object:
+    errors = [{"field": field, "message": "no"}] if field else []
+    return {"status": status, "body": {"title": "Refused", "status": status, "errors": errors}}
 
 
 @asynccontextmanager
-async def with_rule(**quirks: Any) -> AsyncIterator[tuple[System, str]]:
-    """Fails if a rule of a wanted object is deleted before a later one is Active."""
+async def with_rule(deleted_first: int = 0, **quirks: Any) -> AsyncIterator[tuple[System, str]]:
+    """Checks how many rules of a wanted object are deleted before a later one is Active."""
     async with running_system() as system:
         cloud, gaps = system.net.hosts[CLOUD], []
 
@@ -41,7 +49,7 @@ async def with_rule(**quirks: Any) -> AsyncIterator[tuple[System, str]]:
         await system.quirks(**quirks)
         await kinds.active(system, "SecurityRule")
         yield system, (await system.status(*RULE))["resourceID"]
-        assert gaps == []
+        assert len(gaps) == deleted_first
 
 
 async def edit(system: System, **spec: Any) -> None:
@@ -136,7 +144,7 @@ async def test_a_lost_request_or_reply(match: Object, side: str) -> None:
 @pytest.mark.parametrize("write", range(1, 9))
 async def test_a_kill_after_any_write(write: int, then: str) -> None:
     """The writes are those to the cloud, and the patches of the object."""
-    async with with_rule() as (system, _):
+    async with with_rule() as (system, old):
         writes, killed = count(1), asyncio.Event()
         for host in (CLOUD, KUBE):
 
@@ -155,6 +163,9 @@ async def test_a_kill_after_any_write(write: int, then: str) -> None:
         elif then == "delete":
             await system.delete(*RULE)
         system.operator = system.start_hooks()
+        if then == "replace" and write in (3, 4, 5):  # nothing shows any more that the new rule is the object's
+            assert f"has not deleted the replaced resource {old}" in (await ready(system, "Ambiguous"))["message"]
+            await annotate(system, {RESOURCE_ID: (await system.resources("SecurityRule"))[-1]["id"]})
         await (system.until(lambda: kinds.absent(system, "SecurityRule"), 600) if then == "delete" else ready(system))
         assert await ports(system) == ([] if then == "delete" else ["443"])
         assert len(await system.resources("SecurityRule", everything=True)) <= 2
@@ -172,6 +183,163 @@ async def test_the_old_rule_stays_while_the_new_one_is_refused() -> None:
         await edit(system, port=444)
         await ready(system)
         assert await ports(system) == ["444"]
+
+
+async def targets(system: System) -> list[str]:
+    return [properties["target"]["value"] for properties in await rules(system)]
+
+
+@pytest.mark.parametrize("then", [None, refusal(409), refusal(400)], ids=["field", "conflict", "no field"])
+async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | None) -> None:
+    async with with_rule(deleted_first=1, oneRulePerPort=True, uniqueNames=True) as (system, old):
+        await system.faults(*[{"match": POST, "then": then}] * bool(then))
+        await edit(system, target=NARROW)
+        await asyncio.sleep(100)
+        message = (await ready(system, "DependencyInUse"))["message"]
+        assert (f"deletes {old} first" in message, await targets(system)) == (True, ["0.0.0.0/0"])
+        await system.until(lambda: system.calls(method="DELETE"), within=300, every=1)
+        await system.admin("DELETE", "faults")
+        await ready(system, within=60)
+        assert await targets(system) == [NARROW["value"]]
+
+
+async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_brings_it_back() -> None:
+    async with with_rule(deleted_first=1, oneRulePerPort=True) as (system, old):
+        await system.faults({"match": POST, "then": refusal(400, "Unknown")})
+        await edit(system, target=NARROW)
+        await asyncio.sleep(900)
+        assert await system.replace(kinds.subject("SecurityRule", target={"type": "Ip"} | NARROW)) == 200
+        await asyncio.sleep(600)
+        before = len(await system.calls(method="POST"))
+        await asyncio.sleep(300)
+        assert len(await system.calls(method="POST")) >= before + 5
+        assert (
+            f"{old} had to be deleted first. To get its values back, revert" in (await system.status(*RULE))["message"]
+        )
+        await system.admin("DELETE", "faults")
+        await edit(system, target={"value": "0.0.0.0/0"})
+        await ready(system, within=60)
+        assert await targets(system) == ["0.0.0.0/0"]
+
+
+@pytest.mark.parametrize(
+    ("spec", "then"),
+    [
+        ({"target": NARROW}, refusal(400, "Ecommerce.Order")),
+        ({"target": NARROW}, refusal(400, "Status")),
+        ({"target": NARROW}, refusal(403)),
+        ({"target": NARROW}, refusal(400, "Target.Value")),
+        ({"port": 443}, refusal(400, "Port")),
+    ],
+    ids=["billing", "busy", "forbidden", "invalid target", "another port"],
+)
+async def test_a_refusal_for_another_reason_keeps_the_old_rule(spec: Object, then: Object) -> None:
+    async with with_rule(oneRulePerPort=True) as (system, old):
+        await system.faults({"match": POST, "then": then})
+        await edit(system, **spec)
+        await asyncio.sleep(420)
+        assert f"has not deleted the replaced resource {old}" in (await system.status(*RULE))["message"]
+
+
+async def test_only_an_unbroken_series_in_a_ready_group_deletes_first() -> None:
+    async with with_rule(oneRulePerPort=True) as (system, _):
+        await edit(system, target=NARROW)
+        await asyncio.sleep(60)
+        await system.faults({"match": POST, "times": 3, "then": refusal(403)})
+        await asyncio.sleep(200)
+        group = (await system.status("SecurityGroup", "shop"))["resourceID"]
+        busy = {"status": 200, "body": {"metadata": {"id": group}, "status": {"state": "Updating"}}}
+        await system.faults({"match": {"method": "GET", "path": f"{group}$"}, "then": busy})
+        await asyncio.sleep(300)
+        assert await targets(system) == ["0.0.0.0/0"]
+
+
+async def test_a_port_that_another_rule_has_too_keeps_the_old_rule() -> None:
+    async with with_rule() as (system, _):
+        await system.apply(named_rule("other", target={"type": "Ip", "value": "10.2.0.0/16"}))
+        await system.until(system.all_active)
+        await system.quirks(oneRulePerPort=True)
+        await edit(system, target=NARROW)
+        await asyncio.sleep(300)
+        await ready(system, "ValidationFailed")
+
+
+@pytest.mark.parametrize("scope", ["any", "none"])
+async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> None:
+    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
+        await system.quirks(oneRulePerPort=True, uniqueNames=True)
+        await kinds.active(system, "SecurityRule")
+        old = (await system.status(*RULE))["resourceID"]
+        await edit(system, target=NARROW)
+        await asyncio.sleep(60)
+        await edit(system, target={"value": "0.0.0.0/0"})
+        await asyncio.sleep(300)
+        status = await ready(system)
+        assert (status["resourceID"], "replaces" in status, "DELETE" in await methods(system)) == (old, False, False)
+        await edit(system, port=443)
+        await ready(system)
+        assert await ports(system) == ["443"]
+
+
+@pytest.mark.parametrize(
+    "then", [None, {"status": 500}, {"status": 200, "body": {}}], ids=["works", "fails", "ignored"]
+)
+async def test_an_edit_does_not_depend_on_the_rename(then: Object | None) -> None:
+    async with with_rule(deleted_first=bool(then), uniqueNames=True, rulePutNeedsProperties=True) as (system, _):
+        await system.faults(*[{"match": PUT, "then": then}] * bool(then))
+        await edit(system, port=443)
+        await ready(system)
+        assert await ports(system) == ["443"]
+
+
+def named_rule(name: str, **spec: Any) -> Object:
+    item = kinds.subject("SecurityRule", **spec)
+    item["metadata"]["name"] = name
+    return item
+
+
+@pytest.mark.parametrize("strict", [False, True])
+@pytest.mark.parametrize(
+    ("field", "values"),
+    [("port", [81, 82]), ("port", [81, 82, 83]), ("target", [NARROW, {"value": "10.2.0.0/16"}])],
+    ids=["two ports", "three ports", "targets"],
+)
+async def test_rules_exchange_their_values(field: str, values: list[Any], strict: bool) -> None:
+    async with running_system() as system:
+        await system.quirks(oneRulePerPort=strict, uniqueNames=strict)
+        names = [f"rule-{number}" for number in range(len(values))]
+        await system.apply(*kinds.needs("SecurityRule"), *(named_rule(n, port=81 + i) for i, n in enumerate(names)))
+        await system.until(system.all_active)
+        for wanted in ([values] if field == "target" else []) + [values[1:] + values[:1]]:
+            for name, value in zip(names, wanted, strict=True):
+                await system.patch("SecurityRule", name, {"spec": {field: value}})
+            await system.until(system.all_active, within=400, every=2)
+        rows = sorted(await system.resources("SecurityRule"), key=lambda row: row["name"])
+        shown = [system.simulator.world.store.find(row["id"]).properties for row in rows]
+        assert [int(row["port"]) if field == "port" else {"value": row["target"]["value"]} for row in shown] == wanted
+
+
+async def test_a_rule_that_waits_for_a_stuck_one_is_not_deleted_first() -> None:
+    async with with_rule(oneRulePerPort=True) as (system, _):
+        await system.apply(named_rule("other", port=443))
+        await system.until(system.all_active)
+        await system.patch("SecurityRule", "other", {"spec": {"port": "8080-8090"}})
+        await edit(system, port=443)
+        await asyncio.sleep(60)
+        await system.patch("SecurityRule", "other", {"metadata": {"annotations": {SUSPEND: "true"}}})
+        await asyncio.sleep(300)
+        assert "of SecurityRule default/other has the same" in (await ready(system, "DependencyInUse"))["message"]
+
+
+async def test_an_untagged_rule_is_deleted_although_the_status_has_lost_it() -> None:
+    async with with_rule() as (system, _):
+        await system.faults({"match": DELETE, "times": 1, "then": {"status": 503}})
+        await edit(system, port=443)
+        await ready(system, "ApiUnreachable")
+        url, headers = f"{system.path(await system.get(*RULE))}/{RULE[1]}/status", {"Content-Type": MERGE_PATCH}
+        assert (await system.kube.patch(url, json={"status": {"replaces": None}}, headers=headers)).status_code == 200
+        await ready(system)
+        assert await ports(system) == ["443"]
 
 
 async def test_it_is_not_ready_while_the_old_rule_cannot_be_deleted() -> None:
@@ -220,7 +388,8 @@ async def test_the_annotation_cannot_delete_the_rule_of_somebody_else() -> None:
         await system.delete("SecurityRule", "ingress-shop")
         await asyncio.sleep(5)
         await annotate(system, {REPLACED: f"{path}/{theirs['status']['resourceID']} {uid}"})
-        await asyncio.sleep(120)
+        assert "If it does, delete it in the console" in (await ready(system, "Ambiguous"))["message"]
+        await annotate(system, {REPLACED: None})
         await ready(system)
         assert "DELETE" not in await methods(system)
 

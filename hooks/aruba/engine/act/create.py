@@ -3,8 +3,8 @@
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine.act import confidential, requests
-from hooks.aruba.engine.act.delete_replaced import rename_replaced
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
+from hooks.aruba.engine.act.refused_replacement import RefusedReplacement
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe import overwrite_consent
 from hooks.aruba.engine.observe.invocation import acceptance, check_references_ready
@@ -118,8 +118,7 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     response = await ports.cloud.write(tenant, call, deadline, send_by)
     if isinstance(response, Failure):
         redacted = confidential.redact_quotes(response, values.by_path.values())
-        failure = await _handle_failure(assessment, ports, deadline, fence, redacted)
-        return await rename_replaced(assessment, failure, ports, deadline) if assessment.pending_replaced else failure
+        return await _handle_failure(assessment, ports, deadline, fence, redacted)
     response = acceptance(assessment) if kind.invocation else response
     if name:  # it is unique, so this request has made it. A lookup adds the stamp, as all later ones will see it
         response = Live({"metadata": {"id": name}})
@@ -178,18 +177,20 @@ def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:
 
 async def _handle_failure(
     assessment: Assessment, ports: Ports, deadline: Deadline, fence: Patched, failure: Failure
-) -> Failure:
+) -> Outcome:
     """Handles a failed create, and withdraws the attempt if the cloud refused it."""
     if assessment.kind.invocation and failure.status:
         return failure._replace(sent=True)  # no lookup can confirm that the refused request had no effect
     if failure.unexplained and assessment.kind.overwrites and failure.cause not in _AUTHORIZATION_CAUSES:
         return failure._replace(sent=True)  # a gateway may have repeated a request that succeeded
+    if failure.sent and not failure.unexplained:
+        return failure
+    delay = listing_delay(assessment.settings.create_window) if failure.unexplained else timedelta(0)
     if failure.unexplained:
-        delay = listing_delay(assessment.settings.create_window)
-        await _withdraw_attempt(assessment, ports, deadline, fence, delay)
-        return failure._replace(retry_after=max(failure.retry_after or 0.0, delay.total_seconds()))
-    if not failure.sent:
-        await _withdraw_attempt(assessment, ports, deadline, fence)
+        failure = failure._replace(retry_after=max(failure.retry_after or 0.0, delay.total_seconds()))
+    withdrawn = await _withdraw_attempt(assessment, ports, deadline, fence, delay)
+    if assessment.pending_replaced and isinstance(withdrawn, Patched):
+        return await RefusedReplacement(assessment, failure, withdrawn, ports, deadline).handle()
     return failure
 
 
@@ -218,10 +219,10 @@ def _is_unchanged(assessment: Assessment, live: Raw) -> bool:
 
 async def _withdraw_attempt(
     assessment: Assessment, ports: Ports, deadline: Deadline, fence: Patched, delay: timedelta = timedelta(0)
-) -> None:
+) -> Patched | Stale | KubeFailure:
     """Records that the request was refused or not sent. Only a lookup after `delay` proves that nothing exists."""
     mark = mark_refused(assessment.parent.metadata, ports.clock.now() + delay)
-    await patch_self(assessment, ports, deadline, mark, version=_resource_version(fence))
+    return await patch_self(assessment, ports, deadline, mark, version=_resource_version(fence))
 
 
 def _resource_version(fence: Patched) -> str:

@@ -1,26 +1,20 @@
 """Deletes a resource that an edit has replaced (protocol §16)."""
 
-import re
-
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.adoption_scope import may_adopt
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
-from hooks.aruba.engine.observe.ownership import check_no_rival
-from hooks.aruba.engine.observe.resource import DELETE_VISIBLE_AFTER
-from hooks.aruba.model.annotations import resource_name
+from hooks.aruba.engine.observe.ownership import check_no_rival, foreign_tag
+from hooks.aruba.model.annotations import REPLACED
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.states import StateClass
-from hooks.aruba.model.wire import Call
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched
-
-_MENTIONS_NAME = re.compile(r"\bname\b", re.IGNORECASE)
 
 
 async def delete_replaced(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
@@ -44,11 +38,18 @@ async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, d
         failure = await confirm_not_found(assessment, ports.cloud, old.id, reading.started, deadline, sent=True)
         if failure is not None:
             return failure
-    if live is None or state_of(assessment, live) is StateClass.GONE or not _is_ours(assessment, old, live):
+    is_gone = live is None or state_of(assessment, live) is StateClass.GONE
+    if live is None or is_gone or (foreign_tag(assessment, live) and not is_ours(assessment, old, live)):
         return await _record_replaced(assessment, Replaced(old.id), Done(gone=True), ports, deadline)
-    just_sent = old.deleted_at is not None and now < old.deleted_at + DELETE_VISIBLE_AFTER
-    if just_sent or state_of(assessment, live) in (StateClass.DELETING, StateClass.IN_PROGRESS):
+    if not is_ours(assessment, old, live):  # to forget it could leave a port open
+        return _unproven_failure()
+    if old.is_being_deleted(now) or state_of(assessment, live) in (StateClass.DELETING, StateClass.IN_PROGRESS):
         return Done()
+    return await _send_delete(assessment, old, live, ports, deadline)
+
+
+async def _send_delete(assessment: Assessment, old: Replaced, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
+    now = ports.clock.now()
     if conflict := await check_no_rival(assessment, live, ports.kube, deadline):
         return conflict
     response = await ports.cloud.write(assessment.tenant, requests.delete_request(assessment.kind, old.path), deadline)
@@ -57,32 +58,27 @@ async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, d
     return await _record_replaced(assessment, old._replace(deleted_at=now), Done(live), ports, deadline)
 
 
-async def rename_replaced(assessment: Assessment, refusal: Failure, ports: Ports, deadline: Deadline) -> Failure:
-    """Renames the replaced resources after a refused create, in case the cloud requires unique names."""
-    kind = assessment.kind
-    if refusal.sent or not (refusal.cause is Cause.CONFLICT or _MENTIONS_NAME.search(refusal.text)):
-        return refusal
-    name, now = resource_name(assessment.parent.metadata), ports.clock.now()
-    subject = requests.PutSubject(kind, assessment.parent.metadata, assessment.references, created_by_us=False)
-    for old in assessment.pending_replaced:
-        reading = await ports.cloud.get_resource(assessment.tenant, old.collection, old.id, now, deadline, proof=True)
-        if isinstance(reading, Failure):
-            return reading._replace(sent=False)
-        if (live := reading.live) is not None and live.name == name and _is_ours(assessment, old, live):
-            put = next(change for change in kind.changes if isinstance(change, Put))
-            body = requests.put_body(subject, put, (), live)
-            body["metadata"]["name"] = f"{name[:40].rstrip('-')}-{old.id[-8:]}"
-            response = await ports.cloud.write(assessment.tenant, Call("PUT", old.path, body), deadline)
-            if isinstance(response, Failure):
-                return response._replace(sent=False)
-            text = f"the replaced resource {old.id} has the same name, so the operator sent the request to rename it"
-            refusal = refusal._replace(cause=Cause.NOT_READY, text=text)
-    return refusal
+def is_ours(assessment: Assessment, old: Replaced, live: Live) -> bool:
+    """Whether more than the annotation, which can be forged, confirms the ownership.
+
+    Without tag and status, the name is enough where the object could adopt the resource anyway.
+    """
+    if assessment.owner_tag in live.tags or old.proven:
+        return True
+    has_own_name = live.name in (assessment.name, temporary_name(assessment, live.id))
+    is_adoptable = old.collection == assessment.path and may_adopt(assessment, live.id)
+    return has_own_name and is_adoptable and not foreign_tag(assessment, live)
 
 
-def _is_ours(assessment: Assessment, old: Replaced, live: Live) -> bool:
-    """Whether the tag or the status confirms the ownership. The annotation alone can be forged."""
-    return assessment.owner_tag in live.tags or old.proven
+def temporary_name(assessment: Assessment, resource_id: str) -> str:
+    """Returns the name that a replaced resource gets if the new resource needs its name."""
+    return f"{assessment.name[:40].rstrip('-')}-{resource_id.lower()[-8:]}"
+
+
+def _unproven_failure() -> Failure:
+    text = "it has no owner tag, and the status does not show that it belongs to this object"
+    advice = f"If it does, delete it in the console. If not, remove its path from the annotation {REPLACED}"
+    return Failure(Cause.SEMANTIC, text, title="No proof", reason="Ambiguous", advice=advice)
 
 
 async def _record_replaced(

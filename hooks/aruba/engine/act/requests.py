@@ -141,6 +141,8 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
     """
     kind = subject.kind
     body: Raw = {"metadata": _put_metadata(subject, put, live)}
+    if put.repeated:
+        body["properties"] = {name: live.get(name) for name in put.repeated if live.get(name) is not None}
     if put.body:
         live = kind.translated(live) if put.translated else live
         current = {name: kind.fixed.get(name) if live.get(name) in (None, "") else live.get(name) for name in put.body}

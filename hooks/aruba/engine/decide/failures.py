@@ -94,7 +94,7 @@ def plan_retry(ctx: Context, failure: Failure, rule: FailureRule, began: datetim
     """Returns when to repeat a request. The delay grows from the first refusal, or else from `began`.
 
     The cloud's errors do not tell reliably whether their cause will pass. So every refused request is repeated within
-    a minute at first, and for as long as a resize has the server down. Only the cloud's `Retry-After` overrides that.
+    a minute at first, and for as long as a replacement has a service down. Only `Retry-After` overrides that.
     """
     is_invalid = failure.cause is Cause.SEMANTIC and ctx.goal is Goal.KEEP
     refused_since = _refused_since(ctx, rule, is_invalid) if 400 <= failure.status < 500 else None
@@ -103,8 +103,7 @@ def plan_retry(ctx: Context, failure: Failure, rule: FailureRule, began: datetim
         delay = min(max(FIRST_RETRY_IF_INVALID, elapsed), rule.max_backoff) if refused_since else rule.max_backoff
     else:
         delay = requeue.backoff(elapsed, ctx.parent.metadata.uid, rule.max_backoff)
-    is_down = ctx.previous.resize is not None and ctx.goal is Goal.KEEP
-    if is_down or (refused_since and elapsed < QUICK_RETRY_PERIOD):
+    if ctx.is_down or (refused_since and elapsed < QUICK_RETRY_PERIOD):
         delay = min(delay, QUICK_RETRY)
     return Retry(max(delay, failure.retry_after or 0.0), refused_since)
 

@@ -27,7 +27,7 @@ from hooks.aruba.model.annotations import (
     is_owner_tag,
     owner_tag,
 )
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.phases import Phase
 from hooks.common.times import parse_time
 
@@ -58,8 +58,8 @@ def may_adopt(ctx: Context, resource_id: str) -> bool:
 
 
 def _is_proven_own(ctx: Context, live: Live) -> bool:
-    recorded = ctx.previous.text_of("resourceID")
-    return live.id.lower() == recorded.lower() or owner_tag(ctx.parent.metadata.uid) in live.tags
+    recorded = (ctx.previous.text_of("resourceID").lower(), *map(last_segment, ctx.previous.raw.get("replaces") or ()))
+    return live.id.lower() in recorded or owner_tag(ctx.parent.metadata.uid) in live.tags
 
 
 def _is_offered(ctx: Context, live: Live) -> bool:

@@ -17,13 +17,19 @@ def create_only_digest(ctx: Context) -> str:
 
 def has_requested_values(ctx: Context, live: Live) -> bool:
     """Whether the resource has the values that the last create sent, even if the spec has changed since."""
+    requested = recorded_value(ctx.parent.metadata, REQUESTED)
+    return bool(ctx.kind.replace.fields) and shown_values_digest(ctx, live) == requested
+
+
+def shown_values_digest(ctx: Context, live: Live) -> str:
+    """Returns the `create_only_digest` of a spec that asks for the values of this resource."""
     kind, actual = ctx.kind, actual_values(ctx.kind, live)
     desired = desired_values(kind, ctx.references) if ctx.references.spec is not None else actual
     values = {name: actual[name] for name in kind.replace.fields if name in actual}
     for name, value in values.items():  # the digest has the spelling of the spec
         if None not in (value, desired[name]) and not differs(kind, kind.by_name[name], desired[name], value):
             values[name] = desired[name]
-    return bool(values) and digest(values) == recorded_value(ctx.parent.metadata, REQUESTED)
+    return digest(values)
 
 
 def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:

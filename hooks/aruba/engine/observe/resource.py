@@ -6,7 +6,7 @@ verified complete listing, so a miss proves absence.
 """
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from hooks.aruba.engine.observe.adoption import (
     find_adoptable_by_name,
@@ -47,13 +47,12 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import CloudPort
+from hooks.aruba.model.replaced import DELETE_VISIBLE_AFTER
 from hooks.aruba.model.states import StateClass
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.common.deadline import Deadline
 from hooks.common.times import parse_time
 
-DELETE_VISIBLE_AFTER = timedelta(seconds=60)
-"""How long a resource may look unchanged after the cloud accepted its DELETE. Then the DELETE is sent again."""
 STATE_BY_CLASS = {
     StateClass.IN_PROGRESS: ResourceState.IN_PROGRESS,
     StateClass.READY: ResourceState.READY,

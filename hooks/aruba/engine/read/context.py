@@ -231,6 +231,18 @@ class Context:
         return tuple(old for old in existing if self.kind.replace.fields and self.kind.collection.has(old.collection))
 
     @property
+    def deleted_first(self) -> Replaced | None:
+        """The replaced resource that was in effect last, if its deletion has begun before the new one is ready."""
+        has_successor = bool(self.previous.resource_id) and self.previous.confirmed
+        last = next(reversed(self.pending_replaced), None)
+        return last if last and last.deleted_at and not has_successor else None
+
+    @property
+    def is_down(self) -> bool:
+        """Whether a replacement that deletes first is under way, so that a service may be down."""
+        return self.goal is Goal.KEEP and (self.previous.resize is not None or self.deleted_first is not None)
+
+    @property
     def id_to_adopt(self) -> str:
         """The ID to adopt; empty once the object has a resource."""
         return "" if self.previous.resource_id else self.annotated_id

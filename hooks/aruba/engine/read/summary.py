@@ -22,7 +22,8 @@ def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
     annotations, finalizers = meta.get("annotations") or {}, meta.get("finalizers") or ()
     operator_finalizers = (finalizer_name(plural, GROUP), go_finalizer(kind.names.singular))
     name_field = kind.collection.by_name.field if kind.collection.by_name else ""
-    needed = (field for field in kind.fields if field.to or field.on_delete or field.name == name_field)
+    identifying = (name_field, *kind.replace.unique)
+    needed = (field for field in kind.fields if field.to or field.on_delete or field.name in identifying)
     fields = ("tenant", *(field.name.partition(".")[0] for field in needed))
     return {
         "metadata": {

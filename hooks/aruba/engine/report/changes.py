@@ -10,6 +10,7 @@ from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.rotation import secret_error
 from hooks.aruba.engine.observe.values import value_pairs
 from hooks.aruba.engine.read.bindings import lost_references
+from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.users import user_conflicts
@@ -52,6 +53,20 @@ def report_deleting_replaced(assessment: Assessment, outcome: Outcome) -> PassRe
     sent = isinstance(outcome, Done) and outcome.live is not None
     after = requeue.USUAL_FIRST_POLL if begins or sent else next_poll(assessment)
     return PassReport(Phase.UPDATING, Reason.SYNCHRONIZING, text, "Updating", restart_clock=begins, requeue_after=after)
+
+
+def with_replacement_note(assessment: Assessment, report: PassReport) -> PassReport:
+    """Adds to the message of a replacement that is stuck what has become of the old resource, and the way back."""
+    is_stuck = report.message and (report.failure is not None or report.stalled)
+    if not (is_stuck and assessment.pending_replaced) or assessment.goal is not Goal.KEEP:
+        return report
+    old = assessment.pending_replaced[-1]
+    if old.id in report.message or assessment.observation.ready is not None:
+        return report
+    note = f"The operator has not deleted the replaced resource {old.id}"
+    if assessment.deleted_first is not None:
+        note = f"The replaced resource {old.id} had to be deleted first. To get its values back, revert the edit"
+    return report._replace(message=f"{report.message}. {note}")
 
 
 def report_lost_with_reference(assessment: Assessment) -> PassReport | None:

@@ -17,6 +17,7 @@ from hooks.aruba.engine.report.changes import (
     report_lost_with_reference,
     report_up_to_date,
     report_updating,
+    with_replacement_note,
 )
 from hooks.aruba.engine.report.conditions import resumed_status, suspended_status
 from hooks.aruba.engine.report.creating import (
@@ -71,7 +72,7 @@ def build_reply(
     result = _report_step(step, assessment, outcome)
     if isinstance(result, RetryLater):
         return result
-    result = with_resize_note(assessment, result)
+    result = with_replacement_note(assessment, with_resize_note(assessment, result))
     result = _apply_timeout(step, assessment, _with_retry_time(with_secret_readiness(result, secret), ended))
     result = _sanitize_messages(_with_invalid_policies(assessment, result))
     status = with_connection_status(_build_status(step, assessment, outcome, result, ended), secret)

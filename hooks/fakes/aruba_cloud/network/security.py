@@ -90,6 +90,9 @@ class SecurityRuleRules(KindRules):
         """Only name and tags can change. A location in the request is an error, even an empty one (api §8.5)."""
         if "location" in metadata:
             raise location_invalid()
+        if world.quirks.rule_put_needs_properties:
+            properties.text("direction", required=True)
+            properties.check()
 
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         if resource.hidden.get("unremovable"):

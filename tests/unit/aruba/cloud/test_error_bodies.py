@@ -55,7 +55,7 @@ SHAPES = {
 @pytest.mark.parametrize("shape", SHAPES)
 def test_each_recorded_shape_of_errors_gives_the_same_text(shape: str) -> None:
     errors, cause, line = SHAPES[shape]
-    assert classified(invalid(errors)) == Failure(
+    assert classified(invalid(errors))._replace(fields=()) == Failure(
         cause,
         f"{MANY[:-1]}: Validation: {line} (HTTP 400, trace {TRACE})",
         status=400,

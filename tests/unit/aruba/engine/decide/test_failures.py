@@ -51,13 +51,13 @@ def test_a_failure_can_override_the_reason_of_its_rule() -> None:
 
 
 def delay(
-    failure: Failure, elapsed: float, goal: Goal = Goal.KEEP, resize: object = None, edited: bool = False
+    failure: Failure, elapsed: float, goal: Goal = Goal.KEEP, is_down: bool = False, edited: bool = False
 ) -> float:
     """Returns the delay after a failure that has lasted for `elapsed` seconds."""
     rule, began = rule_for(failure, goal is Goal.DELETE), EPOCH - timedelta(seconds=elapsed)
-    previous = SimpleNamespace(refused_since=began, resize=resize, condition=lambda _: {"reason": rule.reason})
+    previous = SimpleNamespace(refused_since=began, condition=lambda _: {"reason": rule.reason})
     parent = SimpleNamespace(metadata=SimpleNamespace(uid="uid"))
-    ctx = SimpleNamespace(now=EPOCH, goal=goal, edited=edited, previous=previous, parent=parent)
+    ctx = SimpleNamespace(now=EPOCH, goal=goal, edited=edited, previous=previous, parent=parent, is_down=is_down)
     return plan_retry(ctx, failure, rule, began).delay
 
 
@@ -79,7 +79,7 @@ def test_every_refusal_is_retried_within_a_minute_at_first(cause: Cause, goal: G
 
 @pytest.mark.parametrize("cause", Cause)
 def test_every_failure_is_retried_within_a_minute_while_a_server_is_down(cause: Cause) -> None:
-    assert delay(Failure(cause, "text", 400), 100_000, resize=object()) < 60
+    assert delay(Failure(cause, "text", 400), 100_000, is_down=True) < 60
 
 
 def test_the_delay_after_a_validation_error_doubles_up_to_an_hour_and_starts_again_after_an_edit() -> None:

@@ -1,0 +1,133 @@
+"""Finds objects that wait for each other in a circle, because one apply has exchanged something between them.
+
+An object normally gets the new thing before it gives up the old one. In a circle nobody can, so an object that finds
+itself in one gives up its old thing first. An object that waits outside of a circle keeps what it has (protocol §16.2).
+"""
+
+from collections.abc import Callable, Hashable, Iterable, Mapping
+from typing import TypeVar
+
+from hooks.aruba.engine.observe.diff import Diff, PendingChange
+from hooks.aruba.engine.observe.observation import Observation
+from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.ownership import list_others
+from hooks.aruba.engine.observe.values import as_set, digest
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.model.fields import FieldSpec
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+
+Thing = TypeVar("Thing", bound=Hashable)
+
+
+def follow_waits(wanted: Iterable[Thing], waits_for: Callable[[Thing], Iterable[Thing]]) -> set[Thing]:
+    """Returns the wanted things, and all that their holders wait for, directly or not."""
+    found, unvisited = set(), list(wanted)
+    while unvisited:
+        if (thing := unvisited.pop()) not in found:
+            found.add(thing)
+            unvisited += waits_for(thing)
+    return found
+
+
+async def find_waiting(
+    ctx: Context, others: Iterable[OtherObject], kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Returns the objects that wait for something in use, and that will continue as soon as it is free."""
+    waiting = [other for other in others if not other.deleting and _waits(other.status, other.meta.generation)]
+    namespaces = await read_namespace_annotations(waiting, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return namespaces
+    policies = ((other, policies_of(ctx, other, namespaces)) for other in waiting)
+    return [other for other, policy in policies if not (policy.suspended or policy.observing)]
+
+
+def _waits(status: Raw, generation: int) -> bool:
+    """Whether the status says that the present spec needs something in use. A long wait ends in a timeout."""
+    ready = condition_of(status, "Ready")
+    return ready.get("reason") in ("DependencyInUse", "Timeout") and ready.get("observedGeneration") == generation
+
+
+async def forget_moved(ctx: Context, observed: Observation, kube: KubePort, deadline: Deadline) -> Observation:
+    """Removes the inferred attachments that the spec has dropped and that another object has attached since.
+
+    A cloud that hides the links shows only that a resource is in use, which is also true after it has moved on.
+    """
+    live = observed.ready
+    if live is None or ctx.goal is not Goal.KEEP:
+        return observed
+    inferred = {f: as_set(live.known.get(f.name)) for f in ctx.kind.attachments if f.exclusive}
+    dropped = {f: ids - as_set(ctx.references.ids(f)) for f, ids in inferred.items()}
+    others = await list_others(ctx, kube, deadline) if any(dropped.values()) else []
+    if isinstance(others, KubeFailure):
+        return observed
+    moved = {f: {item for other in others for item in ids & other.recorded_ids(f)} for f, ids in dropped.items()}
+    known = {f.name: inferred[f] - ids for f, ids in moved.items() if ids}
+    return observed._replace(live=live._replace(known={**live.known, **known})) if known else observed
+
+
+async def detach_first(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:
+    """Reduces an action to its detachments, if what it attaches becomes free only after them."""
+    previous, changes = ctx.previous, []
+    for pending in diff.changes:
+        field = ctx.kind.by_name[pending.fields[0]]
+        if not (field.exclusive and pending.add and pending.remove):
+            changes.append(pending)
+            continue
+        detach = pending._replace(digest=digest([pending.digest, "detach"]), add=frozenset())
+        was_sent = previous.last_change == detach.digest
+        goes_first: bool | KubeFailure = was_sent and previous.change_accepted
+        if not goes_first and (was_sent or _waits(previous.raw, ctx.parent.metadata.generation)):
+            goes_first = await _is_in_circle(ctx, field, pending, kube, deadline)
+        if isinstance(goes_first, KubeFailure):
+            return diff._replace(failure=goes_first)
+        changes.append(detach if goes_first else pending)
+    return diff._replace(changes=tuple(changes))
+
+
+async def _is_in_circle(
+    ctx: Context, field: FieldSpec, pending: PendingChange, kube: KubePort, deadline: Deadline
+) -> bool | KubeFailure:
+    """Whether the holder of something that the action attaches waits, directly or not, for something that it detaches.
+
+    The objects tell who holds what, because the cloud may not. A status has only what the operator attached.
+    """
+    others = await list_others(ctx, kube, deadline)
+    waiting = others if isinstance(others, KubeFailure) else await find_waiting(ctx, others, kube, deadline)
+    if isinstance(waiting, KubeFailure) or not waiting:
+        return waiting if isinstance(waiting, KubeFailure) else False
+    movable = await _list_movable(ctx, field, waiting, kube, deadline)
+    if isinstance(movable, KubeFailure):
+        return movable
+    needs: dict[str, set[str]] = {}
+    for other in waiting:
+        wanted = {item_id for item_id, item in movable.items() if _refers_to(other, field, item)}
+        held = other.recorded_ids(field) & movable.keys()
+        needs |= dict.fromkeys(held - wanted, wanted - held)
+    needed: set[str] = follow_waits(pending.add, lambda item_id: needs.get(item_id, ()))
+    return not needed.isdisjoint(pending.remove)
+
+
+async def _list_movable(
+    ctx: Context, field: FieldSpec, holders: list[OtherObject], kube: KubePort, deadline: Deadline
+) -> Mapping[str, OtherObject] | KubeFailure:
+    """Returns the objects, by ID, whose resources the operator may detach from these holders or from this object."""
+    assert field.to is not None, "only references are attached"
+    kind = ctx.catalog[field.to.kind]
+    listed = await kube.list_objects(kind.names.plural, "", deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    held = {item_id for holder in (ctx.as_object, *holders) for item_id in holder.recorded_ids(field)}
+    items = [item for item in (wrap_object(kind, raw) for raw in listed) if item.ready and item.id.lower() in held]
+    namespaces = await read_namespace_annotations(items, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return namespaces
+    return {item.id.lower(): item for item in items if not policies_of(ctx, item, namespaces).protected}
+
+
+def _refers_to(user: OtherObject, field: FieldSpec, item: OtherObject) -> bool:
+    return any(user.refers_to(field.name, *name) for name in (item.key, item.moved_from) if name)

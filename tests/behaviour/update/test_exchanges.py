@@ -1,0 +1,150 @@
+"""One apply moves addresses, volumes or jobs between servers. It ends, and nothing is detached in vain."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Mapping
+from contextlib import asynccontextmanager
+from typing import Any
+
+import pytest
+
+from hooks.aruba.model.annotations import PROTECTION, SUSPEND, TIMEOUT
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.console import last_call
+from tests.support.manifests import ref
+from tests.support.resizing import OLD, servers
+from tests.support.stacks import stack_of
+from tests.support.system import System, running_system
+from tests.unit.cli.test_plan_report import plan
+
+Object = dict[str, Any]
+Layout = Mapping[str, str]
+"""By server: a letter for its address and its data volume, or an empty text if it has neither."""
+SERVER = "CloudServer"
+BLIND = {"serverLinks": "null", "backLinks": "null"}
+START = {"a": "a", "b": "b"}
+SWAPPED = {"a": "b", "b": "a"}
+RESIZE = {"flavorName": OLD, "resizePolicy": "Replace"}
+
+
+def named(item: Object, name: str) -> Object:
+    return item | {"metadata": item["metadata"] | {"name": name}}
+
+
+def server(name: str, letter: str, **spec: Any) -> Object:
+    attached = {
+        "bootVolumeReference": ref(f"boot-{name}"),
+        "elasticIPReference": ref(f"address-{letter}") if letter else None,
+        "dataVolumeReferences": [ref(f"data-{letter}")] if letter else [],
+    }
+    return named(kinds.subject(SERVER, **attached | spec), f"server-{name}")
+
+
+@asynccontextmanager
+async def with_servers(layout: Layout, **quirks: Any) -> AsyncIterator[System]:
+    async with running_system() as system:
+        await system.quirks(**quirks)
+        data = stack_of("full")[-2]
+        await system.apply(*(item for item in kinds.needs(SERVER) if item["kind"] not in ("BlockStorage", "ElasticIP")))
+        for letter in "abc":
+            boot, address = kinds.subject("BlockStorage"), kinds.subject("ElasticIP")
+            await system.apply(named(boot, f"boot-{letter}"), named(address, f"address-{letter}"))
+            await system.apply(named(data, f"data-{letter}"))
+        await apply(system, layout)
+        await until_attached(system, layout)
+        yield system
+
+
+async def apply(system: System, layout: Layout, **spec: Any) -> None:
+    for item in (server(name, letter, **spec) for name, letter in layout.items()):
+        if await system.get(SERVER, item["metadata"]["name"]):
+            await system.patch(SERVER, item["metadata"]["name"], {"spec": item["spec"]})
+        else:
+            await system.apply(item)
+
+
+def attached(system: System) -> dict[str, set[str]]:
+    linked = {row.name: (*row.linked("ElasticIP"), *row.linked("BlockStorage")) for row in servers(system)}
+    return {name: {item.name for item in items if "boot" not in item.name} for name, items in linked.items()}
+
+
+def expected(layout: Layout) -> dict[str, set[str]]:
+    return {f"server-{name}": {f"address-{has}", f"data-{has}"} if has else set() for name, has in layout.items()}
+
+
+async def until_attached(system: System, layout: Layout) -> None:
+    async def is_done() -> bool:
+        is_ready = all(condition(item, "Ready").get("status") == "True" for item in await system.list(SERVER))
+        return is_ready and await system.all_active()
+
+    await system.until(is_done, within=300, every=2)
+    assert attached(system) == expected(layout)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "spec", "quirks"),
+    [
+        (START, SWAPPED, {}, {}),
+        (START, SWAPPED, {}, BLIND),
+        (START, SWAPPED, RESIZE, {"serverLinks": "empty"}),
+        (START | {"c": "c"}, {"a": "b", "b": "c", "c": "a"}, {}, {"backLinks": "empty"}),
+        ({"a": "a", "b": ""}, {"b": "a", "a": ""}, RESIZE, BLIND),
+        ({"a": "a"}, {"b": "a", "a": "c"}, {}, {}),
+    ],
+    ids=["swap", "hidden links", "with a resize", "three servers", "move", "to a new server"],
+)
+async def test_an_exchange_ends(before: Layout, after: Layout, spec: Object, quirks: Object) -> None:
+    async with with_servers(before, **quirks) as system:
+        made = await plan(system, *(server(name, letter, **spec) for name, letter in after.items()))
+        assert made.data["problems"] == []
+        await apply(system, after, **spec)
+        await until_attached(system, after)
+        assert len(await system.calls(method="DELETE")) == (len(before) if spec else 0)
+
+
+async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout() -> None:
+    async with with_servers(START) as system:
+        for name in START:
+            await system.patch(SERVER, f"server-{name}", {"metadata": {"annotations": {TIMEOUT: "30s"}}})
+        await apply(system, {"a": "b"})
+        await asyncio.sleep(60)
+        await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: "true"}}})
+        await apply(system, {"b": "a"})
+        await asyncio.sleep(60)
+        assert attached(system) == expected(START)
+        await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: None}}})
+        await until_attached(system, SWAPPED)
+
+
+async def test_a_server_keeps_its_address_while_the_holder_waits_for_another_server() -> None:
+    async with with_servers(START | {"c": "c"}) as system:
+        since = await last_call(system)
+        await apply(system, {"a": "b", "b": "c"})
+        await asyncio.sleep(60)
+        assert await system.writes(since) == []
+
+
+async def test_a_server_keeps_its_address_if_the_other_one_is_protected() -> None:
+    async with with_servers(START) as system:
+        await system.patch("ElasticIP", "address-b", {"metadata": {"annotations": {PROTECTION: "true"}}})
+        await system.patch(SERVER, "server-b", {"spec": server("b", "a", dataVolumeReferences=[ref("data-a")])["spec"]})
+        await system.patch(SERVER, "server-a", {"spec": {"elasticIPReference": ref("address-b")}})
+        await asyncio.sleep(60)
+        assert attached(system) == expected(START)
+
+
+@pytest.mark.kinds("ScheduledJob")
+async def test_two_jobs_swap_their_servers() -> None:
+    async with with_servers(START, uniqueNames=True) as system:
+        jobs = {name: kinds.subject("ScheduledJob", serverReference=ref(f"server-{name}")) for name in "ab"}
+        await system.apply(*(named(job, f"job-{name}") for name, job in jobs.items()))
+        await system.until(system.all_active)
+        for name, other in SWAPPED.items():
+            await system.patch("ScheduledJob", f"job-{name}", {"spec": jobs[other]["spec"]})
+        await system.until(system.all_active, within=100)
+        for row in await system.resources("ScheduledJob"):
+            [step] = system.simulator.world.store.find(row["id"]).properties["steps"]
+            wanted = await system.status(SERVER, f"server-{SWAPPED[row['name'][-1]]}")
+            assert step["resourceUri"].endswith(wanted["resourceID"])
