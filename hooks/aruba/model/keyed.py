@@ -57,9 +57,8 @@ def changed_parts(field: FieldSpec, first: Items, second: Items, parts: Collecti
 
 def postponed_removals(field: FieldSpec, wanted: Items, present: Items) -> frozenset[str]:
     """Returns the names of the dropped items that must be kept, because the cloud does not have all wanted ones yet."""
-    remaining = {key: item for key, item in present.items() if key in wanted}
-    is_complete = not any(differences(field, wanted, remaining))
-    return frozenset() if is_complete else frozenset(item_name(field, key) for key in present if key not in wanted)
+    dropped = present.keys() - wanted.keys() if wanted.keys() - present.keys() else ()
+    return frozenset(item_name(field, key) for key in dropped)
 
 
 def request(

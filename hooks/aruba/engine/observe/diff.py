@@ -272,9 +272,9 @@ def _plan_change(
 ) -> Iterator[PendingChange]:
     """Yields the request for this change, if one is needed.
 
-    A keyed list loses items only when the cloud shows all the others as the spec has them. An action removes only what
-    the operator attached, and only while the ID of every reference in the list is known: an object that is briefly
-    missing must not detach anything.
+    A keyed list loses items only when the cloud shows all that the spec has. An action removes only what the operator
+    attached, and only while the ID of every reference in the list is known: an object that is briefly missing
+    must not detach anything.
     """
     desired, actual = values
     fields = [f for f in differing if f.name in change.fields and _is_changeable(ctx.kind, f, desired, actual)]
