@@ -37,7 +37,9 @@ DATA = KindData(
     },
     drift=({"properties": {"protocol": "UDP"}}, "spec.protocol"),
     recreated=True,
-    put=lambda _: {},
+    put=lambda _: {"target": {"kind": "IP", "value": "0.0.0.0/0"}},
+    put_repeats=("direction", "protocol", "port"),
+    never_hidden=("target",),
     unset={"port": {"properties": {"port": "8000-8100"}}},
     in_path=("projectReference", "vpcReference", "securityGroupReference"),
     columns=(
