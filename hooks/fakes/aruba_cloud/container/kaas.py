@@ -69,7 +69,8 @@ class KaaSRules(KindRules):
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         vpc, subnet = _require_network(world, request)
         nodes, group = request.properties.nested("nodeCidr"), request.properties.nested("securityGroup")
-        subnet_properties = {"type": "Advanced", "network": {"address": nodes.text("address")}}
+        network = {"address": nodes.text("address")}
+        subnet_properties = {"type": "Advanced", "network": network, "dhcp": {"enabled": True}}
         parts = (
             self._create_part("Subnet", vpc, nodes.text("name"), subnet_properties),
             self._create_part("SecurityGroup", vpc, group.text("name")),

@@ -73,7 +73,8 @@ class TunnelRules(KindRules):
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         (vpc, address) = _require_network(world, request)
         requested = request.properties.nested("ipConfigurations").nested("subnet")
-        subnet_properties = {"type": "Advanced", "network": {"address": requested.text("cidr")}}
+        network = {"address": requested.text("cidr")}
+        subnet_properties = {"type": "Advanced", "network": network, "dhcp": {"enabled": True}}
         own_subnet = self._subnets.create_resource(
             vpc, {"metadata": {"name": requested.text("name")}, "properties": subnet_properties}, {}, vpc.owner
         )
