@@ -42,8 +42,9 @@ async def clean_up(account: AccountReader, journal: ProbeJournal, window: timede
         if clock.now() >= deadline or (remains.without_id and clock.now() - last_progress >= STALL_LIMIT):
             left = [f"{item} {refusals.get(item.item_path, '')}".strip() for item in remains.resources]
             return left + list(map(_describe_without_id, remains.without_id))
-        if remains.is_complete:  # a list that lacks a snapshot would have its volume deleted first
-            for found in _find_deletable(remains.resources):
+        for found in _find_deletable(remains.resources):
+            # An incomplete list may lack the snapshot of a volume, or anything else in the project.
+            if remains.is_complete or not (found.kind.held_by or found.kind.inventory):
                 refusals[found.item_path] = await _delete(account, found)
         await clock.sleep(POLL_INTERVAL)
     return []

@@ -32,6 +32,7 @@ from hooks.common.kube_types.objects import ObjectMeta, Raw
 MAX_ATTEMPTS = 20
 """Attempts of a write that the cloud rejects for the moment."""
 RETRIED_CAUSES = (Cause.NOT_READY, Cause.THROTTLED, Cause.BUSY)
+REFUSAL_DELAYS = (15.0, 45.0, 120.0, 120.0)
 FIRST_TAG, SECOND_TAG = "probing", "probed"
 
 
@@ -67,7 +68,18 @@ class ProbeSession:
     async def create(
         self, kind: str, name: str, spec: Mapping[str, Any], *parents: CreatedResource, body: Raw | None = None
     ) -> CreatedResource:
-        return or_raise(await self.try_create(kind, name, spec, *parents, body=body))
+        return or_raise(await self.create_with_retries(kind, name, spec, *parents, body=body))
+
+    async def create_with_retries(
+        self, kind: str, name: str, spec: Mapping[str, Any], *parents: CreatedResource, body: Raw | None = None
+    ) -> CreatedResource | Failure:
+        """Repeats a refused create during its first minutes, as the operator does: a dependency may still be busy."""
+        for delay in REFUSAL_DELAYS:
+            result = await self.try_create(kind, name, spec, *parents, body=body)
+            if not rejection_of(result):
+                return result
+            await self.account.clock.sleep(delay)
+        return await self.try_create(kind, name, spec, *parents, body=body)
 
     async def try_create(
         self,

@@ -117,7 +117,8 @@ async def probe_deletion(session: ProbeSession, created: TrialServer) -> None:
     boot_gone, data_gone = created.boot.found in lost, created.data.found in lost
     record("volumes-stay", "all" if data_gone else "boot" if boot_gone else "")
     if not boot_gone:  # a resize depends on this
-        again = await session.try_create("CloudServer", "probe-server", {"flavorName": "CSO1A2"}, *created.used)
+        spec = {"flavorName": "CSO1A2"}
+        again = await session.create_with_retries("CloudServer", "probe-server", spec, *created.used)
         record("boot-reuse", rejection_of(again))
         if not isinstance(again, Failure):
             await session.delete(again)

@@ -17,7 +17,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli import probe
 from hooks.cli.probe.findings import ASSUMPTIONS, anonymize
 from hooks.cli.probe.optional_trials import TRIALS
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, Response
 from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator
 from tests.support.foreign_project import make_foreign_project
 from tests.support.loopback import Loopback
@@ -225,6 +225,19 @@ async def test_the_time_limit_ends_the_trial_and_names_what_is_left(tmp_path, ca
     assert all(words in told for words in ("time limit was reached", "left: Subnet probe-advanced", "--cleanup"))
     await cloud.quirks({"neverSettle": None})
     assert (await cloud.probe("--cleanup", str(cloud.journal)), await cloud.resources()) == (0, [])
+
+
+async def test_a_list_that_fails_does_not_keep_the_server(tmp_path):
+    class WithoutClusters(Cloud):
+        async def handle_async_request(self, request):
+            is_broken = request.url.path.endswith("/kaas")
+            return Response(500, request=request) if is_broken else await super().handle_async_request(request)
+
+    cloud = WithoutClusters(tmp_path, kill_at=33)
+    await cloud.probe("--billable")
+    assert "CloudServer" in {row["kind"] for row in await cloud.resources()}
+    assert await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m") == 2
+    assert {row["kind"] for row in await cloud.resources()} == {"Project", "BlockStorage"}
 
 
 @pytest.mark.quick

@@ -82,10 +82,10 @@ async def test_a_value_that_comes_back_different_is_a_contradiction(tmp_path, ca
     assert f"{member} of {field.split()[-1]} is changed in: get, list" in capsys.readouterr().out
 
 
-async def test_a_server_that_shows_only_some_attachments_is_tolerated(tmp_path, capsys):
+async def test_a_server_may_show_other_attachments_and_be_refused_at_first(tmp_path, capsys):
     cloud = Respelling(tmp_path, r"(?<=/securityGroups/)[0-9a-f]{24}(?=\",\"strict)", "0" * 24)
-    await cloud.probe("--billable")
-    assert "as-sent" in cloud.having("confirmed")
+    await cloud.quirks({"ruleBusiesGroup": 120.0, "releaseLag": 120.0})
+    assert await cloud.probe("--billable") == 0
     assert "properties.securityGroups of CloudServer is changed" in capsys.readouterr().out
 
 
