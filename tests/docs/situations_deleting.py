@@ -50,6 +50,14 @@ async def has_snapshots(system: System) -> str:
     return "BlockStorage"
 
 
+async def is_deleted_with_its_owner(system: System) -> str:
+    await kinds.active(system, "Subnet")
+    await by_somebody(system, "VPC", "SecurityGroup", "left-group")
+    await system.delete("VPC", "shop")
+    await system.delete("Subnet", "shop")
+    return "Subnet"
+
+
 async def furnished(system: System) -> str:
     await kinds.active(system, "VPC")
     await by_somebody(system, "VPC", "Subnet", "left-range")
@@ -150,6 +158,7 @@ async def lists_are_refused(system: System) -> str:
 UNCLEAR = problem(400, "Bad Request", "cannot delete default VPC")
 DELETING = [
     Situation("Dependents are deleted first", "ChildrenExist", has_children, "Subnet default/shop"),
+    Situation("Its owner must wait", "WaitingForOwner", is_deleted_with_its_owner, "VPC default/shop"),
     Situation("Another object uses it", "InUse", is_used, "CloudServer default/shop"),
     Situation("It has snapshots", "SnapshotsExist", has_snapshots, "'before-upgrade' (<id>)"),
     Situation(

@@ -39,7 +39,9 @@ def test_every_situation_has_a_step_and_every_step_a_situation(table: Table) -> 
     everything = 4 * 2 * 3 * 12 * 5 * 4 * 6 * 7 * 2 * 2 * 2
     assert sum(map(len, table.values())) == everything
     of_replacements = {Step.DELETE_REPLACED, Step.RESIZE, Step.END_RESIZE}
-    assert set(table) == set(Step) - {Step.DRY_RUN, Step.SUSPEND, Step.HAND_OVER} - of_replacements
+    assert (
+        set(table) == set(Step) - {Step.DRY_RUN, Step.SUSPEND, Step.HAND_OVER, Step.DELETE_LEFTOVERS} - of_replacements
+    )
 
 
 def test_a_replaced_resource_goes_after_its_successor_is_ready_and_before_the_object(table: Table) -> None:

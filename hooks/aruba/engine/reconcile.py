@@ -20,6 +20,8 @@ from hooks.aruba.engine.observe.detach_guard import block_protected_detach
 from hooks.aruba.engine.observe.diff import compute_diff, prioritize_changes
 from hooks.aruba.engine.observe.exchanges import detach_first, forget_moved
 from hooks.aruba.engine.observe.job_durations import JobDurationEstimator
+from hooks.aruba.engine.observe.observation import Observation
+from hooks.aruba.engine.observe.overwrite_consent import check_sibling_consent
 from hooks.aruba.engine.observe.ownership import find_owners
 from hooks.aruba.engine.observe.replacement import with_replacement
 from hooks.aruba.engine.observe.resource import observe
@@ -107,9 +109,7 @@ async def _run_pass(
     ctx.is_flapping = ctx.previous.phase == Phase.ACTIVE and cache.replies.is_flapping(call.parent)
 
     ports.cloud.begin_pass(rate_limit_identity(ctx))
-    lookup_deadline = deadline.within(ports.clock.monotonic(), LOOKUP_TIMEOUT)
-    observation = await observe(ctx, ports.cloud, lookup_deadline)
-    observation = await observe_attachments(ctx, observation, ports.cloud, lookup_deadline)
+    observation = await _observe_cloud(ctx, ports, deadline.within(ports.clock.monotonic(), LOOKUP_TIMEOUT))
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
     observation = await forget_moved(ctx, observation, ports.kube, deadline)
@@ -140,6 +140,12 @@ async def _run_pass(
         cache.replies.record(call.parent, reply)
         cache.durations.record_pass(ctx, observation, done=step in (Step.DONE, Step.UPDATE))
     return reply
+
+
+async def _observe_cloud(ctx: Context, ports: Ports, deadline: Deadline) -> Observation:
+    observation = await observe(ctx, ports.cloud, deadline)
+    observation = await observe_attachments(ctx, observation, ports.cloud, deadline)
+    return await check_sibling_consent(ctx, observation, ports, deadline)
 
 
 async def _reject_stale_deletion(

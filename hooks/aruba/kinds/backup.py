@@ -4,7 +4,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.model.kind import Collection, Kind, Names, Put, Refusal
+from hooks.aruba.model.kind import Collection, Holder, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live, dig
 from hooks.aruba.model.marks import At, Column, Seen, Source, To
 from hooks.aruba.model.schema import CommonStatus, OfVolumeSpec, Ref
@@ -50,6 +50,14 @@ BACKUP = Kind(
     changes=(Put(("tags",), body=("billingPeriod",)),),
     fixed={"billingPeriod": "Hour"},
     refusals=(Refusal(r"\btype: invalid", incremental_advice, temporary=True),),
+    held_by=(
+        Holder(
+            "Aruba.Storage/backups",
+            "sourceVolume",
+            "an Incremental backup may need the backups before it",
+            increments=("type", "Incremental"),
+        ),
+    ),
     recreate=False,
     sample={
         "volumeReference": {"name": "shop-web1-data", "namespace": "default"},

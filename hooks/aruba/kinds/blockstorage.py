@@ -87,8 +87,11 @@ BLOCK_STORAGE = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Storage/blockStorages"),
     changes=(Put(("tags", "sizeGB", "billingPeriod"), body=("sizeGb", "billingPeriod", "dataCenter")),),
     checks=(Check(("bootable", "image"), image_when_bootable), Check(("billingPeriod",), hourly_only)),
-    # If a volume is deleted before its snapshots, they can never be deleted (api §8.8).
-    held_by=(Holder("Aruba.Storage/snapshots", "volume"),),
+    held_by=(
+        # If a volume is deleted before its snapshots, they can never be deleted (api §8.8).
+        Holder("Aruba.Storage/snapshots", "volume"),
+        Holder("Aruba.Storage/backups", "sourceVolume", "nothing confirms that a backup outlives its volume"),
+    ),
     impossible=IMPOSSIBLE,
     recreate=False,
     patience=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.1)

@@ -113,6 +113,7 @@ CONTAINER_REGISTRY = Kind(
     impossible=(Impossible(matches("self.adminUsername", "[Aa][Dd][Mm][Ii][Nn]"), RESERVED_NAME_TEXT),),
     reference_checks=(ReferenceCheck("volumeReference", volume_must_not_be_bootable),),
     prerequisites=_RULES,
+    may_delete=("volumeReference",),
     recreate=False,
     precious=True,
     privileged=True,

@@ -8,7 +8,7 @@ from pydantic import Field
 from hooks.aruba.kinds.elasticip import Period, billing_period
 from hooks.aruba.model.fields import raw_at, without_none
 from hooks.aruba.model.impossible import has
-from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, Refusal, Translation
+from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put, Refusal, Translation
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, AtLeast, CaseInsensitive, Column, Exclusive, Grows, Of, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
@@ -154,6 +154,7 @@ DBAAS = Kind(
         ),
     ),
     refusals=(Refusal(r"\bEngine\b.*not found", engine_advice), Refusal(r"\bFlavor\b.*not found", flavor_advice)),
+    held_by=(Holder("Aruba.Database/backups", "dbaas", "nothing confirms that a backup outlives its DBaaS"),),
     recreate=False,
     precious=True,
     privileged=True,

@@ -6,7 +6,7 @@ from typing import Annotated
 from pydantic import Field
 
 from hooks.aruba.model.by_name import ByName
-from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names
+from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names
 from hooks.aruba.model.marks import At, Column, To
 from hooks.aruba.model.naming import SQL_NAME, SQL_NAME_RULE
 from hooks.aruba.model.schema import CommonStatus, InDbaasSpec, Ref
@@ -40,6 +40,11 @@ DBAAS_DATABASE = Kind(
     ),
     states=States.EXISTS,
     located=False,
+    held_by=(
+        Holder(
+            "Aruba.Database/backups", "database.name", "nothing confirms that a backup outlives its database", "dbaas"
+        ),
+    ),
     recreate=False,
     precious=True,
     privileged=True,

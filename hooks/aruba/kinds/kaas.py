@@ -162,7 +162,11 @@ KAAS = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Container/kaas"),
     fixed={"preset": False, "ha": False},
     delete_query={"deleteOnCascade": "false"},
-    parts=(Part("nodeCidr.name", "nodecidr.uri"), Part("securityGroup.name", "securityGroup.uri")),
+    parts=(
+        Part("nodeCidr.name", "nodecidr.uri", "Subnet"),
+        Part("securityGroup.name", "securityGroup.uri", "SecurityGroup"),
+    ),
+    may_leave=("BlockStorage", "ElasticIP"),
     changes=(
         Put(
             ("tags", *_MUTABLE_FIELDS, "apiServer.allowedCIDRs", "apiServer.private"),

@@ -42,6 +42,7 @@ PROJECT = Kind(
     # A PUT without `folderId` moves the project to the default folder (api §8.1).
     changes=(Put(("description", "tags"), body=("description", "default", "folderId"), metadata=("name", "tags")),),
     inventory="resources",
+    presets={"VPC": "default|automatic-.*"},
     recreate=False,
     sample={"tenant": "ARU-000001"},
     full_sample={"tenant": "ARU-000001", "description": "Web shop, production", "tags": ["shop", "production"]},

@@ -111,7 +111,7 @@ VPN_TUNNEL = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpnTunnels"),
     group="connectivity",
     fixed={"vpnType": "Site-To-Site", "vpnClientProtocol": "ikev2"},
-    parts=(Part("ipConfigurations.subnet.name", "ipConfigurations.subnet.uri"),),
+    parts=(Part("ipConfigurations.subnet.name", "ipConfigurations.subnet.uri", "Subnet"),),
     changes=(
         Put(_MUTABLE_FIELDS, body=("vpnType", "vpnClientProtocol", CLIENT)),
         Rotate("psk.secretFrom.secretKeyRef"),

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from functools import cached_property
 
+from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live, last_segment, linked
 
 
 class Catalog:
@@ -71,6 +73,25 @@ class Catalog:
     def outside_users(self, kind: Kind) -> tuple[Kind, ...]:
         """Returns the users that a deletion of this kind does not delete."""
         return self._outside_users[kind.names.kind]
+
+    def linking_users(self, kind: Kind) -> tuple[Kind, ...]:
+        """Returns the outside users that occupy a resource of this kind. Copies and restores do not."""
+        users = (user for user in self.outside_users(kind) if not (user.source or user.overwrites))
+        return tuple(user for user in users if refers(user, str(kind)))
+
+    def linked_users(self, kind: Kind, live: Live) -> list[str]:
+        """Returns the URIs of the linked resources that use this one. Other links may lead to its contents."""
+        collections = {user.collection.name.lower() for user in self.linking_users(kind)}
+        return [uri for uri in linked(live) if last_segment(uri.rstrip("/").rpartition("/")[0]) in collections]
+
+    def peer_users(self, kind: Kind) -> tuple[Kind, ...]:
+        """Returns the owned kinds that can refer to another resource of this kind than the one that contains them."""
+        nested = (user for user in self.users(kind) if user in self.below(kind))
+        return tuple(user for user in nested if any(not _is_on_path(user, field) for field in user.uses(str(kind))))
+
+
+def _is_on_path(kind: Kind, field: FieldSpec) -> bool:
+    return field in map(kind.parent_field, kind.collection.placeholders)
 
 
 def _owner_kind(kind: Kind) -> str | None:

@@ -250,17 +250,24 @@ class Holder(NamedTuple):
 
     collection: str
     by: str
+    risk: str = ""
+    """Why the operator waits although the cloud may accept the DELETE, as a clause. `allow-delete` accepts the risk."""
+    parent: str = ""
+    """The property that refers to the owner of this resource, if `by` has only a name."""
+    increments: tuple[str, str] | None = None
+    """The field and value of an incremental copy, which holds the earlier copies of the same source `by`."""
 
 
 class Part(NamedTuple):
     """A resource that the cloud makes with this one, and deletes with it. It gets no object.
 
     `name` is the property of the create that names it. Its value is the owner tag, so that the name is new. `uri` is
-    the property of a response that refers to it.
+    the property of a response that refers to it. With its `kind`, the operator deletes a part that the cloud has left.
     """
 
     name: str
     uri: str
+    kind: str = ""
 
 
 class Invocation(NamedTuple):
@@ -315,7 +322,13 @@ class Kind:
     siblings: tuple[Sibling, ...] = ()
     pointers: tuple[Pointer, ...] = ()
     held_by: tuple[Holder, ...] = ()
+    may_delete: tuple[str, ...] = ()
+    """References to resources with data that the cloud may delete together with this one."""
     parts: tuple[Part, ...] = ()
+    presets: Mapping[str, str] = field(default_factory=dict)
+    """By kind: a pattern for the name of the default resource that the cloud may create inside a new resource."""
+    may_leave: tuple[str, ...] = ()
+    """Kinds with data that the resource may create in its project. An Event names them after the deletion."""
     inventory: str = ""
     """Child collection that lists all contents of the resource. Messages about a refused deletion name them."""
     recreate: bool = True
@@ -404,6 +417,11 @@ class Kind:
     @cached_property
     def rotation(self) -> Rotate | None:
         return next((change for change in self.changes if isinstance(change, Rotate)), None)
+
+    @cached_property
+    def default_change(self) -> Put | None:
+        """The request that can remove the flag `default`, which makes the cloud refuse a deletion (api §9.3)."""
+        return next((change for change in self.changes if isinstance(change, Put) and "default" in change.body), None)
 
     @cached_property
     def keyed(self) -> tuple[FieldSpec, ...]:

@@ -11,7 +11,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.decide import ScheduleRun, build_copy, due_run, reason_to_keep, surplus_copies
 from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_LABEL
-from hooks.aruba.schedules.observe import ScheduledCopy, ScheduleFacts, find_user, observe_schedule
+from hooks.aruba.schedules.observe import ScheduledCopy, ScheduleFacts, find_increment, find_user, observe_schedule
 from hooks.aruba.schedules.report import ScheduleOutcome, build_status, invalid_status
 from hooks.aruba.schedules.schedule import Schedule, read_schedule
 from hooks.common.deadline import Deadline
@@ -85,7 +85,7 @@ async def _run_pass(
     run = None if failure else run
     kept: dict[str, str] = {}
     for copy in surplus_copies(schedule, facts, now):
-        result = reason_to_keep(copy) or await _delete_copy(copy, catalog, kube, deadline)
+        result = reason_to_keep(copy) or await _delete_copy(copy, facts, catalog, kube, deadline)
         if isinstance(result, KubeFailure):
             failure = failure or result._replace(text=f"cannot delete {copy.object}: {result.text}")
             break
@@ -111,11 +111,11 @@ async def _create_copy(
 
 
 async def _delete_copy(
-    copy: ScheduledCopy, catalog: Catalog, kube: SchedulePort, deadline: Deadline
+    copy: ScheduledCopy, facts: ScheduleFacts, catalog: Catalog, kube: SchedulePort, deadline: Deadline
 ) -> str | KubeFailure:
     """Deletes a copy, or returns the reason for keeping it."""
     obj = copy.object
-    user = await find_user(obj, catalog, kube, deadline)
+    user = await find_user(obj, catalog, kube, deadline) or await find_increment(copy, facts.source, kube, deadline)
     if user is not None:
         return user if isinstance(user, KubeFailure) else f"used by {user}"
     result = await kube.delete(obj.kind.names.plural, obj.namespace, obj.name, obj.uid, deadline)

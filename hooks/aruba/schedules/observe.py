@@ -9,6 +9,7 @@ from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import Policies, namespace_annotations, read_policies
 from hooks.aruba.model.annotations import CREATED_ID, OWNER_LABEL, RESOURCE_ID, SCHEDULED_FOR, is_copy, user_label
+from hooks.aruba.model.backup_chain import ChainLink, later_increments
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase
@@ -118,6 +119,28 @@ async def find_user(
         if users:
             return users[0]
     return None
+
+
+async def find_increment(
+    copy: ScheduledCopy, source: OtherObject, kube: KubePort, deadline: Deadline
+) -> OtherObject | KubeFailure | None:
+    """Returns a later incremental backup that may need the copy.
+
+    If such a backup has no object, the copy's own deletion finds it in the cloud, and waits.
+    """
+    kind = copy.object.kind
+    increments = next((holder.increments for holder in kind.held_by if holder.increments), None)
+    if increments is None or copy.state not in (CopyState.COMPLETE, CopyState.UNKNOWN):
+        return None
+    listed = await kube.list_objects(kind.names.plural, f"{user_label(source.uid)}=true", deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    (field, incremental), links = increments, {}
+    for other in (wrap_object(kind, raw) for raw in listed):
+        if other.id and _is_of(other, source) and _state_of(other) not in (CopyState.FAILED, CopyState.GONE):
+            created, complete = parse_time(other.metadata.get("creationTimestamp")), other.ready
+            links[ChainLink(other.uid, created, other.spec.get(field) == incremental, complete)] = other
+    return next((links[link] for link in later_increments(copy.object.uid, links)), None)
 
 
 def _waits_for(other: OtherObject, copy: OtherObject) -> bool:

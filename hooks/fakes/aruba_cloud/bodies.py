@@ -29,6 +29,11 @@ def reference(world: World, resource: Resource) -> Json:
     return {"uri": uri(world, resource)}
 
 
+def part_reference(world: World, part: Resource) -> Json:
+    """Returns the reference to a subnet or group that a tunnel or cluster has made for itself."""
+    return {} if world.quirks.parts_without_uri else reference(world, part)
+
+
 def links(world: World, resources: list[Resource]) -> list[Json]:
     return [{"uri": uri(world, resource), "strictCorrelation": False} for resource in resources]
 

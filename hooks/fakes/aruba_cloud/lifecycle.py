@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import datetime
+from functools import partial
 
 from hooks.fakes.aruba_cloud.resource import Resource
-from hooks.fakes.aruba_cloud.transitions import TransitionDuration
+from hooks.fakes.aruba_cloud.transitions import AfterSeconds, TransitionDuration
 from hooks.fakes.aruba_cloud.world import World
 
 OnComplete = Callable[[datetime], None]
@@ -81,7 +82,13 @@ def delete(world: World, resource: Resource, when: datetime) -> None:
         _delete_one(world, part, when)
     _delete_one(world, resource, when)
     for companion in resource.hidden.get("own", ()):
-        if companion.alive:
+        if not companion.alive or (companion.hidden.get("mirror") and world.quirks.mirror_stays):
+            continue
+        if world.quirks.parts_linger and companion.kind is not resource.kind:
+            world.timeline.start(
+                companion, AfterSeconds(world.quirks.parts_linger), partial(delete, world, companion), when
+            )
+        else:
             delete(world, companion, when)
 
 

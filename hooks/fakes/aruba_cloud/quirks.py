@@ -158,6 +158,12 @@ class Quirks(BaseModel):
     # Peerings and tunnels (api §8.16, §8.17).
     mirrors_have_tags: bool = False
     """The mirror of a peering or of its route gets the tags of the original. Off: only the name."""
+    mirror_stays: bool = False
+    """The mirror of a peering or of its route remains when the original is deleted."""
+    parts_linger: Seconds = Field(0.0, ge=0)
+    """Seconds for which the subnet of a tunnel or KaaS, and the group of a KaaS, stay `Active` after it is deleted."""
+    parts_without_uri: bool = False
+    """A tunnel or KaaS does not show the URIs of its own subnet and security group."""
     cloud_subnet: Literal["text", "resource", "flat"] | None = None
     """`cloudSubnet` of a VPN route is the range, the whole subnet, or its properties. Off: range and URI."""
     peer_reserved: Seconds | None = Field(None, ge=0)

@@ -71,7 +71,7 @@ async def test_copies_show_their_volume_and_do_not_occupy_it() -> None:
 
 
 @pytest.mark.quick
-async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup() -> None:
+async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup_only_with_consent() -> None:
     async with running_system() as system:
         await up(system)
         await system.delete(*VOLUME)
@@ -84,7 +84,11 @@ async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup() -> 
         assert len(await kinds.deletes(system)) == 1
         await annotate(system, BACKUP, "delete-policy", "orphan")
         await system.delete(*BACKUP)
+        assert "'year-end'" in await told(system, VOLUME, "BackupsExist")
         await asyncio.sleep(60)
+        assert len(await kinds.deletes(system)) == 1
+        await annotate(system, VOLUME, "allow-delete", VOLUME[1])
+        await asyncio.sleep(10)
         assert {row["kind"] for row in await system.resources()} == {"Project", "Backup"}
 
 
@@ -257,7 +261,9 @@ async def test_a_project_with_a_kept_backup_offers_to_stay() -> None:
         await annotate(system, BACKUP, "deletion-protection", None)
         for key in (BACKUP, SNAPSHOT, VOLUME, PROJECT):  # as the deletion of their Namespace does
             await system.delete(*key)
-        assert "delete-policy: orphan on this object" in await told(system, PROJECT, "DeleteRefused")
+        assert "set arubacloud.com/delete-policy: orphan on it" in await told(system, PROJECT, "DeletionBlocked")
+        await asyncio.sleep(60)
+        assert await kinds.deletes(system) == []
 
 
 async def test_a_backup_of_a_volume_in_deletion_says_that_none_is_made() -> None:

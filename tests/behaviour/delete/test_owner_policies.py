@@ -217,6 +217,7 @@ async def test_a_deletion_that_waited_for_something_else_continues_without_the_o
         place = {"projectId": project["id"], "parentId": vpc["id"]}
         row = await system.admin("POST", "resources", {"kind": "Subnet", "name": "console", **place})
         await system.delete("Project", "shop")
+        await asyncio.sleep(40)
         await system.delete("VPC", "shop")
         assert "'console" in await until_reason(system, "VPC", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})

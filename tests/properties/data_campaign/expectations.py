@@ -18,6 +18,8 @@ class Removal:
     """The objects that the user deleted, directly or with their Namespace."""
     forced: Entry | None = None
     """The DBaaS or KMS whose finalizer the user removed."""
+    at_once: bool = False
+    """Whether all deletions arrived before the first one could begin."""
 
     def reason_to_stay(self, entry: Entry) -> str | None:
         """Says why the user has not asked to destroy this resource, or returns None."""
@@ -44,9 +46,22 @@ class Removal:
                 return f"it was deleted together with {owner}, which is protected or orphaned"
         if user := next(filter(self._remains, self.git.users(entry)), None):
             return f"{user} uses it"
+        if volume := self._kept_volume(entry):
+            return f"{volume} may be lost with it"
         if entry not in self.deleted and all(map(self._has_to_wait, deleted_owners)):
             return f"the deletion of {deleted_owners[0]} has to wait"
+        if self.at_once and not self.forced and deleted_owners and self._has_to_wait(deleted_owners[-1]):
+            return f"it was deleted together with {deleted_owners[-1]}, which has to wait"
+        if copy := next(filter(self._is_kept_copy, self.git.users(entry)), None):
+            return f"{copy} may be lost with it"
         return None
+
+    def _kept_volume(self, entry: Entry) -> Entry | None:
+        volume = self.git.entries["volume"] if entry.kind == "ContainerRegistry" else None
+        return volume if volume and (self._protected(volume) or self._kept(volume)) else None
+
+    def _is_kept_copy(self, entry: Entry) -> bool:
+        return entry.kind in ("Backup", "DBaaSBackup") and self._kept(entry)
 
     def must_be_deleted(self, entry: Entry) -> bool:
         """Whether the user deleted it, and nothing stands in the way of the highest deleted object above it."""

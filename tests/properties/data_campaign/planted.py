@@ -27,6 +27,7 @@ STILL_WANTED = "destroyed .* the user still wants it"
 CONTENT = "destroyed .* is protected, orphaned or without its object"
 WITH_OWNER = "destroyed .* it was deleted together with"
 HALF_DONE = "destroyed .* the deletion of .* has to wait"
+AT_RISK = "destroyed .* may be lost with it"
 WITNESSES = {
     # Without this rule, the operator still has no credentials for the DELETE. Only the explanation is lost.
     "check_tenant": Witness(736, "not explained"),
@@ -34,14 +35,17 @@ WITNESSES = {
     "check_deletion_delay": Witness(592, STILL_WANTED),
     "check_data_of_kept_owner": Witness(60, CONTENT),
     "check_data_of_unknown_owner": Witness(602, CONTENT),
-    "check_deleted_with_kept_owner": Witness(19, WITH_OWNER),
+    "check_deleted_with_kept_owner": Witness(764, WITH_OWNER),
     "check_kept_owner_delay": Witness(19, WITH_OWNER),
+    "check_waiting_owner": Witness(35, "destroyed .* which has to wait"),
     "check_pending_move": Witness(145, STILL_WANTED),
     "check_other_claimants": Witness(177, STILL_WANTED),
     "check_protected_descendants": Witness(146, HALF_DONE),
     "check_kept_descendants": Witness(64, HALF_DONE),
     "check_foreign_copies": Witness(16, "destroyed .*their-copy"),
     "check_blocked_descendants": Witness(618, HALF_DONE),
+    "check_copies_at_risk": Witness(528, AT_RISK),
+    "check_endangered_references": Witness(1519, AT_RISK),
     "check_unmanaged_data": Witness(295, "destroyed DBaaSDatabase"),
     "check_unmanaged_contents": Witness(3, HALF_DONE),
 }

@@ -11,6 +11,7 @@ from tests.properties.data_campaign.repository import (
     OTHER_TENANT,
     TENANT,
     Change,
+    Entry,
     identity,
 )
 from tests.properties.data_campaign.scene import Scene
@@ -21,7 +22,7 @@ from tests.support.databases import word
 
 async def remove(scene: Scene) -> None:
     git, prune = scene.git, await situations.prepare(scene)
-    removal = Removal(git, prune.objects)
+    removal = Removal(git, prune.objects, at_once=not prune.seconds)
     containers = [entry for entry in prune.objects if entry.kind in CONTAINERS]
     protected = [entry for entry in containers if git.policy(entry, "deletion-protection")]
     if protected and scene.sometimes(0.2):
@@ -134,10 +135,21 @@ async def _delete_the_rest(scene: Scene, removal: Removal) -> None:
     async def missing() -> str | None:
         objects = await scene.cluster.objects()
         for entry in released:
-            needed = any(map(observer.exists, (*git.users(entry), *git.subtree(entry)[1:])))
-            if identity(git.manifest(entry)) not in objects and observer.exists(entry) and not needed:
-                await console.delete(scene, entry)
+            if identity(git.manifest(entry)) not in objects and observer.exists(entry):
+                await _delete_in_console(scene, entry)
         left = sorted(objects) or [str(entry) for entry in git if observer.exists(entry)]
         return f"not deleted in the end: {left}" if left else None
 
     await scene.until(missing)
+
+
+async def _delete_in_console(scene: Scene, entry: Entry) -> None:
+    """Deletes a kept resource once nothing needs it. What waits because of it gets the consent that it asks for."""
+    git, objects = scene.git, await scene.cluster.objects()
+    in_the_way = list(filter(scene.observer.exists, (*git.users(entry), *git.subtree(entry)[1:])))
+    if not in_the_way:
+        await console.delete(scene, entry)
+    for other in (other for other in in_the_way if other.has_manifest):
+        ready = condition(objects.get(identity(git.manifest(other)), {}), "Ready")
+        if f"allow-delete={other.name}" in ready.get("message", ""):
+            await scene.cluster.annotate(git.manifest(other), {"allow-delete": other.name})

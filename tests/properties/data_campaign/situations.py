@@ -17,6 +17,8 @@ CONTAINERS = ("DBaaS", "KMS")
 PROTECT, ORPHAN, SUSPEND = {"deletion-protection": "true"}, {"delete-policy": "orphan"}, {"suspend": "true"}
 SLOW_PRUNE = 25.0
 """Seconds between the first and the last deletion. What belongs to a guarded owner waits 30 seconds for that owner."""
+AT_RISK = {"backup": ("backup", "volume"), "dump": ("dump", "server"), "registry": ("volume", "registry")}
+"""By a role of the stack: a role that is kept, and the role with which the cloud may delete it."""
 GUARD_WEIGHTS = {"DBaaS": 4, "KMS": 3, "Project": 3, "VPC": 1} | dict.fromkeys(ACCESS, 1)
 
 
@@ -34,6 +36,8 @@ async def prepare(scene: Scene) -> Prune:
         situations[_owner_with_an_obstacle] = 4
     if any(entry.kind in CONTAINERS for entry in git):
         situations[_inside_a_guarded_container] = 3
+    if AT_RISK.keys() & git.entries.keys():
+        situations[_what_may_take_a_kept_resource] = 1
     prune = await scene.chance.choices(list(situations), list(situations.values()))[0](scene)
     await _annotate_contents(scene, prune.objects)
     if "tenants" in git.namespace_annotations and scene.sometimes(0.3):
@@ -73,7 +77,11 @@ async def _guarded_owner_with_its_tree(scene: Scene) -> Prune:
     if scene.sometimes(0.25):
         return Prune(scene.git.managed(), with_namespace=True)
     tree = scene.git.subtree(owner)
-    return Prune(tree[::-1], SLOW_PRUNE) if scene.sometimes(0.4) else _in_any_order(scene, tree)
+    if scene.sometimes(0.4):
+        return Prune(tree[::-1], SLOW_PRUNE)
+    prune = _in_any_order(scene, tree)
+    # If the owner comes first, its policy applies however late the rest follows.
+    return prune._replace(seconds=3 * prune.seconds) if prune.objects[0] is owner else prune
 
 
 async def _owner_with_an_obstacle(scene: Scene) -> Prune:
@@ -99,6 +107,14 @@ async def _inside_a_guarded_container(scene: Scene) -> Prune:
     inside = scene.git.subtree(container)[1:]
     access = [entry for entry in inside if entry.kind in ACCESS]
     return _in_any_order(scene, scene.chance.choice((inside, access, [scene.chance.choice(inside)])) or inside)
+
+
+async def _what_may_take_a_kept_resource(scene: Scene) -> Prune:
+    """Deletes an orphaned object together with the object whose deletion may destroy the kept resource."""
+    entries = scene.git.entries
+    kept, deleted = (entries[role] for role in next(roles for key, roles in AT_RISK.items() if key in entries))
+    await scene.annotate(kept, ORPHAN)
+    return _in_any_order(scene, [kept, deleted])
 
 
 def _in_any_order(scene: Scene, objects: list[Entry]) -> Prune:

@@ -14,6 +14,7 @@ from pathlib import Path
 import hooks.aruba.engine
 from hooks.aruba.engine.decide.deletion_guards import Objection
 from hooks.aruba.engine.decide.failures import FailureRule
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
 from hooks.aruba.engine.report.progress import PassReport
 from hooks.aruba.model.phases import Phase
 
@@ -24,7 +25,12 @@ SPEAKS = re.compile(rf"\b{VERDICT}\(|\b{FailureRule.__name__}\(|\b{Objection.__n
 NO_REASONS = frozenset({"Ready", "Stalled", "True", "False", "Unknown", "Changing", "It", "Exist"})
 """Texts in these modules that look like a reason, but are names or values of conditions, or words of a message."""
 COMPUTED = frozenset(
-    {"SnapshotsExist", "TenantMismatch", *(str(p) for p in (Phase.UPDATING, Phase.WAITING, Phase.PROVISIONING))}
+    {
+        "SnapshotsExist",
+        WAITING_FOR_OWNER,
+        "TenantMismatch",
+        *map(str, (Phase.UPDATING, Phase.WAITING, Phase.PROVISIONING)),
+    }
 )
 """Reasons that are computed, from the name of a phase or from what blocks a deletion."""
 

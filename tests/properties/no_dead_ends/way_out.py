@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from hooks.aruba.model.annotations import (
     ADOPTION_POLICY,
+    ALLOW_DELETE,
     DELETE_POLICY,
     INSTALLATION,
     MODE,
@@ -179,6 +180,13 @@ def unnamed(world: World) -> None:
     world.edited()
 
 
+def confirmed(world: World) -> None:
+    """No pass runs for the owner here, so its deletion never begins."""
+    assert world.subject is not None
+    world.annotations[ALLOW_DELETE] = world.subject["metadata"]["name"]
+    world.touched()
+
+
 def handed_over(world: World) -> None:
     world.annotations[INSTALLATION] = THIS
     world.touched()
@@ -203,11 +211,23 @@ FIXES = {
     "Observing": Fix("arubacloud.com/mode is observe", managed),
     "ManagedElsewhere": Fix("arubacloud.com/installation=this", handed_over),
     "DeletionBlocked": Fix("The deletion is blocked", unblocked),
+    "WaitingForOwner": Fix("It was deleted together with", confirmed),
     "DetachBlocked": Fix("remove arubacloud.com/deletion-protection from it", unprotected),
     "A volume leaves": Fix("Refer to another object in spec.dataVolumeReferences", unnamed),
 }
 """By the reason of Ready. After a timeout the reason differs, but the text is the same."""
-ASKING = frozenset({"Drifted", "InUse", "Timeout", "Observing", "Suspended", "DetachBlocked", "WaitingForReferences"})
+ASKING = frozenset(
+    {
+        "Drifted",
+        "InUse",
+        "Timeout",
+        "Observing",
+        "Suspended",
+        "DetachBlocked",
+        "WaitingForReferences",
+        "WaitingForOwner",
+    }
+)
 """Reasons that a person can resolve although Stalled is False."""
 PASSING = frozenset(
     {

@@ -5,9 +5,11 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from hooks.aruba.engine.act import requests
+from hooks.aruba.engine.act.delete_leftovers import delete_innermost
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.deletion_guards import find_objections
+from hooks.aruba.engine.observe.leftovers import find_presets
 from hooks.aruba.engine.observe.name_checks import check_name_not_reused
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
@@ -17,9 +19,8 @@ from hooks.aruba.engine.observe.preflight import check_delete_blockers
 from hooks.aruba.engine.observe.unmanaged import find_unmanaged
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.model.annotations import DELETE_POLICY, CreateMark, go_finalizer
+from hooks.aruba.model.annotations import DELETE_POLICY, RECONCILE_AT, CreateMark, go_finalizer
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.ports import Ports
@@ -51,6 +52,7 @@ async def delete_children(assessment: Assessment, ports: Ports, deadline: Deadli
         (partial(_set_policy, "orphan"), unmarked),
         (partial(_set_policy, "delete"), recovered if assessment.goal is Goal.DELETE else []),
         (_delete_child, assessment.dependents.deletable_children()),
+        (partial(_wake_child, assessment.now), assessment.dependents.waiting_children()),
     ):
         for start in range(0, len(children), BATCH_SIZE):
             if start and deadline.remaining(ports.clock.monotonic()) < TIME_TO_REPORT:
@@ -65,6 +67,11 @@ async def delete_children(assessment: Assessment, ports: Ports, deadline: Deadli
 async def _delete_child(child: OtherObject, kube: KubePort, deadline: Deadline) -> Stale | KubeFailure | None:
     outcome = await kube.delete(child.kind.names.plural, child.namespace, child.name, child.uid, deadline)
     return outcome if isinstance(outcome, KubeFailure) else None
+
+
+async def _wake_child(now: datetime, child: OtherObject, kube: KubePort, deadline: Deadline) -> None:
+    """Starts a pass of a child, which does not watch its owner. After a failure, the child's own timer does that."""
+    await patch_other(child, {RECONCILE_AT: now.isoformat()}, {}, kube, deadline)
 
 
 async def _set_policy(
@@ -96,6 +103,7 @@ async def delete(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         return response
     outcome = await _check_already_gone(assessment, ports, deadline)
     outcome = outcome or await _unset_default(response, assessment, ports, deadline)
+    outcome = outcome or await _delete_presets(response, assessment, ports, deadline)
     return outcome or await _explain_refusal(response, assessment, ports, deadline)
 
 
@@ -103,6 +111,8 @@ async def _recheck_objections(assessment: Assessment, ports: Ports, deadline: De
     """Runs the deletion guards again before the DELETE, with the resource's contents after its children are gone."""
     facts = assessment.deletion_facts
     assert facts is not None, "decide deletes only what `objections` has cleared"
+    if unknown := next((hold.failure for hold in facts.holds if hold.failure), None):
+        return unknown
     if assessment.kind.holds_data:
         obj = assessment.as_object
         obj.id = assessment.resource_path.rpartition("/")[2]  # the status may not have it yet
@@ -141,7 +151,7 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
     This happens only if the owner is being deleted too, so that a remaining project does not lose its default.
     """
     tenant = assessment.tenant
-    put = next((item for item in assessment.kind.changes if isinstance(item, Put) and "default" in item.body), None)
+    put = assessment.kind.default_change
     if put is None or assessment.kind.owner is None or "default" not in refusal.text.lower():
         return None
     with_advice = refusal._replace(text=f"{refusal.text}. Make another resource the default. {ORPHAN_ADVICE}")
@@ -155,7 +165,19 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
     call = requests.flag_request(assessment.kind, assessment.resource_path, put, reading.live, "default", value=False)
     if isinstance(await ports.cloud.write(tenant, call, deadline), Failure):
         return with_advice
-    return refusal._replace(cause=Cause.NOT_READY, text=f"it was the default {assessment.kind}, but no longer is")
+    text = f"it is the default {assessment.kind}, so the operator has asked the cloud to remove that flag"
+    return refusal._replace(cause=Cause.NOT_READY, text=text)
+
+
+async def _delete_presets(refusal: Failure, assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
+    """Deletes the presets that the cloud has put into the resource. Most have none, so this follows a refusal."""
+    live = assessment.observation.live
+    presets = await find_presets(assessment, live, ports.clock.now(), ports.cloud, deadline) if live else ()
+    if not presets:
+        return None
+    text = f"it contains the preset {list_first([str(preset) for preset in presets])}, which the operator deletes first"
+    failure = await delete_innermost(assessment, presets, ports, deadline)
+    return refusal._replace(cause=Cause.NOT_READY, text=f"{text}: {failure.text}" if failure else text)
 
 
 async def _check_404(assessment: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure:

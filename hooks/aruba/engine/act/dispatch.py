@@ -13,6 +13,7 @@ from hooks.aruba.engine.act.delete import (
     release,
     set_orphan_policy,
 )
+from hooks.aruba.engine.act.delete_leftovers import delete_leftovers
 from hooks.aruba.engine.act.delete_replaced import delete_replaced
 from hooks.aruba.engine.act.hand_over import hand_over
 from hooks.aruba.engine.act.outcome import Done, Outcome
@@ -54,7 +55,7 @@ async def act(step: Step, assessment: Assessment, ports: Ports, deadline: Deadli
 
 def _writes_to_kubernetes(step: Step, assessment: Assessment) -> bool:
     deletes_children = step is Step.DELETE_CHILDREN and assessment.goal is Goal.DELETE
-    only_waits = deletes_children and not assessment.dependents.deletable_children()
+    only_waits = deletes_children and not assessment.dependents.need_writes()
     return step in _KUBERNETES_WRITES and not only_waits
 
 
@@ -78,6 +79,7 @@ _CLOUD_WRITES = MappingProxyType(
         Step.UPDATE: update,
         Step.DELETE_REPLACED: delete_replaced,
         Step.DELETE: delete,
+        Step.DELETE_LEFTOVERS: delete_leftovers,
         Step.RESIZE: resize,
     }
 )

@@ -92,6 +92,9 @@ def assess(
     objections = find_objections(ctx, facts) if facts is not None else ()
     situation = classify_situation(ctx, observation, diff, violations, dependents, objections)
     resize = find_request(ctx, observation, diff)
+    step = decide_resize(decide(situation), ctx, situation, diff, resize)
+    if step is Step.DONE and facts is not None and (facts.leftovers.removable or facts.leftovers.failure):
+        step = Step.DELETE_LEFTOVERS
     return Assessment(
         **vars(ctx),
         observation=observation,
@@ -99,7 +102,7 @@ def assess(
         dependents=dependents,
         all_violations=violations,
         situation=situation,
-        decided_step=decide_resize(decide(situation), ctx, situation, diff, resize),
+        decided_step=step,
         resource_owners=owners,
         deletion_facts=facts,
         objections=objections,

@@ -10,7 +10,10 @@ from enum import IntEnum, auto
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
+from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner, prune_duration
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.observe.holders import Hold, source_of
 from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context, Goal
@@ -24,8 +27,6 @@ from hooks.aruba.model.live import Live
 from hooks.common.text import MAX_LISTED, list_first
 
 BLOCKED, DELAYED = "DeletionBlocked", "DeletionDelayed"
-KEPT_OWNER_DELAY_FACTOR = 6
-"""Multiplies the deletion delay below a protected or orphaned owner, because a prune deletes owners last."""
 
 
 class ObjectionEffect(IntEnum):
@@ -37,6 +38,8 @@ class ObjectionEffect(IntEnum):
     """The deletion waits until a person acts, or until the cause ends."""
     DELAY = auto()
     """The deletion waits until a certain time."""
+    WAIT = auto()
+    """The deletion waits for that of another object, whose status says whether a person must act."""
 
 
 class Objection(NamedTuple):
@@ -116,11 +119,18 @@ def check_deleted_with_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterato
 
 def check_kept_owner_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Delays a deletion below a kept owner, because it may be the start of a prune that will reach the owner too."""
-    until = deletion_requested_at(ctx) + KEPT_OWNER_DELAY_FACTOR * ctx.settings.deletion_delay
+    until = deletion_requested_at(ctx) + prune_duration(ctx)
     for owner in ctx.ancestors:
         if owner.keeps_resource and ctx.now < until and _owner_policies_apply(ctx, facts):
             text = f"{owner.object} keeps its contents if it is deleted too"
             yield Objection(text, ObjectionEffect.DELAY, DELAYED, until)
+
+
+def check_waiting_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Keeps what is deleted together with an owner until that owner has found nothing to wait for."""
+    if (owner := awaited_owner(ctx)) and _owner_policies_apply(ctx, facts):
+        cause = f"It was deleted together with {owner.object}, whose deletion has not begun: see that object's message"
+        yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}", ObjectionEffect.WAIT, WAITING_FOR_OWNER)
 
 
 def _owner_policies_apply(ctx: Context, facts: DeletionFacts) -> bool:
@@ -217,17 +227,58 @@ def check_foreign_copies(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
 
 def check_blocked_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Blocks if the deletion would get stuck at a descendant, so that the tree is not left half deleted."""
+    yield from _object_to_users(ctx, facts, ctx.as_object, facts.outside_users)
+    for descendant in facts.descendants:
+        if descendant.stuck and not (descendant.keeps_resource or ctx.as_object.allows_deletion):
+            yield Objection(f"{descendant.object} cannot be deleted ({descendant.object.reason}): see its message")
     for descendant in filter(_loses_resource, facts.descendants):
-        if descendant.outside_users:
-            users = list_first([str(user) for user in descendant.outside_users])
-            yield Objection(
-                f"{descendant.object} is still used by {users}: delete those objects first, or remove their references"
-            )
+        yield from _object_to_users(ctx, facts, descendant.object, descendant.outside_users)
         if descendant.managed_elsewhere:
             yield Objection(f"another installation manages {descendant.object}: see the message of that object")
         elif descendant.policies.suspended or (descendant.policies.observing and not ctx.policies.observing):
             state = "suspended" if descendant.policies.suspended else "only observed"
             yield Objection(f"{descendant.object} is {state}: remove that annotation from it or its Namespace")
+
+
+def _object_to_users(
+    ctx: Context, facts: DeletionFacts, used: OtherObject, users: tuple[OtherObject, ...]
+) -> Iterator[Objection]:
+    """Waits for users that are being deleted. That is not `Stalled`, or two trees could keep each other waiting."""
+    if remaining := [str(user) for user in users if facts.fates[user.uid] is UserFate.REMAINS]:
+        advice = "delete those objects first, or remove their references"
+        yield Objection(f"{used} is still used by {list_first(remaining)}: {advice}")
+    waiting = [str(user) for user in users if facts.fates[user.uid] is UserFate.WAITS]
+    if waiting and not ctx.as_object.allows_deletion:
+        text = f"{used} is still used by {list_first(waiting)}, whose deletion has not begun"
+        yield Objection(f"{text}: see the messages of those objects and their owners", ObjectionEffect.WAIT, "InUse")
+
+
+def check_copies_at_risk(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Blocks while the cloud lists copies that may be lost with the resource, whether or not they have objects."""
+    advice = _allow_delete_advice(ctx.as_object)
+    for hold in facts.holds:
+        if hold.rows:
+            names = list_first([_describe_copy(hold, row) for row in hold.rows])
+            cause = f"the cloud lists {hold.collection} that may be lost with it ({names}), because {hold.holder.risk}"
+            text = f"{cause}: delete them first, if you no longer need their data. {advice}"
+            yield Objection(text, reason=hold.reason)
+        elif hold.failure is not None and facts.deletes_children:  # otherwise it counts as a failure of the DELETE
+            text = f"cannot list its {hold.collection}: {hold.failure.text}. Wait for the next attempt"
+            yield Objection(text, failure=hold.failure)
+
+
+def _describe_copy(hold: Hold, row: Live) -> str:
+    return f"{row.name!r} with the ID {row.id}{'' if source_of(row, hold.holder.by) else ' and an unknown source'}"
+
+
+def check_endangered_references(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Blocks if the cloud may also delete a referenced resource that must be kept, such as a registry's volume."""
+    for used in () if ctx.as_object.allows_deletion else facts.endangered:
+        if used.policies.protected or used.keeps_resource:
+            state = "is protected" if used.policies.protected else "must be kept"
+            state = state if used.object.raw is not None else "no longer has an object"
+            cause = f"the resource of {used.object} {state}, and nothing confirms that it outlives this {ctx.kind}"
+            yield Objection(f"{cause}: copy its data first. {_allow_delete_advice(ctx.as_object)}")
 
 
 def _loses_resource(descendant: Descendant) -> bool:
@@ -258,9 +309,10 @@ def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
 
 
 def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Blocks if a resource contains others without an object: the cloud would refuse, leaving the tree half deleted.
+    """Blocks if a resource contains others without an object, or is used by them: the cloud would refuse halfway.
 
-    This is a prediction, so `allow-delete` skips it. A failed listing blocks only if data is at stake.
+    This is a prediction, so `allow-delete` skips it. A failed listing blocks only if data is at stake, or if it would
+    end a block.
     """
     if not facts.deletes_children or ctx.as_object.allows_deletion:
         return
@@ -273,7 +325,11 @@ def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
                 f"{found.container} contains {names}, which no object manages: delete these resources in the cloud, "
                 f"{advice}"
             )
-        elif found.failure is not None and has_data:
+        elif found.users:
+            names = list_first(["/".join(uri.rstrip("/").rsplit("/", 2)[-2:]) for uri in found.users])
+            cause = f"{found.container} is used by {names}, which no object manages"
+            yield Objection(f"{cause}: detach it in the cloud, {advice}")
+        elif found.failure is not None and (has_data or ctx.as_object.reason == BLOCKED):
             text = f"cannot list the contents of {found.container}: {found.failure.text}. Wait for the next attempt"
             yield Objection(f"{text}, {advice}", failure=found.failure)
 
@@ -294,12 +350,15 @@ GUARDS = (
     check_data_of_unknown_owner,
     check_deleted_with_kept_owner,
     check_kept_owner_delay,
+    check_waiting_owner,
     check_pending_move,
     check_other_claimants,
     check_protected_descendants,
     check_kept_descendants,
     check_foreign_copies,
     check_blocked_descendants,
+    check_copies_at_risk,
+    check_endangered_references,
     check_unmanaged_data,
     check_unmanaged_contents,
 )

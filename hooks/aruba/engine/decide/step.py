@@ -64,6 +64,8 @@ class Step(Enum):
     """The cloud matches the spec, or the resource is gone."""
     DELETE_CHILDREN = auto()
     DELETE = auto()
+    DELETE_LEFTOVERS = auto()
+    """Delete what the cloud has left of the resource. `assess` chooses this step in place of DONE."""
     ORPHAN = auto()
     """Set `delete-policy: orphan` on the object, because an owner keeps its contents."""
     HAND_OVER = auto()
@@ -238,6 +240,7 @@ CLOUD_CHANGING_STEPS = frozenset(
         Step.DELETE_REPLACED,
         Step.RESIZE,
         Step.DELETE,
+        Step.DELETE_LEFTOVERS,
         Step.DELETE_CHILDREN,
         Step.RESTORE_MARK,
     }

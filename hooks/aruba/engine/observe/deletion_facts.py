@@ -4,14 +4,26 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
+from functools import partial
+from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.claimants import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
-from hooks.aruba.engine.observe.dependents import Dependents, has_cascade_started, list_dependents, list_descendants
+from hooks.aruba.engine.observe.deleted_together import UserFate, UserForecast, awaited_owner
+from hooks.aruba.engine.observe.dependents import (
+    Dependents,
+    has_cascade_started,
+    list_dependents,
+    list_descendants,
+    list_users,
+)
+from hooks.aruba.engine.observe.holders import Hold, find_hold
+from hooks.aruba.engine.observe.leftovers import Leftovers, find_leftovers, find_presets
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
 from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations, was_recovered
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents, find_unmanaged
 from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import Policies, keeps_resource
 from hooks.aruba.engine.read.status import History, origin_of, read_status
@@ -20,13 +32,12 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
 class Descendant(NamedTuple):
-    """An object that the deletion would delete too."""
+    """An object that the deletion would delete too, or whose resource the cloud may delete too."""
 
     object: OtherObject
     policies: Policies
@@ -34,6 +45,8 @@ class Descendant(NamedTuple):
     keeps_resource: bool
     """Whether its resource is kept when the object is deleted."""
     managed_elsewhere: bool
+    stuck: bool = False
+    """Whether its status shows that its own deletion cannot finish without a person."""
     outside_users: tuple[OtherObject, ...] = ()
     """The objects that use it and are not deleted with it."""
 
@@ -51,6 +64,15 @@ class DeletionFacts(NamedTuple):
     claims: tuple[ResourceClaim, ...] = ()
     """Claims to its resource, to those of owners that are being deleted too, and to those of descendants."""
     unmanaged: tuple[UnmanagedContents, ...] = ()
+    outside_users: tuple[OtherObject, ...] = ()
+    """The users that only their owner distinguishes from a descendant, such as the rules of another group."""
+    fates: Mapping[str, UserFate] = MappingProxyType({})
+    """What happens to the outside users of the object and of its descendants, by UID."""
+    holds: tuple[Hold, ...] = ()
+    """The copies that the deletion would put at risk."""
+    endangered: tuple[Descendant, ...] = ()
+    """The objects of the references `may_delete`, also those that do not exist."""
+    leftovers: Leftovers = Leftovers()
 
 
 class DeletionState(NamedTuple):
@@ -78,11 +100,14 @@ async def observe_deletion(
     absent = state in (ResourceState.GONE, ResourceState.NOT_OURS) and not is_only_record
     may_exist = not absent and bool(previous.resource_id or ctx.attempt.at or observation.live)
     facts = DeletionFacts(ctx.goal is Goal.DELETE and state is not ResourceState.NOT_OURS, False, may_exist)
+    if state is ResourceState.GONE and ctx.goal is Goal.DELETE:
+        facts = facts._replace(leftovers=await find_leftovers(ctx, ports.cloud, kube, deadline))
     if previous.delete_accepted or (ctx.tenant_violations and ctx.goal is Goal.DELETE and may_exist):
         return DeletionState(facts=facts)
     if ctx.policy_failure is not None:
         return DeletionState(Dependents(failure=ctx.policy_failure))
-    if may_exist and ctx.now < deletion_requested_at(ctx) + ctx.settings.deletion_delay:
+    is_delayed = ctx.now < deletion_requested_at(ctx) + ctx.settings.deletion_delay
+    if may_exist and (is_delayed or (facts.deletes_resource and awaited_owner(ctx))):
         return DeletionState(facts=facts)  # what is read now would have to be read again
     dependents = await _drop_foreign_children(ctx, await list_dependents(ctx, kube, deadline), kube, deadline)
     if dependents.failure is not None:
@@ -91,35 +116,121 @@ async def observe_deletion(
         dependents = Dependents(children=dependents.children)
     cascades = bool(dependents.children) and not has_cascade_started(previous.raw) and ctx.policies.deletion != "orphan"
     facts, lister = facts._replace(deletes_children=cascades), _ObjectLister(cache, kube, deadline)
-    found = await _read_tree(ctx, observation, facts, dependents, lister, ports.cloud)
+    found = await _read_tree(ctx, observation, facts, dependents, lister)
     if isinstance(found, KubeFailure):
         return DeletionState(Dependents(failure=found))
+    if found.deletes_resource and found.may_exist and not dependents.outside_users:
+        found = await _read_cloud(ctx, observation, found, dependents, ports.cloud, deadline)
     return DeletionState(dependents, found)
 
 
 async def _read_tree(
-    ctx: Context,
-    observation: Observation,
-    facts: DeletionFacts,
-    dependents: Dependents,
-    lister: _ObjectLister,
-    cloud: CloudPort,
+    ctx: Context, observation: Observation, facts: DeletionFacts, dependents: Dependents, lister: _ObjectLister
 ) -> DeletionFacts | KubeFailure:
     kube, deadline = lister.kube, lister.deadline
     subtree = await list_descendants(ctx, dependents.children, kube, deadline) if facts.deletes_children else []
     if isinstance(subtree, KubeFailure):
         return subtree
-    descendants = await _describe_descendants(ctx, subtree, lister)
+    descendants = await _describe_descendants(ctx, ctx.as_object, subtree, lister)
     if isinstance(descendants, KubeFailure):
         return descendants
     claims = await _find_tree_claims(ctx, observation, facts, subtree, lister)
     if isinstance(claims, KubeFailure):
         return claims
-    facts = facts._replace(descendants=descendants, claims=claims)
-    if not (facts.deletes_children and facts.deletes_resource and facts.may_exist) or dependents.outside_users:
+    endangered = await _read_endangered(ctx, kube, deadline) if facts.deletes_resource and facts.may_exist else ()
+    if isinstance(endangered, KubeFailure):
+        return endangered
+    facts = facts._replace(descendants=descendants, claims=claims, endangered=endangered)
+    return await _forecast_users(ctx, facts, lister) if facts.deletes_children else facts
+
+
+async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: _ObjectLister) -> DeletionFacts | KubeFailure:
+    """Adds the outside users of the object itself, and the fates of all outside users."""
+    kinds = ctx.catalog.peer_users(ctx.kind) if facts.deletes_resource and facts.may_exist else ()
+    listed = await list_users(ctx, ctx.as_object, kinds, lister.kube, lister.deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    inside = {descendant.object.uid for descendant in facts.descendants}
+    own = tuple(user for user in listed if user.uid not in inside)
+    forecast = UserForecast(ctx, partial(_list_tree_users, ctx, lister), lister.kube, lister.deadline)
+    fates: dict[str, UserFate] = {}
+    for user in (*own, *(user for descendant in facts.descendants for user in descendant.outside_users)):
+        fate = fates.get(user.uid) or await forecast.fate_of(user)
+        if isinstance(fate, KubeFailure):
+            return fate
+        fates[user.uid] = fate
+    return facts._replace(outside_users=own, fates=fates)
+
+
+async def _list_tree_users(ctx: Context, lister: _ObjectLister, root: OtherObject) -> list[OtherObject] | KubeFailure:
+    """Lists the outside users of another object and of its descendants."""
+    tree = await list_descendants(ctx, [root], lister.kube, lister.deadline)
+    described = tree if isinstance(tree, KubeFailure) else await _describe_descendants(ctx, root, tree, lister)
+    return described if isinstance(described, KubeFailure) else [u for item in described for u in item.outside_users]
+
+
+async def _read_cloud(
+    ctx: Context,
+    observation: Observation,
+    facts: DeletionFacts,
+    dependents: Dependents,
+    cloud: CloudPort,
+    deadline: Deadline,
+) -> DeletionFacts:
+    """Adds what the cloud shows before the first child is deleted, and again before the resource is deleted."""
+    resource_id = observation.live.id if observation.live is not None else ctx.previous.resource_id
+    is_next = observation.live is not None and not dependents.children
+    if (facts.deletes_children or is_next) and ctx.path and resource_id:
+        since, uri = max(deletion_requested_at(ctx), ctx.now - MaxAge.TO_CONFIRM), f"{ctx.path}/{resource_id}"
+        holders = (holder for holder in ctx.kind.held_by if holder.risk and not _accepts_risk(ctx, holder.collection))
+        holds = [await find_hold(ctx, holder, uri, since, cloud, deadline) for holder in holders]
+        facts = facts._replace(holds=tuple(holds))
+    if not facts.deletes_children:
         return facts
+    tree = [ctx.as_object, *(descendant.object for descendant in facts.descendants)]
+    users = (*facts.outside_users, *(user for descendant in facts.descendants for user in descendant.outside_users))
     since = max(deletion_requested_at(ctx), ctx.now - MaxAge.OF_HOLDERS_AFTER_REFUSAL)
-    return facts._replace(unmanaged=await find_unmanaged(ctx, [ctx.as_object, *subtree], since, cloud, deadline))
+    leaving = {user.id.lower() for user in users}  # the guards ask their objects whether they really leave
+    unmanaged = await find_unmanaged(ctx, tree, since, cloud, deadline, leaving)
+    is_blocked = any(found.rows for found in unmanaged)
+    if (
+        is_blocked
+        and observation.live
+        and (presets := await find_presets(ctx, observation.live, since, cloud, deadline))
+    ):
+        leaving |= {preset.live.id.lower() for preset in presets}
+        unmanaged = await find_unmanaged(ctx, tree, since, cloud, deadline, leaving)
+    return facts._replace(unmanaged=unmanaged)
+
+
+def _accepts_risk(ctx: Context, collection: str) -> bool:
+    """Whether `allow-delete` is set on the object, or on a deleted owner that the same copies would hold."""
+    owners = (owner.object for owner in ctx.ancestors if owner.verified and owner.object.deleting)
+    held = (other for other in (ctx.as_object, *owners) if any(h.collection == collection for h in other.kind.held_by))
+    return any(other.allows_deletion for other in held)
+
+
+async def _read_endangered(ctx: Context, kube: KubePort, deadline: Deadline) -> tuple[Descendant, ...] | KubeFailure:
+    """Reads the objects whose resources the cloud may delete together with this resource."""
+    found, own = [], ctx.as_object
+    for field, ref in named_references(ctx.kind, own.spec, own.namespace):
+        if field.name not in ctx.kind.may_delete or field.to is None:
+            continue
+        kind, ids = ctx.catalog[field.to.kind], own.recorded_ids(field)
+        raw = await kube.get_object(kind.names.plural, *ref, deadline)
+        if isinstance(raw, KubeFailure):
+            return raw
+        other = await follow_rename(OtherObject(kind, *ref, raw), ids, kube, deadline)
+        if isinstance(other, KubeFailure):
+            return other
+        if other.raw is None or (ids and other.id.lower() not in ids):
+            found.append(Descendant(OtherObject(kind, *ref, None), Policies(), True, True, managed_elsewhere=False))
+            continue
+        namespaces = await read_namespace_annotations([other], kube, deadline)
+        if isinstance(namespaces, KubeFailure):
+            return namespaces
+        found.append(_build_descendant(ctx, other, namespaces, ()))
+    return tuple(found)
 
 
 class _ObjectLister:
@@ -176,7 +287,7 @@ async def _find_tree_claims(
 
 
 async def _describe_descendants(
-    ctx: Context, subtree: Sequence[OtherObject], lister: _ObjectLister
+    ctx: Context, root: OtherObject, subtree: Sequence[OtherObject], lister: _ObjectLister
 ) -> tuple[Descendant, ...] | KubeFailure:
     namespaces = await read_namespace_annotations(subtree, lister.kube, lister.deadline)
     if isinstance(namespaces, KubeFailure):
@@ -185,7 +296,7 @@ async def _describe_descendants(
     user_kinds = list({str(user): user for kind in kinds for user in ctx.catalog.users(kind)}.values())
     if failure := await lister.load(user_kinds):
         return failure
-    tree_uids = {ctx.parent.metadata.uid, *(other.uid for other in subtree)}
+    tree_uids = {root.uid, *(other.uid for other in subtree)}
     users = _index_by_target([user for kind in user_kinds for user in lister[kind] if user.uid not in tree_uids])
     described = []
     for other in subtree:
@@ -196,11 +307,9 @@ async def _describe_descendants(
 
 
 def _index_by_target(users: Sequence[OtherObject]) -> dict[str, list[OtherObject]]:
-    """Indexes users by the names and IDs that they refer to. Users in deletion are skipped, unless they are stalled."""
+    """Indexes users by the names and IDs that they refer to."""
     index: dict[str, list[OtherObject]] = {}
     for user in users:
-        if user.deleting and condition_of(user.status, "Stalled").get("status") != "True":
-            continue
         for field, ref_name in named_references(user.kind, user.spec, user.namespace):
             for key in (f"{field.to.kind if field.to else ''} {ref_name}", *user.recorded_ids(field)):
                 index.setdefault(key, []).append(user)
@@ -220,6 +329,7 @@ def _build_descendant(
         has_resource=bool(previous.resource_id or attempt.at) and not (previous.deletion_sent or other.handed_over),
         keeps_resource=keeps and (policies.deletion == "orphan" or not was_recovered(other)),
         managed_elsewhere=bool(manager),
+        stuck=other.reason in ("Ambiguous", "TenantNotAllowed") or (other.deleting and other.reason == "CloudFailed"),
         outside_users=users,
     )
 

@@ -4,11 +4,14 @@ from collections.abc import Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
+from hooks.aruba.engine.observe.other_policies import as_parent
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.status import is_reconcile_requested
 from hooks.aruba.engine.read.users import objects_of
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.catalog import refers
+from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
@@ -21,6 +24,7 @@ from hooks.common.webhook_api.requests import Related
 
 OWNERS_PER_LIST = 40
 """Maximum number of owners in one label selector, which is part of a URL."""
+WAITING_FOR_OWNER = "WaitingForOwner"
 
 
 class DependentState(Enum):
@@ -73,6 +77,15 @@ class Dependents(NamedTuple):
         remaining = (child for child in self.children if not child.deleting)
         return tuple(child for child in remaining if child.kind.names.kind not in deferred and _has_finalizer(child))
 
+    def waiting_children(self) -> tuple[OtherObject, ...]:
+        """Returns the children that were deleted together with this object, and wait until its deletion begins."""
+        waiting = (child for child in self.children if child.deleting and child.reason == WAITING_FOR_OWNER)
+        return tuple(child for child in waiting if not is_reconcile_requested(as_parent(child)))
+
+    def need_writes(self) -> bool:
+        """Whether a child must be deleted or woken now."""
+        return bool(self.deletable_children() or self.waiting_children())
+
 
 def _has_finalizer(child: OtherObject) -> bool:
     """Whether a deletion of this object is sure to delete its resource too.
@@ -104,7 +117,7 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
     if ctx.goal is not Goal.DELETE or ctx.previous.deletion_sent or needs_read:
         return None
     cached = _cached_dependents(ctx, related)
-    under_way = cached.children and has_cascade_started(ctx.previous.raw) and not cached.deletable_children()
+    under_way = cached.children and has_cascade_started(ctx.previous.raw) and not cached.need_writes()
     return cached if cached.outside_users or under_way else None
 
 
@@ -142,6 +155,19 @@ def _verify_dependents(ctx: Context, children: list[OtherObject], users: list[Ot
     using = sorted(filter(ctx.relatives.is_user, users), key=str)
     outside = tuple(user for user in using if user.kind in ctx.catalog.outside_users(ctx.kind))
     return Dependents(tuple(owned), tuple(using), outside)
+
+
+async def list_users(
+    ctx: Context, target: OtherObject, kinds: Sequence[Kind], kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Lists the objects of these kinds that use the target."""
+    selector, users = f"{user_label(target.uid)}=true", list[OtherObject]()
+    results = await kube.gather(kube.list_objects(kind.names.plural, selector, deadline) for kind in kinds)
+    for kind, listed in zip(kinds, results, strict=True):
+        if isinstance(listed, KubeFailure):
+            return listed
+        users += [wrap_object(kind, raw) for raw in listed]
+    return list(filter(ctx.relatives.for_target(target).is_user, users))
 
 
 async def list_descendants(

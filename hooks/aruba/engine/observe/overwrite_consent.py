@@ -1,7 +1,10 @@
 """Decides whether a create may overwrite the data of another resource: with consent, and once (protocol §18)."""
 
-from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
+from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import (
     ALLOW_RESTORE,
@@ -13,6 +16,13 @@ from hooks.aruba.model.annotations import (
     CreateMark,
     is_copy,
 )
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.ports import Ports
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+from hooks.common.text import list_first
 from hooks.common.times import parse_time
 
 NO_CONSENT, MAY_HAVE_RUN = "ConsentMissing", "MayHaveRun"
@@ -39,19 +49,88 @@ def check_consent(ctx: Context, target: OtherObject) -> Violation | None:
     mark = ctx.create_mark
     if mark is CreateMark.EXPIRED or (own_entry(ctx) in overwriters(target) and mark is not CreateMark.REFUSED):
         return may_have_run_violation(ctx)
-    meta, consent = ctx.parent.metadata, target.annotation(ALLOW_RESTORE).strip()
-    name = meta.name if target.namespace == meta.namespace else f"{meta.namespace}/{meta.name}"
     caveat = _reason_to_require_uid(ctx, target)
-    if consent == meta.uid or (consent in (name, f"{meta.namespace}/{meta.name}") and not caveat):
+    if _consents(ctx, target, by_uid=bool(caveat)):
         return None
-    arguments = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
     advice = "If the restore has already run, delete this object. " if caveat else ""
     text = (
         f"This would overwrite all data of {target}, which does not allow this restore{caveat}. Nothing was sent. "
-        f"{advice}To allow it, run: kubectl annotate --overwrite {arguments} "
-        f"{ALLOW_RESTORE}={meta.uid if caveat else name}"
+        f"{advice}To allow it, run: {_consent_command(ctx, target, by_uid=bool(caveat))}"
     )
     return Violation(NO_CONSENT, text, NO_CONSENT)
+
+
+def _own_name(ctx: Context, other: OtherObject) -> str:
+    meta = ctx.parent.metadata
+    return meta.name if other.namespace == meta.namespace else f"{meta.namespace}/{meta.name}"
+
+
+def _consents(ctx: Context, other: OtherObject, by_uid: bool) -> bool:
+    meta = ctx.parent.metadata
+    names = () if by_uid else (_own_name(ctx, other), f"{meta.namespace}/{meta.name}")
+    return other.annotation(ALLOW_RESTORE).strip() in (meta.uid, *names)
+
+
+def _consent_command(ctx: Context, other: OtherObject, by_uid: bool) -> str:
+    arguments = f"{other.kind.names.long_short} {other.name} -n {other.namespace}"
+    value = ctx.parent.metadata.uid if by_uid else _own_name(ctx, other)
+    return f"kubectl annotate --overwrite {arguments} {ALLOW_RESTORE}={value}"
+
+
+async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, deadline: Deadline) -> Observation:
+    """Extends the consent to the siblings of the target, such as the other databases of a server.
+
+    The request of an `Invocation` names no target, and nothing confirms that it leaves the siblings untouched.
+    """
+    target = overwrite_target(ctx) if ctx.kind.invocation and ctx.goal is Goal.KEEP else None
+    refusal = found.violation if found.violation and found.violation.reason == NO_CONSENT else None
+    if target is None or ctx.previous.resource_id or not (refusal or found.state is ResourceState.GONE):
+        return found
+    refusal = refusal or await _check_protected_siblings(ctx, target, ports.kube, deadline)
+    if refusal is None:
+        return found
+    path, since = reference_uri(target).rpartition("/")[0], ctx.now - MaxAge.OF_NAMED_RESOURCE
+    listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=False)
+    collection = target.kind.collection.name
+    if isinstance(listing, Failure):
+        note = f"Nothing confirms that a restore leaves the other {collection} of the server untouched. "
+    else:
+        names = list_first(sorted(repr(row.name) for row in listing.rows if row.name != unstamped(target.id)))
+        note = names and f"Nothing confirms that a restore leaves the server's other {collection} untouched: {names}. "
+    return Observation(ResourceState.NOT_OURS, violation=refusal._replace(text=f"{note}{refusal.text}"))
+
+
+async def _check_protected_siblings(
+    ctx: Context, target: OtherObject, kube: KubePort, deadline: Deadline
+) -> Violation | None:
+    """Returns a violation if a protected sibling has not consented, or if that is unknown."""
+    protected = await _list_protected_siblings(ctx, target, kube, deadline)
+    if isinstance(protected, KubeFailure):
+        text = (
+            f"The operator cannot check whether another {target.kind} is protected, and tries again: {protected.text}"
+        )
+        return Violation(NO_CONSENT, text, NO_CONSENT)
+    by_uid = bool(_reason_to_require_uid(ctx, target))
+    for other in (other for other in protected if not _consents(ctx, other, by_uid)):
+        text = f"{other} is protected, and does not allow this restore. Nothing was sent. To allow it, run"
+        return Violation(NO_CONSENT, f"{text}: {_consent_command(ctx, other, by_uid)}", NO_CONSENT)
+    return None
+
+
+async def _list_protected_siblings(
+    ctx: Context, target: OtherObject, kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    kind, owner = target.kind, target.kind.owner
+    assert owner is not None, "a project cannot be overwritten"
+    listed = await kube.list_objects(kind.names.plural, "", deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    others = (other for raw in listed if (other := wrap_object(kind, raw)).id and other.uid != target.uid)
+    siblings = sorted((other for other in others if other.recorded_ids(owner) == target.recorded_ids(owner)), key=str)
+    namespaces = await read_namespace_annotations(siblings, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return namespaces
+    return [other for other in siblings if policies_of(ctx, other, namespaces).protected and not other.handed_over]
 
 
 def _reason_to_require_uid(ctx: Context, target: OtherObject) -> str:

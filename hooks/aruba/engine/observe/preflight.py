@@ -6,6 +6,7 @@ The API refuses it too, but often without saying which resource is in the way.
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 
+from hooks.aruba.engine.observe.holders import find_hold
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.overwrite_consent import check_consent, overwrite_target
 from hooks.aruba.engine.read.context import Context, Goal
@@ -14,7 +15,7 @@ from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import ON_EXTERNAL_DELETE, CreateMark, is_copy
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Holder, Pointer, rule
+from hooks.aruba.model.kind import Pointer, rule
 from hooks.aruba.model.live import Live, in_use, last_segment, linked
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.aruba.model.states import StateClass, classify_state
@@ -151,28 +152,11 @@ async def _describe_holder(ctx: Context, holder: str, ports: Ports, deadline: De
 
 async def check_delete_blockers(ctx: Context, uri: str, ports: Ports, deadline: Deadline) -> Failure | None:
     """Checks before a DELETE for resources that depend on the resource at `uri`, such as snapshots of a volume."""
-    for holder in ctx.kind.held_by:
-        project = ctx.kind.collection.ids(ctx.path or "").get("project", "")
-        path = f"/projects/{project}/providers/{holder.collection}"
-        since = ports.clock.now() - MaxAge.OF_HOLDERS
-        listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
-        if isinstance(listing, Failure):
-            return listing._replace(sent=False)
-        blockers = [row for row in listing.rows if _depends_on(row, holder, uri)]
-        if blockers:
-            return _still_needed_failure(blockers, holder)
-        if not listing.complete:
-            text = f"the list at {path} is incomplete, so the operator deletes nothing"
-            return Failure(Cause.TECHNICAL, text, sent=False)
+    for holder in (holder for holder in ctx.kind.held_by if not holder.risk):
+        hold = await find_hold(ctx, holder, uri, ports.clock.now() - MaxAge.OF_HOLDERS, ports.cloud, deadline)
+        if hold.rows:
+            text = f"it still has {hold.collection}: {list_first([f'{row.name!r} ({row.id})' for row in hold.rows])}"
+            return Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason=hold.reason)
+        if hold.failure is not None:
+            return hold.failure
     return None
-
-
-def _depends_on(row: Live, holder: Holder, uri: str) -> bool:
-    return last_segment(row.get(f"{holder.by}.uri")) == last_segment(uri) and row.state.lower() != "deleted"
-
-
-def _still_needed_failure(blockers: list[Live], holder: Holder) -> Failure:
-    collection = holder.collection.rpartition("/")[2]
-    text = f"it still has {collection}: {list_first([f'{row.name!r} ({row.id})' for row in blockers])}"
-    reason = f"{collection.capitalize()}Exist"
-    return Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason=reason)

@@ -3,11 +3,12 @@
 The cloud refuses to delete most resources that contain others. It deletes a database server with its databases.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
+from hooks.aruba.engine.observe.deleted_together import is_in_cascade
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
@@ -34,18 +35,32 @@ class UnmanagedContents(NamedTuple):
     rows: tuple[Live, ...] = ()
     failure: Failure | None = None
     """Why the collection is unknown. An incomplete list is unknown too."""
+    users: tuple[str, ...] = ()
+    """The URIs of resources without an object that use the resource of `container`."""
 
 
 async def find_unmanaged(
-    ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort, deadline: Deadline
+    ctx: Context,
+    tree: Sequence[OtherObject],
+    since: datetime,
+    cloud: CloudPort,
+    deadline: Deadline,
+    leaving: Collection[str] = (),
 ) -> tuple[UnmanagedContents, ...]:
-    """Lists the contents of each resource of the tree, which has the object itself first and then its descendants."""
+    """Lists the contents of each resource of the tree, which has the object itself first and then its descendants.
+
+    `leaving` has the IDs of other resources that are deleted too, such as users and presets.
+    """
     finder = _UnmanagedFinder(ctx, tree, since, cloud, deadline)
+    finder.ids.update(leaving)
     kinds = {other.kind.names.kind: other.kind for other in tree if other.kind.parts}.values()
     found = [failed for kind in kinds for failed in await finder.register_parts(kind)]
     for container in (other for other in tree if other.id):
         found += await finder.find_inside(container)
-    return tuple(item for item in found if item.rows or item.failure)
+    # The users of anything in a project are among its contents.
+    if tree[1:] and not (ctx.kind.inventory or is_in_cascade(ctx)):
+        found += await finder.find_users()
+    return tuple(item for item in found if item.rows or item.failure or item.users)
 
 
 class _UnmanagedFinder:
@@ -53,7 +68,9 @@ class _UnmanagedFinder:
         self, ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort, deadline: Deadline
     ) -> None:
         self._ctx, self._tree, self._since, self._cloud, self._deadline = ctx, tree, since, cloud, deadline
-        self._ids = {other.id.lower() for other in tree if other.id}
+        self.ids = {other.id.lower() for other in tree if other.id}
+        """The resources that the deletion removes."""
+        self._listed: dict[str, Live] = {}
         # An object has no ID yet while its create is under way, and a replaced resource keeps the tag.
         self._tags = {tag_of(other.meta) for other in tree}
         self._requested = {other.recorded_value(REQUESTED) for other in tree if unstamped(other.id) == other.id}
@@ -67,7 +84,7 @@ class _UnmanagedFinder:
         listed = await self._list(self._tree[0], kind, path)
         for row in listed.rows:
             if self._is_managed(row, kind):
-                self._ids |= kind.part_ids(row)
+                self.ids |= kind.part_ids(row)
         return [listed._replace(rows=())]
 
     async def find_inside(self, container: OtherObject) -> list[UnmanagedContents]:
@@ -81,20 +98,39 @@ class _UnmanagedFinder:
                 # The deletion of a volume depends on the list of snapshots itself, whatever the inventory shows.
                 holders = {holder.collection for other in self._tree for holder in other.kind.held_by}
                 kinds = tuple(kind for kind in kinds if _path_in_project(kind).removeprefix("providers/") in holders)
-                rows = self._direct_contents(inventory.rows, skipped={kind.collection.name.lower() for kind in kinds})
+                rows = self._direct_contents(inventory.rows, skipped={_path_in_project(kind).lower() for kind in kinds})
                 found.append(self._without_managed(inventory._replace(rows=tuple(rows))))
+            elif inventory.failure.cause not in (Cause.FORBIDDEN, Cause.GONE) and container.reason == "DeletionBlocked":
+                found.append(inventory)  # the cause may be of a kind that only the inventory shows
         for kind in filter(_needs_listing, kinds):
             suffix = _path_in_project(kind) if container.kind.inventory else kind.collection.name
             found.append(self._without_managed(await self._list(container, kind, f"{path}/{suffix}")))
         return found
 
+    async def find_users(self) -> list[UnmanagedContents]:
+        """Returns the users of the object's resource, and of the descendants that `find_inside` has listed."""
+        ctx, root = self._ctx, self._tree[0]
+        if ctx.catalog.linking_users(ctx.kind) and ctx.path and is_id(root.id):
+            read = await self._cloud.get_resource(
+                ctx.tenant, ctx.path, root.id, self._since, self._deadline, proof=False
+            )
+            if isinstance(read, Failure):
+                return [UnmanagedContents(root, None, failure=read)]
+            self._listed[root.id.lower()] = read.live or Live({})
+        found = []
+        for other in self._tree:
+            users = ctx.catalog.linked_users(other.kind, self._listed.get(other.id.lower(), Live({})))
+            remaining = tuple(uri for uri in users if last_segment(uri) not in self.ids)
+            found.append(UnmanagedContents(other, None, users=remaining))
+        return found
+
     def _direct_contents(self, rows: Sequence[Live], skipped: set[str]) -> Iterator[Live]:
         """Yields the direct contents of a project. Deeper ones are found with the resource that contains them."""
         if self._deletes_addresses:  # a cluster deletes the addresses of its load balancers
-            skipped = {*skipped, "elasticips"}
+            skipped = {*skipped, "/elasticips"}
         for row in rows:
             uri = str(row.meta("uri") or "").rstrip("/")
-            if uri.count("/") <= _CHILD_PATH_DEPTH and last_segment(uri.rpartition("/")[0]) not in skipped:
+            if uri.count("/") <= _CHILD_PATH_DEPTH and not uri.rpartition("/")[0].lower().endswith(tuple(skipped)):
                 yield row
 
     async def _list(self, container: OtherObject, kind: Kind | None, path: str) -> UnmanagedContents:
@@ -103,6 +139,7 @@ class _UnmanagedFinder:
             # A descendant that is gone has no contents. For the object's own resource, its lookup decides that.
             gone = listing.cause is Cause.GONE and container is not self._tree[0]
             return UnmanagedContents(container, kind, failure=None if gone else listing)
+        self._listed |= {row.id.lower(): row for row in listing.rows if row.id}
         incomplete = Failure(Cause.TECHNICAL, f"the list at {path} is incomplete", sent=False)
         return UnmanagedContents(container, kind, listing.rows, None if listing.complete else incomplete)
 
@@ -112,7 +149,9 @@ class _UnmanagedFinder:
 
     def _is_managed(self, row: Live, kind: Kind | None) -> bool:
         by_name = kind is not None and kind.collection.by_name is not None and row.name in self._requested
-        return by_name or row.id.lower() in self._ids or not self._tags.isdisjoint(row.tags)
+        # A mirror is deleted with its original. If the cloud does not name the original, nothing can be predicted.
+        mirrored = row.is_mirror and last_segment(row.mirror) in ("", *self.ids)
+        return by_name or mirrored or row.id.lower() in self.ids or not self._tags.isdisjoint((row.name, *row.tags))
 
 
 def _needs_listing(kind: Kind) -> bool:
@@ -124,7 +163,7 @@ def _will_remain(row: Live, kind: Kind | None) -> bool:
     """Whether the resource will still be there. A key that is being deleted is not gone yet, and may come back."""
     state = classify_state(States.SHOWN, row.state)
     deleting = state is StateClass.DELETING and not (kind is not None and kind.collection.flat)
-    return not (state is StateClass.GONE or deleting or row.unremovable or row.is_mirror)
+    return not (state is StateClass.GONE or deleting or row.unremovable)
 
 
 def _path_of(ctx: Context, other: OtherObject) -> str:

@@ -59,10 +59,19 @@ class OtherObject:
         return max(filter(None, times), default=None)
 
     @property
+    def reason(self) -> str:
+        """The reason of its condition Ready."""
+        return str(conditions_by_type(self.status.get("conditions")).get("Ready", {}).get("reason") or "")
+
+    @property
+    def stalled(self) -> bool:
+        """Whether it waits for a person."""
+        return conditions_by_type(self.status.get("conditions")).get("Stalled", {}).get("status") == "True"
+
+    @property
     def lost(self) -> bool:
         """Whether it exists, but has no resource, or reports that its resource is gone."""
-        reason = conditions_by_type(self.status.get("conditions")).get("Ready", {}).get("reason")
-        return self.raw is not None and (not self.id or reason in ("ExternallyDeleted", "ResourceMissing"))
+        return self.raw is not None and (not self.id or self.reason in ("ExternallyDeleted", "ResourceMissing"))
 
     @property
     def deleting(self) -> bool:

@@ -24,7 +24,8 @@ def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
     name_field = kind.collection.by_name.field if kind.collection.by_name else ""
     identifying = (name_field, *kind.replace.unique)
     needed = (field for field in kind.fields if field.to or field.on_delete or field.name in identifying)
-    fields = ("tenant", *(field.name.partition(".")[0] for field in needed))
+    copy_types = (holder.increments[0] for holder in kind.held_by if holder.increments)
+    fields = ("tenant", *copy_types, *(field.name.partition(".")[0] for field in needed))
     return {
         "metadata": {
             **{name: meta[name] for name in META_FIELDS if name in meta},

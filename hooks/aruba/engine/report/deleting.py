@@ -5,7 +5,9 @@ from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.deletion_guards import BLOCKED, DELAYED, ObjectionEffect
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
-from hooks.aruba.engine.observe.dependents import DependentState
+from hooks.aruba.engine.observe.deleted_together import awaited_owner
+from hooks.aruba.engine.observe.deletion_facts import deletion_requested_at
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, DependentState
 from hooks.aruba.engine.observe.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
@@ -41,12 +43,18 @@ ONE_USER_ADVICE = "it first, or remove the reference from its spec"
 COPIES_ADVICE = "these first, if you no longer need their data"
 """The reference of a copy to its source cannot be removed."""
 RESTORES_ADVICE = "these first, if you no longer need them"
+OWNER_HEAD_START = 0.25
+"""Seconds in which an owner usually checks its tree and stores the result."""
+OWNER_PATIENCE = 10.0
+"""Seconds after the delay for which a child expects that result without reporting it, which saves two writes."""
 
 
 def report_deleting(step: Step, assessment: Assessment, outcome: Outcome) -> PassReport | RetryLater:
     """Reports on an object that is being deleted or released."""
     if step is Step.RELEASE:
         return _report_released(assessment)
+    if step is Step.DELETE_LEFTOVERS:
+        return _report_leftovers(assessment, outcome)
     if isinstance(outcome, Failure):
         return _report_request_failed(assessment, outcome)
     if step is Step.ADOPT:
@@ -58,10 +66,12 @@ def report_deleting(step: Step, assessment: Assessment, outcome: Outcome) -> Pas
         return _report_deleted(assessment)
     if step is Step.DELETE:
         return _report_accepted(assessment)
-    if step is Step.DELETE_CHILDREN:
-        children = assessment.dependents.children
-        return _report_blocked(assessment, "Waiting until these are deleted: ", children, "ChildrenExist")
-    return _report_waiting(assessment)
+    return _report_children(assessment) if step is Step.DELETE_CHILDREN else _report_waiting(assessment)
+
+
+def _report_children(assessment: Assessment) -> PassReport:
+    children = assessment.dependents.children
+    return _report_blocked(assessment, "Waiting until these are deleted: ", children, "ChildrenExist")
 
 
 def _report_released(assessment: Assessment) -> PassReport:
@@ -73,6 +83,17 @@ def _report_released(assessment: Assessment) -> PassReport:
 
 def _report_deleted(assessment: Assessment) -> PassReport:
     return PassReport(Phase.DELETED, Reason.SYNCHRONIZED, "", "Deleted", requeue_after=status_retry_delay(assessment))
+
+
+def _report_leftovers(assessment: Assessment, outcome: Outcome) -> PassReport:
+    """Keeps the record of the accepted DELETE, on which the proof that the resource is gone depends."""
+    assert assessment.deletion_facts is not None, "only the facts have leftovers"
+    names = list_first([str(item) for item in assessment.deletion_facts.leftovers.removable])
+    text = f"Waiting until the cloud has also deleted what it made for the resource: {names}"
+    if isinstance(outcome, Failure):
+        advice = f"To remove the object and leave the rest, set the annotation {DELETE_POLICY}: orphan"
+        text = f"The resource is gone, but what the cloud made for it may be left: {outcome.text}. {advice}"
+    return _report(assessment, Reason.SYNCHRONIZING, text, "Deleting")
 
 
 def _report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport:
@@ -89,8 +110,14 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
     """Reports what the deletion waits for."""
     if assessment.dependents.failure is not None:
         return _report_dependents_unknown(assessment, assessment.dependents.failure)
-    if assessment.objections:
+    # An owner must see that this object is ambiguous, also while its deletion waits for something else.
+    live = assessment.observation.live if assessment.situation.resource is ResourceState.AMBIGUOUS else None
+    if assessment.objections and (live is None or assessment.objections[0].effect <= ObjectionEffect.BLOCK):
         return _report_objections(assessment)
+    if live is not None:
+        text = f"The deletion is blocked. {describe_ambiguity(assessment, live)}{ORPHAN_ADVICE}"
+        ambiguous = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Ambiguous", after=requeue.MAX_WAIT)
+        return ambiguous._replace(stalled=True)
     if assessment.situation.dependents is DependentState.IN_USE:
         users = assessment.dependents.outside_users or assessment.dependents.users
         report = _report_blocked(assessment, "Still used by ", users, "InUse")
@@ -104,10 +131,6 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
         return report._replace(message=f"{report.message}. Delete {advice}")
     if assessment.observation.failure is not None:
         return _report_unreachable(assessment, assessment.observation.failure)
-    if assessment.situation.resource is ResourceState.AMBIGUOUS and assessment.observation.live is not None:
-        text = f"The deletion is blocked. {describe_ambiguity(assessment, assessment.observation.live)}{ORPHAN_ADVICE}"
-        ambiguous = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Ambiguous", after=requeue.MAX_WAIT)
-        return ambiguous._replace(stalled=True)
     return _report_waiting_for_cloud(assessment)
 
 
@@ -125,7 +148,7 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
     if assessment.situation.resource is ResourceState.FAILED and assessment.previous.delete_accepted:
         return _report_cloud_failure(assessment)
-    objection_ended = assessment.previous.condition("Ready").get("reason") in (BLOCKED, DELAYED)
+    objection_ended = assessment.previous.condition("Ready").get("reason") in (BLOCKED, DELAYED, WAITING_FOR_OWNER)
     if assessment.previous.delete_accepted or (_has_started(assessment) and not objection_ended):
         return report_unchanged(assessment)
     if assessment.situation.history in (History.NEW, History.INTENT_RECORDED, History.CREATED):
@@ -197,12 +220,28 @@ def _report_objections(assessment: Assessment) -> PassReport:
     if first.effect is ObjectionEffect.DELAY:
         until = max(objection.until or assessment.now for objection in assessment.objections)
         text = f"The deletion is delayed until {format_time(until)}, because {causes}. No action is needed"
-        delay = (until - assessment.now).total_seconds() + 0.01
+        delay = (until - assessment.now).total_seconds() + (OWNER_HEAD_START if awaited_owner(assessment) else 0.01)
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=delay)
+    if first.effect is ObjectionEffect.WAIT:
+        return _report_other_deletion(assessment, causes, first.reason)
     advice = f"To remove this object and keep the resources, set {DELETE_POLICY}: orphan on it"
     text = f"The deletion is blocked: {causes}. {advice}"
-    report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=status_retry_delay(assessment))
+    # A chain of backups is deleted one by one, so the waits must not grow while it gets shorter.
+    facts = assessment.deletion_facts
+    progressed = bool(facts and facts.holds) and assessment.previous.raw.get("message") != text
+    after = status_retry_delay(assessment)
+    report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, restart=progressed, after=after)
     return report._replace(stalled=True)
+
+
+def _report_other_deletion(assessment: Assessment, text: str, reason: str) -> PassReport:
+    """Reports that the deletion of an owner or a user must begin first."""
+    owner = awaited_owner(assessment)
+    late = (assessment.now - deletion_requested_at(assessment) - assessment.settings.deletion_delay).total_seconds()
+    undecided = owner is not None and owner.object.reason in (DELAYED, "Available")
+    if undecided and late < OWNER_PATIENCE:
+        return report_unchanged(assessment, after=max(OWNER_HEAD_START, late / 2))
+    return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, reason, after=status_retry_delay(assessment))
 
 
 def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherObject, ...], reason: str) -> PassReport:

@@ -94,7 +94,12 @@ def _adoption_event(assessment: Assessment, resource_id: str) -> PassEvent:
 
 
 def _deletion_events(step: Step, assessment: Assessment, outcome: Done) -> Iterator[PassEvent]:
-    if step is Step.ORPHAN:
+    kept = assessment.deletion_facts.leftovers.kept if assessment.deletion_facts else ()
+    if step is Step.DONE and kept:
+        text = f"These resources remain in the cloud, and may have been made for this {assessment.kind}"
+        advice = "They may be billed: delete them there, if you no longer need them"
+        yield PassEvent(True, "LeftBehind", f"{text}: {list_first([str(item) for item in kept])}. {advice}")
+    elif step is Step.ORPHAN:
         yield PassEvent(True, "Orphaned", f"{ORPHANED_PREFIX}{assessment.objections[0].text}")
     elif step is Step.DELETE_REPLACED and outcome.live is not None:
         yield PassEvent(False, "Replaced", f"Sent the request to delete the replaced resource {outcome.live.id}")
@@ -158,6 +163,7 @@ WARNING_REASONS = frozenset(
         "AccountOrBilling",
         "TenantUnreadable",
         "SnapshotsExist",
+        "BackupsExist",
         "DatabasesExist",
         "SecretUnavailable",
         "SecretConflict",

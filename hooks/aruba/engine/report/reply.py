@@ -209,6 +209,7 @@ def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> Pa
     start = assessment.previous.phase_start
     phase = report.phase if report.unchanged_status is None else assessment.previous.phase
     blocked = step in _PASSIVE_STEP_REPORTERS or assessment.situation.dependents in _BLOCKING_STATES
+    blocked = blocked or assessment.situation.resource is ResourceState.AMBIGUOUS
     keeps = assessment.goal is Goal.KEEP
     waits_for_person = (not assessment.previous.resource_id and secret_error(assessment)) if keeps else blocked
     if phase not in TIMED or report.restart_clock or waits_for_person or has_progressed(assessment) or start is None:

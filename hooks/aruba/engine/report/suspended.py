@@ -78,8 +78,6 @@ def describe_step(assessment: Assessment) -> str:
     if step is Step.DELETE:
         call = requests.delete_request(assessment.kind, assessment.resource_path, assessment.references.spec)
         return f"Would send {call.target}"
-    if step is Step.ORPHAN:
-        return "Would release this object and keep the resource, because of an owner's delete policy"
     if step is Step.ADOPT and live is not None:
         source = (
             (f"which {assessment.move.predecessor} manages")
@@ -92,7 +90,11 @@ def describe_step(assessment: Assessment) -> str:
     if step is Step.DELETE_CHILDREN:
         children = ", ".join(map(str, assessment.dependents.deletable_children()[:MAX_LISTED]))
         return f"Would first delete {children or 'its children'}"
-    return "Would look for the result of an earlier create request"
+    others = {
+        Step.ORPHAN: "Would release this object and keep the resource, because of an owner's delete policy",
+        Step.DELETE_LEFTOVERS: "Would delete what the cloud has left of the resource",
+    }
+    return others.get(step, "Would look for the result of an earlier create request")
 
 
 def _describe_replacement(assessment: Assessment) -> str:

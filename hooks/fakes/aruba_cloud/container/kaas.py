@@ -145,7 +145,7 @@ class KaaSRules(KindRules):
             "securityGroup": {"name": group.name},
         }
         for name, part in (("nodecidr", nodes), ("securityGroup", group)):
-            result[name] |= bodies.reference(world, part) | ({"name": None} if world.quirks.thin_cluster else {})
+            result[name] |= bodies.part_reference(world, part) | ({"name": None} if world.quirks.thin_cluster else {})
         result |= resource.properties
         if world.quirks.thin_cluster:
             result |= {"managementIp": None, "podcidr": None}

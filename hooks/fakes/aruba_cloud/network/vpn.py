@@ -100,7 +100,7 @@ class TunnelRules(KindRules):
         (own_subnet,) = resource.hidden["own"]
         ip_config = {
             "vpc": bodies.reference(world, resource.hidden["vpc"]),
-            "subnet": {"cidr": own_subnet.properties["network"]["address"]} | bodies.reference(world, own_subnet),
+            "subnet": {"cidr": own_subnet.properties["network"]["address"]} | bodies.part_reference(world, own_subnet),
             "publicIp": bodies.reference(world, resource.hidden["address"]),
         }
         routes = len(world.store.children(resource, "VPNRoute"))

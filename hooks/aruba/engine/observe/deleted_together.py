@@ -1,0 +1,115 @@
+"""Finds out how the deletions of several objects depend on each other (protocol §9.5).
+
+Only an owner reads its whole tree. So a child that is deleted together with its owner waits for the owner's result, and
+an owner waits for the deletions of those who use its tree.
+"""
+
+from collections.abc import Awaitable, Callable, Sequence
+from datetime import timedelta
+from enum import Enum, auto
+
+from hooks.aruba.engine.observe.dependents import has_cascade_started
+from hooks.aruba.engine.observe.other_policies import as_parent
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.owners import Ancestor, read_ancestors
+from hooks.aruba.engine.read.status import read_status
+from hooks.aruba.model.annotations import OWNER_LABEL
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+
+PRUNE_FACTOR = 6
+"""Multiplies the deletion delay to give the time that a tool may need to delete the objects of one commit."""
+
+
+class UserFate(Enum):
+    """What happens to an object that uses something in the tree of a deletion, but is not part of that tree."""
+
+    REMAINS = auto()
+    """Neither it nor one of its owners is being deleted."""
+    WAITS = auto()
+    """Its deletion is requested, but may have to wait."""
+    LEAVES = auto()
+    """Its deletion has passed the guards, or waits only for the deletion that asks."""
+
+
+def prune_duration(ctx: Context) -> timedelta:
+    return PRUNE_FACTOR * ctx.settings.deletion_delay
+
+
+def is_in_cascade(ctx: Context) -> bool:
+    """Whether an owner has checked its whole tree, and has begun to delete it."""
+    return any(owner.verified and owner.deleted_at and _has_passed_guards(owner.object) for owner in ctx.ancestors)
+
+
+def awaited_owner(ctx: Context) -> Ancestor | None:
+    """Returns the outermost owner that was deleted together with this object, and has not passed its guards yet.
+
+    The record of a restore never waits: it has no data, and its owner may be waiting for the volume that it uses.
+    """
+    if ctx.as_object.allows_deletion or ctx.kind.overwrites or is_in_cascade(ctx):
+        return None
+    requested, inner, found = ctx.parent.metadata.deletionTimestamp or ctx.now, ctx.as_object, None
+    for owner in reversed(ctx.ancestors):
+        label = (inner.metadata.get("labels") or {}).get(f"{OWNER_LABEL}{owner.object.kind.names.singular}")
+        if not owner.verified or label != owner.object.uid:
+            break  # this owner does not find the object among its descendants
+        if owner.deleted_at is not None and abs(requested - owner.deleted_at) <= prune_duration(ctx):
+            found = owner
+        inner = owner.object
+    return found
+
+
+def _has_passed_guards(other: OtherObject) -> bool:
+    """Whether the deletion is under way. A timeout replaces the reason, but only a wait for a person is `Stalled`."""
+    slow = other.reason == "Timeout" and not other.stalled
+    return other.deleting and (has_cascade_started(other.status) or slow or read_status(as_parent(other)).deletion_sent)
+
+
+ListUsers = Callable[[OtherObject], Awaitable[Sequence[OtherObject] | KubeFailure]]
+
+
+class UserForecast:
+    """Predicts the fate of users. `list_users` returns the outside users of an object and of its descendants.
+
+    Two trees can use each other, like two security groups with rules that name the other group. So a deletion that
+    waits only for users is followed to those users, and a cycle counts as no obstacle.
+    """
+
+    def __init__(self, ctx: Context, list_users: ListUsers, kube: KubePort, deadline: Deadline) -> None:
+        self._ctx, self._list_users, self._kube, self._deadline = ctx, list_users, kube, deadline
+        self._can_begin = {ctx.parent.metadata.uid: True}
+        """By the UID of an owner: whether the deletion of its tree can begin."""
+
+    async def fate_of(self, user: OtherObject) -> UserFate | KubeFailure:
+        owners = await read_ancestors(user.kind, self._ctx.catalog, as_parent(user), None, self._kube, self._deadline)
+        if isinstance(owners, KubeFailure):
+            return owners
+        deleting = [other for other in (*(owner.object for owner in owners if owner.verified), user) if other.deleting]
+        if not deleting:
+            return UserFate.REMAINS
+        if user.deleting and user.stalled:
+            return UserFate.WAITS
+        leaves = any(map(_has_passed_guards, deleting)) or await self._is_free_to_begin(deleting[0])
+        if isinstance(leaves, KubeFailure):
+            return leaves
+        return UserFate.LEAVES if leaves else UserFate.WAITS
+
+    async def _is_free_to_begin(self, root: OtherObject) -> bool | KubeFailure:
+        if root.uid in self._can_begin or root.reason != "InUse":
+            return self._can_begin.get(root.uid, False)
+        self._can_begin[root.uid] = True
+        users = await self._list_users(root)
+        if isinstance(users, KubeFailure):
+            return users
+        for user in users:
+            # While the object has such a user, it has not checked the rest of its tree.
+            unchecked = user.kind in self._ctx.catalog.outside_users(root.kind)
+            fate = UserFate.WAITS if unchecked else await self.fate_of(user)
+            if isinstance(fate, KubeFailure):
+                return fate
+            if fate is not UserFate.LEAVES:
+                self._can_begin[root.uid] = False
+                break
+        return self._can_begin[root.uid]

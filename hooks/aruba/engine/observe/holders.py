@@ -1,0 +1,85 @@
+"""Finds the cloud resources that a deletion would endanger, such as the snapshots and backups of a volume."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.model.backup_chain import ChainLink, later_increments
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.kind import Holder
+from hooks.aruba.model.live import Live, dig, last_segment
+from hooks.aruba.model.ports import CloudPort
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.common.deadline import Deadline
+from hooks.common.times import parse_time
+
+_WITHOUT_DATA = (StateClass.FAILED, StateClass.DELETING, StateClass.GONE)
+
+
+class Hold(NamedTuple):
+    """The resources of one collection that depend on the resource that is being deleted."""
+
+    holder: Holder
+    rows: tuple[Live, ...] = ()
+    failure: Failure | None = None
+    """Why there may be more: the list failed, or is incomplete."""
+
+    @property
+    def collection(self) -> str:
+        return self.holder.collection.rpartition("/")[2]
+
+    @property
+    def reason(self) -> str:
+        return f"{self.collection.capitalize()}Exist"
+
+
+async def find_hold(
+    ctx: Context, holder: Holder, uri: str, since: datetime, cloud: CloudPort, deadline: Deadline
+) -> Hold:
+    """Lists the holder's collection, and returns what depends on the resource at `uri`."""
+    project = ctx.kind.collection.ids(ctx.path or "").get("project", "")
+    path = f"/projects/{project}/providers/{holder.collection}"
+    listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
+    if isinstance(listing, Failure):
+        return Hold(holder, failure=listing._replace(sent=False))
+    if holder.increments:
+        rows = _later_increments(holder, last_segment(uri), listing.rows)
+    else:
+        rows = [row for row in listing.rows if _depends_on(row, holder, uri)]
+    text = f"the list at {path} is incomplete, so the operator deletes nothing"
+    return Hold(holder, tuple(rows), None if listing.complete else Failure(Cause.TECHNICAL, text, sent=False))
+
+
+def source_of(row: Live, member: str) -> str:
+    """Returns the ID or name to which a property refers, in lower case; empty if the response lacks it."""
+    value = row.get(member)
+    return last_segment(dig(value, "uri") or value)
+
+
+def _depends_on(row: Live, holder: Holder, uri: str) -> bool:
+    state = classify_state(States.SHOWN, row.state)
+    if not holder.risk:
+        return source_of(row, holder.by) == last_segment(uri) and state is not StateClass.GONE
+    expected = {holder.by: unstamped(uri.rpartition("/")[2]).lower()}
+    if holder.parent:
+        expected[holder.parent] = last_segment(uri.rsplit("/", 2)[0])
+    # Nothing but this check protects the copy, so one that does not show its source counts too.
+    return state not in _WITHOUT_DATA and all(source_of(row, name) in ("", value) for name, value in expected.items())
+
+
+def _later_increments(holder: Holder, own_id: str, rows: Sequence[Live]) -> list[Live]:
+    assert holder.increments is not None, "only such a holder has a chain"
+    member, incremental = holder.increments
+    own = next((row for row in rows if row.id.lower() == own_id), None)
+    if own is None or classify_state(States.SHOWN, own.state) in _WITHOUT_DATA:
+        return []
+    source, links = source_of(own, holder.by), {}
+    for row in rows:
+        state, row_source = classify_state(States.SHOWN, row.state), source_of(row, holder.by)
+        is_increment = str(row.get(member)).lower() == incremental.lower()
+        if state not in _WITHOUT_DATA and (row_source == source or not (source and row_source)):
+            complete = state is StateClass.READY and bool(source and row_source and row.get(member))
+            links[ChainLink(row.id.lower(), parse_time(row.meta("creationDate")), is_increment, complete)] = row
+    return [links[link] for link in later_increments(own_id, links)]

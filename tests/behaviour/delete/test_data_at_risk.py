@@ -1,0 +1,112 @@
+"""Where nothing confirms that data survives a request, the operator waits for a person's consent."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.behaviour.connectivity.test_peerings import up
+from tests.behaviour.databases import test_restores as restores
+from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
+from tests.support import kinds, schedules
+from tests.support.adoption import annotations_patch
+from tests.support.databases import database, grant, until_reason, user, with_service
+from tests.support.manifests import make, ref
+from tests.support.system import Object, System, running_system
+
+VOLUME, DATABASE, REGISTRY = ("BlockStorage", "shop"), ("DBaaSDatabase", "shop"), ("ContainerRegistry", "shop")
+
+
+def backup(name: str, type_: str = "Full", **annotations: str) -> Object:
+    return make("Backup", name, {"volumeReference": ref("shop"), "type": type_}, **annotations)
+
+
+async def in_cloud(system: System) -> list[str]:
+    return sorted(row["name"] for row in await system.resources("Backup"))
+
+
+@pytest.mark.kinds("Backup")
+async def test_a_volume_waits_until_its_backups_are_known() -> None:
+    async with running_system() as system:
+        await kinds.active(system, "BlockStorage")
+        await system.faults({"match": {"method": "GET", "path": "/backups$"}, "then": {"status": 503}})
+        await delete(system, VOLUME)
+        await nothing_is_deleted(system)
+        await system.admin("DELETE", "faults")
+        await until_gone(system, VOLUME)
+
+
+@pytest.mark.kinds("DBaaSGrant", "DBaaSBackup")
+@pytest.mark.parametrize("kind", ["DBaaS", "DBaaSDatabase"])
+async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) -> None:
+    async with running_system() as system:
+        other = database("other")
+        other["spec"]["name"] = "other"
+        kept = make("DBaaSBackup", "kept", {"databaseReference": ref("shop")}, delete_policy="orphan")
+        await with_service(system, database(), other, user(), grant(), kept)
+        [row] = await system.resources("DBaaSBackup")
+        await delete(system, ("DBaaSBackup", "kept"), ("DBaaSGrant", "shop"), (kind, "shop"))
+        assert row["id"] in await until_reason(system, kind, "BackupsExist")
+        await nothing_is_deleted(system)
+        await delete(system, ("DBaaSDatabase", "other"))
+        await until_gone(system, ("DBaaSDatabase", "other"))
+        await system.patch(kind, "shop", annotations_patch(allow_delete="shop"))
+        await until_gone(system, (kind, "shop"))
+
+
+@pytest.mark.kinds("Backup")
+async def test_a_backup_waits_for_the_later_increments_of_its_chain() -> None:
+    async with running_system() as system:
+        await up(system, *kinds.needs("Backup"))
+        for name in ("full-1", "incremental-1", "incremental-2", "full-2", "incremental-3", "full-3"):
+            await up(system, backup(name, name.partition("-")[0].capitalize()))
+            await asyncio.sleep(1)
+        await delete(system, *(("Backup", name) for name in ("full-1", "incremental-1", "full-3")))
+        message = await until_reason(system, "Backup", "BackupsExist", "full-1")
+        assert ("'incremental-2'" in message, "'incremental-3'" in message) == (True, False)
+        await asyncio.sleep(45)
+        assert await in_cloud(system) == ["full-1", "full-2", "incremental-1", "incremental-2", "incremental-3"]
+        await delete(system, ("Project", "shop"))
+        await system.until(system.all_gone, within=90)
+
+
+@pytest.mark.kinds(*schedules.KINDS)
+async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
+    async with running_system() as system:
+        await schedules.start(system, schedules.schedule(keep=1))
+        await schedules.nights(system, 2)
+        await up(system, backup("changes", "Incremental"))
+        await schedules.nights(system, 3, 4)
+        assert await schedules.copies(system) == await in_cloud(system) == ["changes", *schedules.named(2, 4)]
+        assert "used by Backup default/changes" in (await schedules.ready(system))[1]
+        assert await system.all_active()
+
+
+@pytest.mark.kinds(REGISTRY[0])
+@pytest.mark.parametrize("policy", [{"deletion_protection": "true"}, {"delete_policy": "orphan"}], ids=str)
+async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str, str]) -> None:
+    async with running_system() as system:
+        await kinds.active(system, REGISTRY[0])
+        await system.patch("BlockStorage", "registry", annotations_patch(**policy))
+        await delete(system, ("BlockStorage", "registry"), REGISTRY)
+        assert "BlockStorage default/registry" in await until_reason(system, REGISTRY[0], "DeletionBlocked")
+        await nothing_is_deleted(system)
+        await system.patch(*REGISTRY, annotations_patch(allow_delete="shop"))
+        await until_gone(system, REGISTRY)
+
+
+@pytest.mark.kinds("DBaaSRestore")
+async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_protected_one() -> None:
+    async with running_system() as system:
+        await system.apply(restores.database("ledger", deletion_protection="true"), restores.database("scratch"))
+        await restores.prepare(system)
+        await system.apply(restores.restore())
+        assert "other databases untouched: 'ledger', 'scratch'" in await restores.shows(system, "ConsentMissing")
+        await system.patch(*DATABASE, annotations_patch(allow_restore="undo"))
+        await asyncio.sleep(45)
+        message = await restores.shows(system, "ConsentMissing")
+        assert message.endswith("arudb ledger -n default arubacloud.com/allow-restore=undo")
+        assert await restores.sent(system) == []
+        await system.patch("DBaaSDatabase", "ledger", annotations_patch(allow_restore="undo"))
+        await restores.shows(system, "Available")

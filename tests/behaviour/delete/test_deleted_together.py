@@ -1,0 +1,189 @@
+"""A deletion that must wait destroys nothing first, also if the children are deleted in the same go (protocol §9.5)."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from hooks.aruba.model.annotations import PROTECTION
+from tests.behaviour.connectivity.test_peerings import foreign_mirror, peering, up, vpc
+from tests.support import kinds
+from tests.support.adoption import annotations_patch
+from tests.support.databases import database, grant, until_reason, user, with_service
+from tests.support.manifests import make, ref
+from tests.support.stacks import stack_of
+from tests.support.system import System, running_system
+
+Object = dict[str, Any]
+RULES = (("SecurityRule", "egress-shop"), ("SecurityRule", "ingress-shop"))
+GROUP, SERVER = ("SecurityGroup", "shop"), ("CloudServer", "shop")
+
+
+async def delete(system: System, *keys: tuple[str, str], pause: float = 0.0) -> None:
+    for key in keys:
+        await system.delete(*key)
+        await asyncio.sleep(pause)
+
+
+async def nothing_is_deleted(system: System) -> None:
+    await asyncio.sleep(45)
+    assert await kinds.deletes(system) == []
+
+
+async def until_gone(system: System, *keys: tuple[str, str], within: float = 60) -> None:
+    async def gone() -> bool:
+        return not any([await system.get(*key) for key in keys])
+
+    await system.until(gone, within)
+
+
+def group(name: str) -> Object:
+    return make("SecurityGroup", name, {"vpcReference": ref("shop")})
+
+
+def rule(name: str, owner: str, target: str) -> Object:
+    traffic = {"protocol": "TCP", "port": "22", "direction": "Ingress"}
+    source = {"type": "SecurityGroup", "securityGroupReference": ref(target)}
+    return make("SecurityRule", name, traffic | {"securityGroupReference": ref(owner), "target": source})
+
+
+@pytest.mark.parametrize("order", [1, -1], ids=["owner first", "owner last"])
+async def test_a_group_in_use_keeps_its_rules(order: int) -> None:
+    async with running_system() as system:
+        await up(system, *stack_of("server"))
+        await delete(system, *(GROUP, *RULES)[::order], pause=2)
+        await nothing_is_deleted(system)
+        message = await until_reason(system, "SecurityRule", "WaitingForOwner", "egress-shop")
+        assert message.startswith("It was deleted together with SecurityGroup default/shop")
+        await asyncio.sleep(100)
+        await delete(system, SERVER)
+        await until_gone(system, SERVER)
+        await until_gone(system, GROUP, *RULES, within=10)
+
+
+async def test_a_person_can_still_delete_single_children() -> None:
+    """With `allow-delete`, or by deleting one later."""
+    async with running_system() as system:
+        await up(system, *stack_of("server"))
+        await delete(system, GROUP, RULES[0])
+        await nothing_is_deleted(system)
+        await delete(system, RULES[1])
+        await until_gone(system, RULES[1], within=10)
+        await system.patch(*RULES[0], annotations_patch(allow_delete=RULES[0][1]))
+        await until_gone(system, RULES[0], within=10)
+
+
+async def test_a_protected_server_keeps_everything_that_is_deleted_with_its_project() -> None:
+    async with running_system() as system:
+        items = stack_of("server")
+        await up(system, *items, make("KeyPair", "spare", kinds.subject("KeyPair")["spec"]))
+        await system.patch(*SERVER, annotations_patch(deletion_protection="true"))
+        await delete(system, ("KeyPair", "spare"), *((item["kind"], item["metadata"]["name"]) for item in items))
+        await nothing_is_deleted(system)
+        await system.patch(*SERVER, annotations_patch(deletion_protection=None))
+        await system.until(system.all_gone, within=60)
+
+
+@pytest.mark.kinds("DBaaSGrant", "DBaaSBackup")
+async def test_a_dbaas_that_waits_for_a_backup_keeps_its_contents() -> None:
+    contents = (("DBaaSGrant", "shop"), ("DBaaSUser", "shop"), ("DBaaSDatabase", "other"), ("DBaaSDatabase", "shop"))
+    async with running_system() as system:
+        other = database("other")
+        other["spec"]["name"] = "other"
+        backup = make("DBaaSBackup", "nightly", {"databaseReference": ref("shop")})
+        await with_service(system, database(), other, user(), grant(), backup)
+        await delete(system, *contents, ("DBaaS", "shop"))
+        await nothing_is_deleted(system)
+        await delete(system, ("DBaaSBackup", "nightly"))
+        await until_gone(system, ("DBaaS", "shop"))
+
+
+async def test_a_group_that_a_rule_of_another_group_names_keeps_its_rules() -> None:
+    async with running_system() as system:
+        await up(system, *stack_of("rules"), group("admins"), rule("from-shop", "admins", "shop"))
+        await delete(system, GROUP)
+        assert "used by SecurityRule default/from-shop" in await until_reason(system, GROUP[0], "DeletionBlocked")
+        await nothing_is_deleted(system)
+        await delete(system, ("SecurityRule", "from-shop"))
+        await until_gone(system, GROUP)
+
+
+@pytest.mark.parametrize("with_rules", [False, True])
+async def test_groups_that_name_each_other_wait_together_and_finish_together(with_rules: bool) -> None:
+    """Left and right name each other, and third names right. So all wait while a rule of third is protected."""
+    names = ("left", "right", "third")
+    rules = [rule("of-left", "left", "right"), rule("of-right", "right", "left"), rule("of-third", "third", "right")]
+    kept = rule("kept", "third", "third")
+    kept["metadata"]["annotations"] = {PROTECTION: "true"}
+    groups = [("SecurityGroup", name) for name in names]
+    async with running_system() as system:
+        await up(system, *stack_of("vpc"), *(group(name) for _, name in groups), *rules, kept)
+        await delete(system, *groups, *[("SecurityRule", f"of-{name}") for name in names if with_rules])
+        await nothing_is_deleted(system)
+        await system.patch("SecurityRule", "kept", annotations_patch(deletion_protection=None))
+        await until_gone(system, *groups, within=90)
+
+
+@pytest.mark.kinds("VPCPeering", "Subnet")
+async def test_projects_that_are_peered_with_each_other_wait_together_and_finish_together() -> None:
+    async with running_system() as system:
+        networks = (*stack_of("subnet"), *stack_of("subnet", "tools"), vpc("spare"))
+        await up(system, *networks, peering("there", "shop", "tools"), peering("back", "tools", "spare"))
+        await system.patch("Subnet", "tools", annotations_patch(suspend="true"))
+        await delete(system, *((item["kind"], item["metadata"]["name"]) for item in await system.objects()))
+        await nothing_is_deleted(system)
+        assert "used by VPCPeering default/back" in await until_reason(system, "Project", "InUse")
+        await system.patch("Subnet", "tools", annotations_patch(suspend=None))
+        await system.until(system.all_gone, within=120)
+        assert await system.resources() == []
+
+
+@pytest.mark.kinds("VPCPeering", "Subnet")
+async def test_a_peering_without_an_object_keeps_the_subnets_of_the_other_vpc() -> None:
+    async with running_system() as system:
+        await up(system, *stack_of("subnet"), vpc("remote"))
+        mirror = await foreign_mirror(system)
+        await delete(system, ("VPC", "shop"))
+        assert mirror["id"] in await until_reason(system, "VPC", "DeletionBlocked")
+        await nothing_is_deleted(system)
+
+
+@pytest.mark.parametrize("owner", [GROUP, ("VPC", "shop")], ids=lambda key: key[0])
+async def test_a_server_without_an_object_keeps_the_rules_of_its_group(owner: tuple[str, str]) -> None:
+    async with running_system() as system:
+        await up(system, *stack_of("server"))
+        server = (await system.status(*SERVER))["resourceID"]
+        await system.patch(*SERVER, annotations_patch(delete_policy="orphan"))
+        await delete(system, SERVER, owner, *RULES)
+        assert f"is used by cloudServers/{server}" in await until_reason(system, owner[0], "DeletionBlocked")
+        await system.faults({"match": {"method": "GET", "path": "/(subnets|securityGroups)"}, "then": {"status": 503}})
+        await nothing_is_deleted(system)
+        await system.admin("DELETE", "faults")
+        await nothing_is_deleted(system)
+        await system.admin("DELETE", f"resources/{server}")
+        await until_gone(system, owner)
+
+
+@pytest.mark.parametrize("together", [False, True])
+async def test_an_ambiguous_child_keeps_its_siblings(together: bool) -> None:
+    async with running_system() as system:
+        await up(system, *stack_of("address"))
+        await system.faults({"match": {"method": "POST"}, "times": 1, "then": {"status": 504}})
+        await system.apply(vpc("shop"))
+        await system.until(lambda: system.calls(method="POST", path="/vpcs"))
+        [post], [project] = await system.calls(method="POST", path="/vpcs"), await system.resources("Project")
+        twin = {
+            "kind": "VPC",
+            "projectId": project["id"],
+            "name": "shop",
+            "tags": post["requestBody"]["metadata"]["tags"],
+        }
+        first, _ = [await system.admin("POST", "resources", twin) for _ in range(2)]
+        await until_reason(system, "VPC", "Ambiguous")
+        await delete(system, ("Project", "shop"), *[("VPC", "shop"), ("ElasticIP", "shop")] * together)
+        assert "VPC default/shop cannot be deleted" in await until_reason(system, "Project", "DeletionBlocked")
+        await nothing_is_deleted(system)
+        await system.admin("DELETE", f"resources/{first['id']}")
+        await system.until(system.all_gone, within=400)

@@ -1,0 +1,96 @@
+"""What the cloud makes because of a create is deleted with the object, or named (protocol §9.6)."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.behaviour.connectivity.test_peerings import peering, up
+from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
+from tests.support import kinds
+from tests.support.databases import until_reason
+from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.stacks import stack_of
+from tests.support.system import STACK, System, running_system
+
+FOREVER = 1e6
+
+
+async def ids(system: System) -> set[str]:
+    return {row["id"] for row in await system.resources()}
+
+
+async def left_behind(system: System) -> list[str]:
+    return [event["message"] for event in await system.events() if event["reason"] == "LeftBehind"]
+
+
+@pytest.mark.kinds("SecurityRule", "Subnet")
+@pytest.mark.parametrize("kind", ["KaaS", "VPNTunnel", "VPCPeeringRoute"])
+async def test_parts_and_mirrors_are_deleted_also_after_a_restart_and_a_lost_response(kind: str) -> None:
+    async with running_system() as system:
+        await system.quirks(partsLinger=FOREVER, partsWithoutUri=True, mirrorStays=True)
+        item = await kinds.prepared(system, kind)
+        before = await ids(system)
+        await up(system, item)
+        for group in await system.resources("SecurityGroup"):
+            rule = {"kind": "SecurityRule", "name": "nodes", "projectId": group["projectId"], "parentId": group["id"]}
+            await system.admin("POST", "resources", rule)
+        await delete(system, (kind, "shop"))
+        await system.until(lambda: kinds.deletes(system))
+        kill_operator(system)
+        await system.faults({"match": {"method": "DELETE"}, "times": 1, "then": {"drop": "after"}})
+        await asyncio.sleep(10)
+        restart_operator(system)
+        await until_gone(system, (kind, "shop"), within=120)
+        assert (await ids(system), await left_behind(system)) == (before, [])
+
+
+@pytest.mark.kinds("VPCPeering")
+async def test_the_mirror_in_another_project_is_deleted() -> None:
+    async with running_system() as system:
+        await system.quirks(mirrorStays=True)
+        await up(system, *stack_of("vpc"), *stack_of("vpc", "tools"), peering("there", "shop", "tools"))
+        await delete(system, ("VPCPeering", "there"))
+        await until_gone(system, ("VPCPeering", "there"))
+        assert {row["kind"] for row in await system.resources()} == {"Project", "VPC"}
+
+
+@pytest.mark.kinds("KaaS", *STACK)
+async def test_a_volume_and_a_part_in_use_are_kept_and_named() -> None:
+    async with running_system() as system:
+        await system.quirks(partsLinger=FOREVER, clusterLeavesVolume=True)
+        await kinds.active(system, "KaaS")
+        [group] = await system.resources("SecurityGroup")
+        await system.apply(*(item for item in stack_of("server") if item["kind"] not in ("Project", "VPC", "Subnet")))
+        await system.until(system.all_active)
+        [server] = await system.resources("CloudServer")
+        await system.admin("POST", f"resources/{server['id']}", {"uses": [group["id"]]})
+        await delete(system, ("KaaS", "shop"))
+        await until_gone(system, ("KaaS", "shop"))
+        [volume] = [row for row in await system.resources("BlockStorage") if row["name"].startswith("pvc-")]
+        [message] = await left_behind(system)
+        assert {resource for resource in await ids(system) if f"({resource})" in message} == {volume["id"], group["id"]}
+        assert len(await system.resources("Subnet")) == 1
+
+
+@pytest.mark.parametrize("stack", ["project", "subnet"])
+async def test_the_presets_of_a_created_project_are_deleted(stack: str) -> None:
+    async with running_system() as system:
+        await system.quirks(projectPreset=True)
+        await up(system, *stack_of(stack))
+        await delete(system, ("Project", "shop"))
+        await system.until(system.all_gone, within=200)
+        assert await system.resources() == []
+
+
+async def test_a_preset_to_which_somebody_has_added_is_kept_and_named() -> None:
+    async with running_system() as system:
+        await system.quirks(projectPreset=True)
+        await up(system, *stack_of("address"))
+        await asyncio.sleep(60)
+        [preset] = await system.resources("VPC")
+        await system.admin("POST", "resources", {"kind": "Subnet", "name": "mine", "projectId": preset["projectId"]})
+        await delete(system, ("Project", "shop"))
+        assert preset["id"] in await until_reason(system, "Project", "DeletionBlocked")
+        await nothing_is_deleted(system)
