@@ -329,15 +329,20 @@ async def test_a_rule_that_waits_for_a_stuck_one_is_not_deleted_first() -> None:
         await system.patch("SecurityRule", "other", {"metadata": {"annotations": {SUSPEND: "true"}}})
         await asyncio.sleep(300)
         assert "of SecurityRule default/other has the same" in (await ready(system, "DependencyInUse"))["message"]
+        assert "DELETE" not in await methods(system)
 
 
 async def test_an_untagged_rule_is_deleted_although_the_status_has_lost_it() -> None:
     async with with_rule() as (system, _):
-        await system.faults({"match": DELETE, "times": 1, "then": {"status": 503}})
+        await system.faults({"match": DELETE, "then": {"status": 503}})
         await edit(system, port=443)
         await ready(system, "ApiUnreachable")
+        await asyncio.sleep(1)
         url, headers = f"{system.path(await system.get(*RULE))}/{RULE[1]}/status", {"Content-Type": MERGE_PATCH}
         assert (await system.kube.patch(url, json={"status": {"replaces": None}}, headers=headers)).status_code == 200
+        await asyncio.sleep(10)
+        assert "replaces" not in await system.status(*RULE)
+        await system.admin("DELETE", "faults")
         await ready(system)
         assert await ports(system) == ["443"]
 
