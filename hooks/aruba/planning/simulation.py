@@ -69,7 +69,7 @@ class PlanVerb(StrEnum):
 
 
 class PlannedAction(NamedTuple):
-    """One action for an object; `call` is None if it needs no request, as for an adoption."""
+    """One action for an object; `call` is None if it needs no request of its own, as for an adoption."""
 
     kind: str
     path: str
@@ -195,13 +195,13 @@ class PlanSimulation:
     def _record_change(self, key: ObjectKey, call: Call, states: tuple[Live, Live], messages: dict[str, str]) -> None:
         """Records a change, and the destruction of each item that it removes from a keyed list."""
         kind = self._kinds[key[0]]
-        action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}", call)
+        action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
         fields = tuple(changed_values(kind, *states, self._objects.names))
         if kind.rotation and any(SETS_SECRET in message for message in messages.values()):
             fields += (FieldChange(kind.rotation.field, "(hidden)", "(the value of the Secret)"),)
         remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""
-        self.planned.append(action(PlanVerb.CHANGE, fields, remark, warnings=tuple(disruptions(kind, *states))))
-        self.planned += (action(PlanVerb.DESTROY, item=name) for name in removed_items(kind, *states))
+        self.planned.append(action(call, PlanVerb.CHANGE, fields, remark, warnings=tuple(disruptions(kind, *states))))
+        self.planned += (action(None, PlanVerb.DESTROY, item=name) for name in removed_items(kind, *states))
         for field in (field for field in kind.attachments if field.exclusive):
             before, after = (as_set(field.read(state)) for state in states)
             for detached_id in before - after:

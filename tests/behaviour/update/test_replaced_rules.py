@@ -214,7 +214,7 @@ async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_b
         await asyncio.sleep(300)
         assert len(await system.calls(method="POST")) >= before + 5
         assert (
-            f"{old} had to be deleted first. To get its values back, revert" in (await system.status(*RULE))["message"]
+            f"{old} may be deleted already. To get its values back, revert" in (await system.status(*RULE))["message"]
         )
         await system.admin("DELETE", "faults")
         await edit(system, target={"value": "0.0.0.0/0"})
