@@ -4,9 +4,11 @@ The reference page is generated from this table, and `probe` checks each row. A 
 member, and shows that the operator works without it.
 """
 
-from typing import NamedTuple
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
 
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import States
 
 
@@ -27,6 +29,10 @@ class Need(NamedTuple):
             return kind.names.kind in self.kinds
         has_state = kind.states in (States.SHOWN, States.SWITCHED)
         return not (kind.collection.flat or kind.invocation) and (has_state or not self.member.startswith("status."))
+
+    def is_met(self, kind: Kind, live: Live) -> bool:
+        body = live.body.get("properties") if kind.collection.flat else live.body
+        return any(_has_member(body, member.split(".")) for member in (self.member, *self.alternatives))
 
 
 NEEDS = (
@@ -88,3 +94,21 @@ NEEDS = (
         for member in ("dbaas.uri", "database.name")
     ),
 )
+
+
+def needs_of(kind: Kind) -> list[Need]:
+    return [need for need in NEEDS if need.applies_to(kind)]
+
+
+def missing_members(kind: Kind, live: Live) -> list[str]:
+    """Returns the needed members that a response lacks."""
+    return [need.member for need in needs_of(kind) if not need.is_met(kind, live)]
+
+
+def _has_member(value: Any, path: Sequence[str]) -> bool:
+    """Whether the member at `path` has a value. In a list, each item must have the member."""
+    if not path:
+        return value not in (None, "", [], {})
+    if isinstance(value, list):
+        return bool(value) and all(_has_member(item, path) for item in value)
+    return isinstance(value, Mapping) and _has_member(value.get(path[0]), path[1:])

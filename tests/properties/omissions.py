@@ -10,7 +10,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
 
-from hooks.aruba.needs import NEEDS
+from hooks.aruba.needs import needs_of
 from tests.kinds.data import data
 from tests.support import kinds
 from tests.support.checks import settled
@@ -38,7 +38,7 @@ def members_of(body: Any, prefix: str = "") -> Iterator[str]:
 
 def is_needed(kind: str, member: str) -> bool:
     """Whether the member is in the table of needs, or contains one that is."""
-    needs = (need for need in NEEDS if need.applies_to(kinds.KINDS[kind]))
+    needs = needs_of(kinds.KINDS[kind])
     return any(f"{path}.".startswith(f"{member}.") for need in needs for path in (need.member, *need.alternatives))
 
 

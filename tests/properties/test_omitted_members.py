@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from tests.kinds.data import SHOP
 from tests.properties.omissions import RESPONSES, Life, is_needed, prepare, shown_members
 from tests.support import kinds
+from tests.support.adoption import annotations_patch
 from tests.support.checks import no_leftovers
+from tests.support.manifests import make
 from tests.support.system import System, running_system
 
 WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocation]
@@ -65,3 +68,43 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
             with subtests.test(member):
                 names = (member, member.replace("properties", "spec"))
                 assert [message for message in life.stops if not any(name in message for name in names)] == []
+
+
+@pytest.mark.kinds("SecurityRule", "DBaaSGrant", "DBaaSRestore")
+@pytest.mark.parametrize(
+    ("of", "member", "user", "spec"),
+    [
+        ("ElasticIP", "properties.address", "SecurityRule", {"target": {"type": "Ip", "elasticIPReference": SHOP}}),
+        ("DBaaS", "properties.privateIpAddress", "DBaaSGrant", {"connectionSecret": {"name": "login"}}),
+        ("DBaaSBackup", "properties.dbaas.uri", "DBaaSRestore", {}),
+        ("DBaaSBackup", "properties.database.name", "DBaaSRestore", {}),
+    ],
+)
+async def test_an_object_names_the_member_that_it_needs_of_another_kind(of, member, user, spec) -> None:
+    async def is_named() -> bool:
+        return member in (await system.status(user, kinds.name(user))).get("message", "")
+
+    async with running_system() as system:
+        await system.quirks(omitted=[{"kind": of, "member": member}])
+        await prepare(system, user)
+        await system.apply(*([] if await kinds.shown(system, of) else [kinds.subject(of)]), kinds.subject(user, **spec))
+        await system.until(is_named)
+
+
+@pytest.mark.parametrize(
+    ("kind", "member"), [("Snapshot", "properties.volume.uri"), ("Backup", "properties.sourceVolume.uri")]
+)
+async def test_a_volume_waits_for_a_copy_with_an_unknown_source_until_a_person_allows_it(kind, member) -> None:
+    async def is_named() -> bool:
+        return member in (await system.status("BlockStorage", "other")).get("message", "")
+
+    async with running_system() as system:
+        await system.quirks(omitted=[{"kind": kind, "member": member}])
+        await kinds.active(system, kind)
+        await system.apply(make("BlockStorage", "other", kinds.subject("BlockStorage")["spec"]))
+        await system.until(system.all_active)
+        await system.delete("BlockStorage", "other")
+        await system.until(is_named)
+        assert await kinds.deletes(system) == []
+        await system.patch("BlockStorage", "other", annotations_patch(allow_delete="other"))
+        await system.until(lambda: kinds.deletes(system))

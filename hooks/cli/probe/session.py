@@ -22,11 +22,11 @@ from hooks.aruba.model.kind import Action, Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
+from hooks.aruba.needs import missing_members
 from hooks.cli.probe.account import POLL_INTERVAL, AccountReader, ProbeError, or_raise, with_id
 from hooks.cli.probe.comparison import RequestComparison, is_hidden
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.cli.probe.journal import ProbeJournal
-from hooks.cli.probe.needs import has_all_needs
 from hooks.common.kube_types.objects import ObjectMeta, Raw
 
 MAX_ATTEMPTS = 20
@@ -121,7 +121,7 @@ class ProbeSession:
         found = await self._find_created(FoundResource(kind, path, result), name, old_ids)
         if not with_id(result).id:  # so `send` could not know the resource
             self._compare_create(found._replace(live=with_id(result, found.live.id)), call)
-        ready = await self.wait_ready(found, lambda live: has_all_needs(found._replace(live=live)), MAX_ATTEMPTS)
+        ready = await self.wait_ready(found, lambda live: not missing_members(found.kind, live), MAX_ATTEMPTS)
         await self.account.find_in_list(found)  # the row of the ready resource is compared too
         return CreatedResource(found if kind.collection.by_name else ready, subject)
 

@@ -37,7 +37,7 @@ async def test_a_vpc_settles_and_shows_its_parts() -> None:
 async def test_children_block_their_parent_until_they_are_gone() -> None:
     session = await opened()
     site = await furnished(session)
-    assert (await session.call("DELETE", site["vpc"])).json()["detail"] == "used by another resource"
+    assert "can't be deleted because" in (await session.call("DELETE", site["vpc"])).json()["errors"][0]["message"]
     await session.call("DELETE", site["group"])
     await session.call("DELETE", site["subnet"])
     assert (await session.call("DELETE", site["vpc"])).status_code == 400, "the children are still Deleting"
@@ -61,7 +61,7 @@ async def test_a_preset_vpc_comes_furnished_and_its_default_cannot_go() -> None:
     for item in (rules[1], group, subnet):
         assert (await session.call("DELETE", item["metadata"]["uri"])).status_code == 202
         await asyncio.sleep(1)
-    assert (await session.call("DELETE", vpc)).json()["detail"] == "cannot delete default VPC"
+    assert "indicate a new default VPC" in (await session.call("DELETE", vpc)).json()["errors"][0]["message"]
     other = await session.make(f"{site.network}/vpcs", "other", {"default": False})
     assert (await session.call("DELETE", vpc, newDefaultVpc=other)).status_code == 202
     assert (await session.get(other))["properties"]["default"] is True
@@ -74,7 +74,9 @@ async def test_one_default_at_a_time() -> None:
     await session.call("PUT", site["subnet"], {"metadata": {"name": "front"}, "properties": {"default": True}})
     assert (await session.get(other))["properties"]["default"] is False
     await asyncio.sleep(1)
-    assert (await session.call("DELETE", site["subnet"])).json()["detail"] == "cannot delete default subnet"
+    assert (
+        "indicate a new default subnet" in (await session.call("DELETE", site["subnet"])).json()["errors"][0]["message"]
+    )
     assert (await session.call("DELETE", site["subnet"], newDefaultSubnet=other)).status_code == 202
 
 
@@ -188,7 +190,7 @@ async def test_a_group_with_rules_or_servers_cannot_go() -> None:
     session = await opened()
     site = await with_server(session)
     rule = await session.make(f"{site['group']}/securityRules", "ssh-in", RULE, placed=False)
-    assert (await session.call("DELETE", site["group"])).json()["detail"] == "used by another resource"
+    assert "can't be deleted because" in (await session.call("DELETE", site["group"])).json()["errors"][0]["message"]
     shown = (await session.get(site["group"]))["properties"]["linkedResources"]
     assert [item["uri"] for item in shown] == [rule, site["server"]]
 

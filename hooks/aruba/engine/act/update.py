@@ -22,6 +22,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import NO_STATE, StateClass
 from hooks.aruba.model.wire import Call
+from hooks.aruba.needs import missing_members
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched, Stale
 
@@ -115,6 +116,7 @@ def _check_items(assessment: Assessment, field: FieldSpec, live: Live) -> Failur
     desired, actual = (values[field.name] for values in compared_values(assessment, live))
     if actual is None:
         text = f"the cloud does not show all of spec.{field.name}, so an update would remove the entries that it omits"
+        text += f" ({', '.join(missing)} missing)" if (missing := missing_members(assessment.kind, live)) else ""
         return Failure(Cause.NOT_READY, text, sent=False)
     for name, wanted, present in keyed.changed_parts(field, desired, actual, field.keyed.fixed):
         text = f"spec.{name} cannot change from {present} to {wanted}"

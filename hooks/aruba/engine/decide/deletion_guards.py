@@ -13,7 +13,7 @@ from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner, prune_duration
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
 from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
-from hooks.aruba.engine.observe.holders import Hold, source_of
+from hooks.aruba.engine.observe.holders import describe_holder
 from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context, Goal
@@ -258,17 +258,13 @@ def check_copies_at_risk(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
     advice = _allow_delete_advice(ctx.as_object)
     for hold in facts.holds:
         if hold.rows:
-            names = list_first([_describe_copy(hold, row) for row in hold.rows])
-            cause = f"the cloud lists {hold.collection} that may be lost with it ({names}), because {hold.holder.risk}"
-            text = f"{cause}: delete them first, if you no longer need their data. {advice}"
+            names = list_first([describe_holder(hold.holder, row) for row in hold.rows])
+            cause = f"the cloud lists {hold.collection} that may be lost with it, because {hold.holder.risk}: {names}"
+            text = f"{cause}. Delete them first, if you no longer need their data. {advice}"
             yield Objection(text, reason=hold.reason)
         elif hold.failure is not None and facts.deletes_children:  # otherwise it counts as a failure of the DELETE
             text = f"cannot list its {hold.collection}: {hold.failure.text}. Wait for the next attempt"
             yield Objection(text, failure=hold.failure)
-
-
-def _describe_copy(hold: Hold, row: Live) -> str:
-    return f"{row.name!r} with the ID {row.id}{'' if source_of(row, hold.holder.by) else ' and an unknown source'}"
 
 
 def check_endangered_references(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:

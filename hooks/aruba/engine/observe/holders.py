@@ -47,7 +47,7 @@ async def find_hold(
     if holder.increments:
         rows = _later_increments(holder, last_segment(uri), listing.rows)
     else:
-        rows = [row for row in listing.rows if _depends_on(row, holder, uri)]
+        rows = [row for row in listing.rows if _depends_on(row, holder, uri, ctx.as_object.allows_deletion)]
     text = f"the list at {path} is incomplete, so the operator deletes nothing"
     return Hold(holder, tuple(rows), None if listing.complete else Failure(Cause.TECHNICAL, text, sent=False))
 
@@ -58,10 +58,19 @@ def source_of(row: Live, member: str) -> str:
     return last_segment(dig(value, "uri") or value)
 
 
-def _depends_on(row: Live, holder: Holder, uri: str) -> bool:
+def describe_holder(holder: Holder, row: Live) -> str:
+    """Names a resource that prevents a deletion, and the member that would have shown whether it really does."""
+    members = (name for name in (holder.by, holder.parent) if name and not source_of(row, name))
+    paths = [f"properties.{name}{'' if '.' in name else '.uri'}" for name in members]
+    unknown = f", whose source is unknown without {' and '.join(paths)}" if paths else ""
+    return f"{row.name!r} ({row.id}){unknown}"
+
+
+def _depends_on(row: Live, holder: Holder, uri: str, allows_deletion: bool) -> bool:
     state = classify_state(States.SHOWN, row.state)
     if not holder.risk:
-        return source_of(row, holder.by) == last_segment(uri) and state is not StateClass.GONE
+        source = source_of(row, holder.by)
+        return (source == last_segment(uri) or not (source or allows_deletion)) and state is not StateClass.GONE
     expected = {holder.by: unstamped(uri.rpartition("/")[2]).lower()}
     if holder.parent:
         expected[holder.parent] = last_segment(uri.rsplit("/", 2)[0])

@@ -28,6 +28,7 @@ from hooks.aruba.model.live import Live, dig
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.needs import missing_members
 from hooks.common.deadline import Deadline
 
 ACCEPTED = "accepted-"
@@ -96,12 +97,11 @@ async def _check_source(ctx: Context, cloud: CloudPort, deadline: Deadline) -> V
         return live
     for field in (field for field in copy.kind.references if field.source and field.at):
         value = live.get(field.at.path) if field.at else None
-        actual = str(dig(value, "uri") or value or "").rstrip("/").rpartition("/")[2]
+        actual = str((value if isinstance(value, str) else dig(value, "uri")) or "").rstrip("/").rpartition("/")[2]
         named = next(iter(ctx.references.for_field(field.name)), None)
         if named is None or not _has_id(named, actual):
-            shown = (
-                repr(actual[:64]) if actual else f"unknown (properties.{field.at.path if field.at else ''} is missing)"
-            )
+            missing = ", ".join(missing_members(copy.kind, live))
+            shown = repr(actual[:64]) if actual else f"unknown ({missing} missing)"
             text = (
                 f"{copy} can be restored only into its own {field.to.kind if field.to else ''}, which is {shown} in "
                 f"the cloud, but spec.{field.name} names {named}: correct that field or spec.{copy.field}"

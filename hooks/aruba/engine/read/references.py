@@ -17,6 +17,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH, ReferencedName, long_form, named_references, omitted, source_of
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import BaseSpec
+from hooks.aruba.needs import needs_of
 from hooks.common.kube_types.objects import Raw
 from hooks.common.webhook_api.requests import Parent, Related
 
@@ -141,7 +142,9 @@ def _missing_supplied_values(kind: Kind, spec: BaseSpec | None, objects: tuple[O
     for reference in objects:
         supplies = kind.by_name[reference.field].supplies
         if supplies is not None and spec is not None and value_at(spec, supplies.field) is None:
-            yield reference.problem or f"{reference} does not show the value for spec.{supplies.field} yet"
+            members = ", ".join(need.member for need in needs_of(reference.kind) if need.kinds)
+            source = f", which comes from the cloud's {members}" if members else ""
+            yield reference.problem or f"{reference} does not show the value for spec.{supplies.field} yet{source}"
 
 
 def _with_supplied_values(kind: Kind, spec: Raw, objects: tuple[OtherObject, ...]) -> Raw:
