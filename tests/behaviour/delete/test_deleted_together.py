@@ -100,6 +100,17 @@ async def test_a_dbaas_that_waits_for_a_backup_keeps_its_contents() -> None:
         await until_gone(system, ("DBaaS", "shop"))
 
 
+async def test_an_owner_that_skips_its_check_leaves_the_check_to_its_children() -> None:
+    async with running_system() as system:
+        await up(system, *stack_of("server"))
+        await system.patch(*SERVER, annotations_patch(delete_policy="orphan"))
+        await system.patch("VPC", "shop", annotations_patch(allow_delete="shop"))
+        await delete(system, SERVER, ("VPC", "shop"), GROUP, *RULES)
+        await asyncio.sleep(45)
+        assert await kinds.deletes(system, "Subnet")
+        assert len(await system.resources("SecurityRule")) == 2
+
+
 async def test_a_group_that_a_rule_of_another_group_names_keeps_its_rules() -> None:
     async with running_system() as system:
         await up(system, *stack_of("rules"), group("admins"), rule("from-shop", "admins", "shop"))

@@ -13,7 +13,8 @@ from hooks.aruba.engine.observe.other_policies import as_parent
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor, read_ancestors
-from hooks.aruba.engine.read.status import read_status
+from hooks.aruba.engine.read.policies import keeps_resource
+from hooks.aruba.engine.read.status import ADOPTED, Origin, read_status
 from hooks.aruba.model.annotations import OWNER_LABEL
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
@@ -40,7 +41,13 @@ def prune_duration(ctx: Context) -> timedelta:
 
 def is_in_cascade(ctx: Context) -> bool:
     """Whether an owner has checked its whole tree, and has begun to delete it."""
-    return any(owner.verified and owner.deleted_at and _has_passed_guards(owner.object) for owner in ctx.ancestors)
+    return any(owner.verified and _has_passed_guards(owner.object) and _checks_cloud(owner) for owner in ctx.ancestors)
+
+
+def _checks_cloud(owner: Ancestor) -> bool:
+    """Whether the owner's guards include the cloud. They do not if it keeps its resource, or has `allow-delete`."""
+    origin = Origin.ADOPTED if owner.object.status.get("origin") == ADOPTED else Origin.CREATED
+    return not (keeps_resource(owner.policies, origin) or owner.object.allows_deletion)
 
 
 def awaited_owner(ctx: Context) -> Ancestor | None:
@@ -55,6 +62,8 @@ def awaited_owner(ctx: Context) -> Ancestor | None:
         label = (inner.metadata.get("labels") or {}).get(f"{OWNER_LABEL}{owner.object.kind.names.singular}")
         if not owner.verified or label != owner.object.uid:
             break  # this owner does not find the object among its descendants
+        if _has_passed_guards(owner.object):
+            break
         if owner.deleted_at is not None and abs(requested - owner.deleted_at) <= prune_duration(ctx):
             found = owner
         inner = owner.object
