@@ -128,11 +128,11 @@ async def test_case_29_the_default_resource_cannot_be_deleted(kind: str) -> None
         await system.until(lambda: refused(system, kind), within=10)
         assert len(await tries(system, since)) == 1
         item = await shown(system, kind)
-        assert f"cannot delete default {DEFAULTS[kind]}" in item["status"]["message"]
+        assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
         assert (item["status"]["phase"], condition(item, "Ready")["status"]) == ("Deleting", "False")
         await asyncio.sleep(1500)
         item = await shown(system, kind)
-        assert f"cannot delete default {DEFAULTS[kind]}" in item["status"]["message"]
+        assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
         await at_growing_intervals(system, since)
         await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": {"default": False}})
         await system.admin("POST", f"resources/{sibling}", {"properties": {"default": True}})
