@@ -46,6 +46,29 @@ async def test_parts_and_mirrors_are_deleted_also_after_a_restart_and_a_lost_res
         assert (await ids(system), await left_behind(system)) == (before, [])
 
 
+@pytest.mark.kinds("VPNTunnel", "Subnet")
+async def test_a_part_without_a_uri_does_not_block_the_project() -> None:
+    async with running_system() as system:
+        await system.quirks(partsLinger=20, partsWithoutUri=True)
+        await kinds.active(system, "VPNTunnel")
+        await delete(system, ("Project", "shop"))
+        await system.until(system.all_gone)
+
+
+@pytest.mark.kinds("KaaS", "SecurityGroup")
+async def test_parts_are_kept_while_another_cluster_has_the_owner_tag() -> None:
+    async with running_system() as system:
+        await system.quirks(partsLinger=FOREVER)
+        await kinds.active(system, "KaaS")
+        [cluster], [network] = await system.resources("KaaS"), await system.resources("VPC")
+        references = {"vpc": {"uri": network["uri"]}, "subnet": {"uri": (await system.resources("Subnet"))[0]["uri"]}}
+        twin = {"kind": "KaaS", "name": "twin", "projectId": cluster["projectId"], "tags": cluster["tags"]}
+        await system.admin("POST", "resources", twin | {"properties": references})
+        await delete(system, ("KaaS", "shop"))
+        await asyncio.sleep(45)
+        assert await kinds.deletes(system) == [cluster["uri"]]
+
+
 @pytest.mark.kinds("VPCPeering")
 async def test_the_mirror_in_another_project_is_deleted() -> None:
     async with running_system() as system:
