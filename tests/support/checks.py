@@ -18,7 +18,8 @@ FOREVER = "9999"
 
 
 def owner_tags(row: Object) -> set[str]:
-    return {tag for tag in row["tags"] if OWNER_TAG.fullmatch(tag)}
+    """Returns the owner tags of a resource, also those of its create that the cloud has dropped."""
+    return {tag for tag in (*row["tags"], *row.get("droppedTags", ())) if OWNER_TAG.fullmatch(tag)}
 
 
 def twins(rows: list[Object]) -> list[tuple[Object, Object]]:

@@ -160,7 +160,7 @@ def count_duplicates(resources: Iterable[Raw]) -> int:
     """Counts pairs of resources with the same owner tag that existed at the same time."""
     by_tag: dict[str, list[Raw]] = {}
     for resource in resources:
-        for tag in resource["tags"] or ():
+        for tag in (*resource["tags"], *resource.get("droppedTags", ())):
             if tag.startswith("k8s-"):
                 by_tag.setdefault(tag, []).append(resource)
     return sum(1 for group in by_tag.values() for left, right in combinations(group, 2) if _overlap(left, right))

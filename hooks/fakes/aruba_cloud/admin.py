@@ -196,6 +196,7 @@ def to_state_row(resource: Resource) -> dict[str, Any]:
         "projectId": resource.project.id,
         "name": resource.name,
         "tags": resource.tags or [],
+        **({"droppedTags": tags} if (tags := resource.hidden.get("dropped_tags")) else {}),
         "state": resource.state,
         "uri": resource.uri,
         "createdAt": format_time(resource.created),

@@ -57,7 +57,7 @@ class Collection:
         resource = self.create_resource(parent, self._with_unsafe_defaults(request.body), request.query, request.client)
         thin_create, body = self.world.quirks.thin_create, self.body(resource)
         if tag_loss := self.world.quirks.drops_tags.get(self.kind.name):
-            resource.tags = []
+            resource.hidden["dropped_tags"], resource.tags = resource.tags, []
             body = body if tag_loss == "afterCreate" else self.body(resource)
         if thin_create in ("noBody", "204"):
             return Response(status_code=204 if thin_create == "204" else 201)
