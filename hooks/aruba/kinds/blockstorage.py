@@ -85,7 +85,11 @@ BLOCK_STORAGE = Kind(
     spec=BlockStorageSpec,
     status=BlockStorageStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Storage/blockStorages"),
-    changes=(Put(("tags", "sizeGB", "billingPeriod"), body=("sizeGb", "billingPeriod", "dataCenter")),),
+    changes=(
+        Put(
+            ("tags", "sizeGB", "billingPeriod"), body=("sizeGb", "billingPeriod", "dataCenter"), only_if_shown=("zone",)
+        ),
+    ),
     checks=(Check(("bootable", "image"), image_when_bootable), Check(("billingPeriod",), hourly_only)),
     held_by=(
         # If a volume is deleted before its snapshots, they can never be deleted (api §8.8).

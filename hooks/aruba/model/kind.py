@@ -101,6 +101,8 @@ class Put(NamedTuple):
     """Fields outside of `body`. A request contains such a field only if it changes it."""
     translated: bool = False
     """Responses have another shape than this request, so it is built with the kind's `Translation`."""
+    only_if_shown: tuple[str, ...] = ()
+    """Fields that a resource may really lack, so that the spec's value does not replace a missing one."""
     repeated: tuple[str, ...] = ()
     """Properties that the request cannot change, but repeats exactly as the cloud shows them."""
 

@@ -137,7 +137,7 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
 
     The API resets a missing member to its default. A member that the response lacks therefore gets the value of the
     create, and a member that the spec leaves unset keeps the cloud's value. Schema defaults of immutable fields are
-    sent only if the create had them: an adopted volume may never have had a zone.
+    sent only if the create had them: an adopted resource may have other values.
     """
     kind = subject.kind
     body: Raw = {"metadata": _put_metadata(subject, put, live)}
@@ -151,9 +151,8 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
             requested = field.name in put.if_changed and field.name in fields
             if field.at is None or not (requested or field.at.path.split(".")[0] in put.body):
                 continue
-            missing = field.read(live) is None and (
-                subject.created_by_us or field.name in kind.mutable or field.default is None
-            )
+            is_known = subject.created_by_us or field.name in kind.mutable or field.default is None
+            missing = field.read(live) is None and is_known and field.name not in put.only_if_shown
             changed = field.name in fields or missing
             if field.to is not None and not changed:
                 continue

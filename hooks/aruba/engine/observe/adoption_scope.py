@@ -81,7 +81,7 @@ def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
 def _may_be_own_untagged(ctx: Context, live: Live) -> bool:
     """Whether the resource lacks a tag, and only an annotation says that this object's create made it.
 
-    The annotation is believed for a resource that is newer than the creation in the status, is where the status says,
+    The annotation is believed for a resource that is newer than the creation in the status, is where the references lead,
     and gives no access to other data than that of a referenced object.
     """
     kind, created = ctx.kind, parse_time(live.meta("creationDate"))
@@ -89,7 +89,8 @@ def _may_be_own_untagged(ctx: Context, live: Live) -> bool:
     if kind.privileged or not (kind.recreate or kind.source) or any(map(is_owner_tag, live.tags)):
         return False
     is_claimed = is_from_lost_request(ctx, live) or live.id.lower() == ctx.previous.resource_id.lower()
-    in_place = recorded_parents(kind, ctx.previous) == kind.collection.ids(ctx.path or "")
+    # The path in the status may come from a forged annotation, so only the references count.
+    in_place = ctx.references.parent_ids(kind) == kind.collection.ids(ctx.path or "")
     is_new = created is not None and began is not None and created >= began - MAX_SKEW
     return is_claimed and in_place and is_new and live.name == ctx.name and not has_other_source(ctx, live)
 

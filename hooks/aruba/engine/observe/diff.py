@@ -202,7 +202,7 @@ def _unconfirmed_fields(ctx: Context, desired: Values, actual: Values, desired_d
     for put in ctx.kind.changes if edited or previous.last_change else ():
         if isinstance(put, Put) and not (previous.change_accepted and previous.last_change == _digest_of(put, desired)):
             names = [name for name in put.fields if actual[name] is None and desired[name] is not None]
-            is_dropped = ctx.kind.collection.drops_tags  # a PUT would not store them either
+            is_dropped = ctx.kind.collection.drops_tags and not previous.applied_spec  # a new resource needs no PUT
             yield from (ctx.kind.by_name[name] for name in names if not (name == "tags" and is_dropped))
 
 

@@ -357,4 +357,8 @@ def _describe_name_conflict(assessment: Assessment, live: Live) -> str:
             f"{intro} and has the tag of an object outside this cluster. Nothing was changed. {RESTORE_ADVICE}. To "
             f"adopt only this resource, {adopt} and {ADOPTION_POLICY}: always. {new}"
         )
+    if assessment.kind.collection.drops_tags:
+        cause = "and nothing shows who created it, because the cloud returns no tags for this kind"
+        adopt += f", and {DELETE_POLICY}: delete if it is to be deleted with this object"
+        return f"{intro}, {cause}. Nothing was changed. To adopt it, {adopt}. {new}"
     return f"{intro} and was not created for this object. Nothing was changed. To adopt it, {adopt}. {new}"
