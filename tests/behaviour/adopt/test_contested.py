@@ -388,6 +388,7 @@ async def test_an_active_object_loses_metadata_or_status(kind: str, loss: str) -
 async def test_an_active_object_loses_metadata_and_status(kind: str) -> None:
     """Nothing is left that proves whose the tagged resource is. The message names the annotation that settles it."""
     async with running_system() as system:
+        await system.quirks(dropsTags={})
         resource = await kinds.active(system, kind)
         await asyncio.sleep(90)
         since = await last_call(system)
@@ -515,6 +516,7 @@ async def test_an_object_is_recreated_after_its_finalizer_was_removed_by_hand(ki
     The message names the annotations to set; with them the object gets the same resource.
     """
     async with running_system() as system:
+        await system.quirks(dropsTags={})
         resource = await kinds.active(system, kind)
         kill_operator(system)
         await system.delete(kind, kinds.name(kind))

@@ -165,3 +165,17 @@ async def test_a_rule_counts_as_created_after_the_loss_of_the_cluster(source: st
             assert (await second.status(RULE, NAME))["origin"] == "Created"
             await delete(second)
             assert (await first.resources(RULE), len(await kinds.posts(first, RULE))) == ([], 1)
+
+
+async def test_the_advice_for_a_rule_whose_records_are_lost_keeps_it_managed() -> None:
+    async with running_system() as system:
+        item = await kinds.prepared(system, RULE)
+        earlier = await make_in_console(system)
+        await system.apply(item)
+        await system.until(lambda: kinds.reason_is(system, RULE, "AlreadyExists"))
+        advice = f"arubacloud.com/resource-id: {earlier}, and arubacloud.com/delete-policy: delete"
+        assert advice in (await system.status(RULE, NAME))["message"]
+        await system.patch(RULE, NAME, annotations_patch(resource_id=earlier, delete_policy="delete"))
+        await system.until(system.all_active)
+        await delete(system)
+        assert await system.resources(RULE) == []

@@ -81,8 +81,8 @@ def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
 def _may_be_own_untagged(ctx: Context, live: Live) -> bool:
     """Whether the resource lacks a tag, and only an annotation says that this object's create made it.
 
-    The annotation is believed for a resource that is newer than the creation in the status, is where the references lead,
-    and gives no access to other data than that of a referenced object.
+    The annotation is believed for a resource that is newer than the creation in the status, is where the references
+    lead, and gives no access to other data than that of a referenced object.
     """
     kind, created = ctx.kind, parse_time(live.meta("creationDate"))
     began = parse_time(ctx.previous.condition(Phase.CREATING).get("lastTransitionTime"))
