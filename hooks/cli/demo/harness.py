@@ -136,6 +136,7 @@ class RunStatistics(NamedTuple):
     duplicates: int
     leftovers: int
     created: int
+    """The accepted create requests. The cloud may add resources of its own, such as the subnet of a cluster."""
     webhook_calls: int
 
 
@@ -151,7 +152,7 @@ async def fetch_statistics(endpoints: StackEndpoints) -> RunStatistics:
         sum(1 for call in writes if (call["status"] or 500) >= 400),
         count_duplicates(state),
         sum(1 for resource in state if resource["deletedAt"] is None),
-        len(state),
+        sum(1 for call in writes if call["method"] == "POST" and call["status"] in (201, 204)),
         await sum_metrics(endpoints, "aruba_hook_duration_seconds_count"),
     )
 

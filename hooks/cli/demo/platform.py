@@ -16,8 +16,6 @@ from hooks.common.kube_types.objects import Raw
 MANIFESTS = Path(__file__).parent / "platform.yaml"
 OBJECT_COUNT = 10
 """Cloud objects in the chart."""
-RESOURCE_COUNT = OBJECT_COUNT + 2
-"""The cluster makes a subnet and a security group of its own."""
 PROPAGATION_TIMEOUT = 60.0
 SLOW_TIMEOUT = 3600.0
 """Seconds to wait for a state with other timings. With `realistic` ones, the cluster takes 20 minutes."""
@@ -73,7 +71,7 @@ async def run_scenario(
     view.announce("Summary")
     summary = aruba.format_summary(create_time, delete_time, stats)
     view.print_values({"password after": f"{delay:.1f} s"} | summary, width=18)
-    aruba.check_statistics(stats, RESOURCE_COUNT)
+    aruba.check_statistics(stats, OBJECT_COUNT)
 
 
 def _components(objects: list[Raw]) -> list[Raw]:

@@ -108,6 +108,8 @@ class Quirks(BaseModel):
     """The first security group of a VPC becomes the default group, even if its body says otherwise."""
     last_default_vpc_goes: bool = False
     """The default VPC can be deleted if it is the last one. Off: never without a new default."""
+    default_stays: bool = False
+    """A PUT of a VPC with `default: false` is accepted, but ignored."""
     basic_keeps_range: bool = False
     """A Basic subnet gets the range and the DHCP settings of its request. Off: the platform chooses them (api §8.3)."""
     put_ignores_dhcp: bool = False

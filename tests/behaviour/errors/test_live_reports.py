@@ -172,3 +172,22 @@ async def test_a_403_may_mean_that_the_cloud_lacks_the_call() -> None:
         await with_service(system, user())
         await set_password(system, word(2))
         assert "the cloud may lack this call" in await until_reason(system, "DBaaSUser", "Forbidden")
+
+
+@pytest.mark.kinds("VPC")
+async def test_a_vpc_that_stays_the_default_gets_advice() -> None:
+    async with running_system() as system:
+        await system.quirks(firstVpcDefault=True, defaultStays=True)
+        await kinds.active(system, "VPC")
+        await system.delete("Project", "shop")
+        await asyncio.sleep(120)
+        assert "make another resource the default" in (await system.status("VPC", "shop"))["message"]
+
+
+@pytest.mark.kinds("VPC")
+async def test_a_default_vpc_is_deleted_although_the_cloud_does_not_show_the_flag() -> None:
+    async with running_system() as system:
+        await system.quirks(firstVpcDefault=True, omitted=[{"kind": "VPC", "member": "properties.default"}])
+        await kinds.active(system, "VPC")
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone)

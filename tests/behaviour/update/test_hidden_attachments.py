@@ -44,7 +44,7 @@ OTHERS: list[Object] = [
 ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
 ELSEWHERE |= {"omitted", "drops_tags", "rule_busies_group", "target_kind_as_sent", "advanced_needs_dhcp", "release_lag"}
 ELSEWHERE |= {"create_fails", "order_refused", "restore_locks_backup", "peer_reserved", "address_in_engine"}
-ELSEWHERE |= {"engine_aliases"}
+ELSEWHERE |= {"engine_aliases", "default_stays"}
 """Quirks that are always on, or that cause refusals. They have tests of their own."""
 OF_OTHER_KINDS = {
     *("mirrors_have_tags", "cloud_subnet", "refusal_quotes_key", "database_lag", "database_backup_drops_tags"),

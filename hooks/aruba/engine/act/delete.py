@@ -160,13 +160,14 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
         return with_advice
     path, _, resource_id = assessment.resource_path.rpartition("/")
     reading = await ports.cloud.get_resource(tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
-    if isinstance(reading, Failure) or reading.live is None or reading.live.get("default") is not True:
+    if isinstance(reading, Failure) or reading.live is None or reading.live.get("default") is False:
         return None
     call = requests.flag_request(assessment.kind, assessment.resource_path, put, reading.live, "default", value=False)
     if isinstance(await ports.cloud.write(tenant, call, deadline), Failure):
         return with_advice
     text = f"it is the default {assessment.kind}, so the operator has asked the cloud to remove that flag"
-    return refusal._replace(cause=Cause.NOT_READY, text=text)
+    advice = "If this message persists, make another resource the default in the console"
+    return refusal._replace(cause=Cause.NOT_READY, text=text, advice=advice)
 
 
 async def _delete_presets(refusal: Failure, assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:

@@ -46,7 +46,7 @@ class VpcRules(KindRules):
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         default = properties.flag("default")
         properties.check()
-        if default is not None:
+        if default or (default is not None and not world.quirks.default_stays):
             resource.properties["default"] = default
             defaults.clear_other_defaults(world, resource)
 
