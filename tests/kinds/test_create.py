@@ -44,7 +44,7 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
         row = await row_of(system, live)
         assert row["name"] == name_of(live)
         assert len(owner_tags(row)) == 1
-        assert set(row["tags"]) - owner_tags(row) == set(live["spec"].get("tags", ()))
+        assert {*row["tags"], *row.get("droppedTags", ())} - owner_tags(row) == set(live["spec"].get("tags", ()))
         assert len(await system.resources()) == sum(1 + data(item["kind"]).parts for item in items)
         await no_refusals(system)
         await delete_all(system, order(1))

@@ -100,6 +100,7 @@ async def test_an_edit_sends_one_request_with_the_right_body(kind: str, subtests
 async def edited(kind: str, field: str) -> None:
     """A PUT keeps the values that somebody set in the console. An action has only the difference."""
     async with running_system() as system:
+        await system.quirks(dropsTags={})
         made = await up(system, kind, field)
         await changed_at_console(system, kind, made)
         await asyncio.sleep(1)

@@ -9,6 +9,7 @@ from tests.promise.histories import has_phase, set_state
 from tests.support.checks import condition
 from tests.support.history import History, first, walk
 from tests.support.manifests import make, project, ref, vpc
+from tests.support.pacing import paced_as_invalid, times_of
 from tests.support.system import System, running_system
 
 MADE = ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"]
@@ -151,16 +152,16 @@ async def test_en_17_a_corrected_cause_is_retried_without_being_asked() -> None:
     async with running_system() as system:
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
         match = {"method": "POST", "path": "vpcs$"}
-        await system.faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})
+        await system.faults({"match": match, "then": {"status": 400, "body": wrong}})
         await system.apply(project(), vpc(tags=["blue"]), _group())
         await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
         await system.until(lambda: _told(system, "SecurityGroup", "sg-a", FAILED_NET))
-        refused = len(await system.calls(method="POST", path="vpcs"))
         await asyncio.sleep(120)
-        assert len(await system.calls(method="POST", path="vpcs")) == refused == 1
+        paced_as_invalid(times_of(await system.calls(method="POST", path="vpcs")), attempts=5)
+        await system.admin("DELETE", "faults")
         await system.patch("VPC", "net-a", {"spec": {"tags": ["abcd"]}})
         await system.until(system.all_active, within=10)
-        assert len(await system.calls(method="POST", path="vpcs")) == 2 + 1, "the VPC once more, then its group"
+        assert len(await system.calls(method="POST", path="vpcs")) == 5 + 2, "the VPC once more, then its group"
 
 
 def _group() -> dict[str, object]:

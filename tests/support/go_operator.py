@@ -49,8 +49,8 @@ def creates(call: Object, kind: str) -> bool:
 
 
 async def refused_create(system: System, kind: str) -> None:
-    """Lets the cloud reject the subject's first POST with field errors, and waits until the status shows it."""
+    """Lets the cloud reject each POST of the subject with field errors, and waits until the status shows it."""
     item = await kinds.prepared(system, kind)
-    await system.faults({"match": post_of(kind), "times": 1, "then": {"status": 400, "body": REFUSAL}})
+    await system.faults({"match": post_of(kind), "then": {"status": 400, "body": REFUSAL}})
     await system.apply(item)
     await until_standing(system, kind, "Failed/ValidationFailed")

@@ -9,13 +9,18 @@ from tests.support.running_system import running_system
 
 
 async def test_the_operator_looks_again_long_before_its_next_attempt() -> None:
+    """The twelfth attempt has an effect. The next attempt would follow it after 40 minutes."""
     async with running_system() as system:
         item = await kinds.prepared(system, "VPC")
-        refusal = {"status": 422, "work": True, "body": {"title": "No", "status": 422}}
-        await system.faults({"match": {"method": "POST", "path": "vpcs$"}, "times": 1, "then": refusal})
+        match, refusal = {"method": "POST", "path": "vpcs$"}, {"status": 422, "body": {"title": "No", "status": 422}}
+        await system.faults(
+            {"match": match, "times": 11, "then": refusal},
+            {"match": match, "times": 1, "then": {**refusal, "work": True}},
+        )
         await system.quirks(listLag=40)
         await system.apply(item)
-        await asyncio.sleep(45)
+        await system.until(lambda: system.resources("VPC"), within=2600, every=5)
+        await asyncio.sleep(40)
         assert (await system.status("VPC", kinds.name("VPC")))["phase"] == "Failed"
         await system.until(system.all_active, within=620, every=5)
-        assert len(await system.resources("VPC")) == 1
+        assert (len(await system.resources("VPC")), len(await kinds.posts(system, "VPC"))) == (1, 12)

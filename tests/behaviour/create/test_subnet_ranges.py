@@ -84,17 +84,21 @@ async def test_case_27_a_range_overlaps_another_subnet(by_hand: bool) -> None:
 
 
 async def test_case_27_two_overlapping_subnets_are_created_at_the_same_time() -> None:
-    """The cloud accepts one. The other shows the cloud's message and is not retried until its spec changes."""
+    """The cloud accepts one. The other shows the cloud's message, until its retry finds the overlap before any POST."""
     async with running_system() as system:
         await kinds.prepared(system, "Subnet")
         await system.apply(subnet("one-half", "10.7.0.0/17"), subnet("the-whole", "10.7.0.0/16"))
-        await asyncio.sleep(90)
+        await asyncio.sleep(10)
         phases = {name: (await system.status("Subnet", name))["phase"] for name in ("one-half", "the-whole")}
         assert sorted(phases.values()) == ["Active", "Failed"]
         [loser] = [name for name, phase in phases.items() if phase == "Failed"]
         shown = await system.get("Subnet", loser) or {}
         assert condition(shown, "Failed")["reason"] == "ValidationFailed"
         assert "Network.Address: subnet.cidr overlaps with an existing subnet" in shown["status"]["message"]
+        await asyncio.sleep(80)
+        shown = await system.get("Subnet", loser) or {}
+        assert condition(shown, "Failed")["reason"] == "IntentionValidationFailed"
+        assert "[CidrMustNotOverlap]" in shown["status"]["message"]
         assert len(await system.calls(method="POST", path="/subnets")) == 2
         await system.patch("Subnet", loser, {"spec": {"cidr": "10.8.0.0/24"}})
         await system.until(system.all_active, within=20)

@@ -258,8 +258,9 @@ async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str)
         assert "12 to 16 characters" in (await system.status("DBaaSUser", "shop"))["message"]
         await system.clock.sleep(700)
         attempts = len(await system.calls(method="POST", path="/users"))
+        assert attempts == 14, "nine in the first five minutes, then one a minute while the server is new"
         await system.clock.sleep(1800)
-        assert len(await system.calls(method="POST", path="/users")) == attempts <= 12
+        assert len(await system.calls(method="POST", path="/users")) == attempts + 2, "after 20 and 40 minutes"
 
 
 async def test_a_good_password_gets_through_soon_if_a_new_server_refuses_it_at_first() -> None:

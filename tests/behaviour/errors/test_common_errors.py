@@ -15,6 +15,7 @@ from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, apply_all, delete_all, order
 from tests.support.checks import condition, no_duplicates
 from tests.support.manifests import name_of, project
+from tests.support.pacing import paced_as_invalid, times_of
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, System, running_system
 from tests.support.tag_in_name import metadata
@@ -95,7 +96,7 @@ async def keep_revoking(system: System) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.usual_bodies
 async def test_a_rejected_request_is_corrected(kind: str) -> None:
-    """The object shows the cloud's message. The same request is not repeated, a new spec is sent at once (S3, S4)."""
+    """The object shows the cloud's message. The same request is repeated with pauses, a new spec at once (S3, S4)."""
     body = {
         "title": "One or more validation errors occurred.",
         "status": 400,
@@ -104,7 +105,8 @@ async def test_a_rejected_request_is_corrected(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.prepared(system, kind)
         match = {"method": "POST", "path": f"/{COLLECTIONS[kind]}$"}
-        await system.faults({"match": match, "times": 1, "then": {"status": 400, "body": body}})
+        await system.quirks(dropsTags={})
+        await system.faults({"match": match, "then": {"status": 400, "body": body}})
         await system.apply(item)
         await system.until(lambda: failed(system, kind), within=20)
         status = await system.status(kind, kinds.name(kind))
@@ -113,9 +115,9 @@ async def test_a_rejected_request_is_corrected(kind: str) -> None:
         assert "Tag: length must be at least 4" in told["message"]
         assert told["message"].startswith("Failed ValidationFailed - ERROR [semantic]: ")
         assert condition({"status": status}, "Stalled")["status"] == "True"
-        posts = len(await system.calls(method="POST"))
-        await asyncio.sleep(600)
-        assert len(await system.calls(method="POST")) == posts
+        await asyncio.sleep(400)
+        paced_as_invalid(times_of(await kinds.posts(system, kind)), attempts=9)
+        await system.admin("DELETE", "faults")
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["shop-front"]}})
         await system.until(lambda: all_settled(system), within=20)
         [row] = [r for r in await system.resources(kind) if r["name"] == name_of(item)]

@@ -12,6 +12,7 @@ import pytest
 from tests.behaviour.errors.test_every_refusal import NAME, entries
 from tests.support import kinds
 from tests.support.checks import condition
+from tests.support.pacing import paced_as_invalid
 from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse, StubbedCloud
 from tests.support.system import System
@@ -175,14 +176,14 @@ async def test_case_36_the_account_blocks_a_create(kind: str) -> None:
         await asyncio.sleep(500)
         spec = await crowd.ready("order and spec"), condition(await crowd.shown("order and spec"), "Stalled")
         assert [spec[0]["reason"], spec[1]["status"]] == ["ValidationFailed", "True"]
-        assert len(await crowd.tries("order and spec")) == 1
+        paced_as_invalid(await crowd.tries("order and spec"), attempts=9)
         assert (await crowd.ready("order"))["reason"] == "AccountOrBilling"
         assert (await crowd.shown("order"))["status"]["phase"] == "Creating"
         await nobody_needed(crowd)
         await asyncio.sleep(2500)
         await nobody_needed(crowd)
         pauses = [later - earlier for earlier, later in pairwise(await crowd.tries("order"))]
-        assert 10 <= len(pauses) <= 25
+        assert 10 <= len(pauses) <= 30
         grown = [pause for pause in pauses if pause > 10]
         assert [pair for pair in pairwise(grown) if pair[1] < 0.6 * pair[0]] == []
         assert 230 <= pauses[-1] <= 370

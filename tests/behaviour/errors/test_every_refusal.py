@@ -10,6 +10,7 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition, no_duplicates
+from tests.support.pacing import paced_as_invalid
 from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse
 from tests.support.system import System
@@ -110,18 +111,20 @@ class Trial(ObjectPerResponse):
         said = {answer: (await self.ready(answer)).get("reason") for answer in self.meanings}
         return said == {answer: meaning.reason for answer, meaning in self.meanings.items()}
 
-    async def retries_are_paced(self, terminal: bool) -> None:
-        """Checks that invalid requests were sent once and that all others were repeated with pauses.
+    async def retries_are_paced(self) -> None:
+        """Checks that all requests were repeated with pauses, and an invalid create or update with the longest ones.
 
         After a 401 the request is repeated at once with a new token, except for a create.
         """
         for answer, meaning in self.meanings.items():
             tries = await self.tries(answer)
             apart = [later - earlier for earlier, later in pairwise(tries)]
-            assert (len(apart) == 0) == (terminal and meaning is INVALID), answer
-            assert len(apart) <= 14, answer
+            assert 1 <= len(apart) <= 14, answer
+            if meaning is INVALID:
+                assert len(tries) in (3, 4), answer
+                paced_as_invalid(tries, attempts=len(tries))
             at_once = answer == "401" and self.moment != "creating"
-            assert (apart[0] < 0.5) if at_once else (min(apart, default=1) >= 0.5), answer
+            assert (apart[0] < 0.5) if at_once else (min(apart) >= 0.5), answer
 
     async def recovers(self, edit: str) -> None:
         """Ends the responses. One object with an invalid request is deleted, the others are edited and succeed at once.
@@ -132,7 +135,7 @@ class Trial(ObjectPerResponse):
         invalid = [answer for answer, meaning in self.meanings.items() if meaning is INVALID]
         for answer in invalid:
             await (self.delete(answer) if answer == DELETED_AFTER_REJECTION else self.edit(answer, edit))
-        await self.system.until(lambda: self.settled(invalid), within=12)
+        await self.system.until(lambda: self.settled(invalid), within=15)
         await self.system.until(lambda: self.settled([*self.meanings]), within=200, every=2)
         await no_duplicates(self.system)
 
@@ -153,8 +156,7 @@ class Trial(ObjectPerResponse):
 @pytest.mark.without_consent
 @pytest.mark.usual_bodies
 async def test_case_07_error_responses_to_a_create(kind: str) -> None:
-    """An invalid request is sent once, and again after an edit. All others are retried, and no error blocks the
-    deletion.
+    """All requests are retried, an invalid one at once after an edit. No error blocks the deletion.
 
     If the result is unknown, the operator searches for the resource before it retries (protocol §6).
     """
@@ -163,7 +165,7 @@ async def test_case_07_error_responses_to_a_create(kind: str) -> None:
         await crowd.meet(by_id=False)
         await crowd.apply()
         await crowd.shows_reason(kept=False)
-        await crowd.retries_are_paced(terminal=True)
+        await crowd.retries_are_paced()
         first, second = (await crowd.tries("503"))[:2]
         assert second - first >= 60
         await crowd.recovers("first")
@@ -183,7 +185,7 @@ async def test_case_07_error_responses_to_an_update(kind: str) -> None:
         for answer in crowd.names:
             await crowd.edit(answer)
         await crowd.shows_reason(kept=True)
-        await crowd.retries_are_paced(terminal=True)
+        await crowd.retries_are_paced()
         gone = await crowd.id(DELETED_AFTER_REJECTION)
         await crowd.recovers("second")
         assert [path.rpartition("/")[2] for path in await kinds.deletes(system)] == [gone]
@@ -202,7 +204,7 @@ async def test_case_07_error_responses_to_a_delete(kind: str) -> None:
         for answer in crowd.names:
             await crowd.delete(answer)
         await crowd.shows_reason(kept=True)
-        await crowd.retries_are_paced(terminal=False)
+        await crowd.retries_are_paced()
         ids = [await crowd.id(answer) for answer in crowd.meanings]
         crowd.front.answers.clear()
         await system.until(crowd.gone, within=400, every=2)

@@ -14,6 +14,7 @@ from tests.support.console import last_call
 from tests.support.go_operator import SOON, creates, post_of, refused_create, standing, until_standing
 from tests.support.history import first, recording, steps, when
 from tests.support.kinds import shown
+from tests.support.pacing import paced_as_invalid, times_of
 from tests.support.running_system import running_system
 from tests.support.system import PLURALS
 from tests.support.tag_in_name import metadata
@@ -64,7 +65,7 @@ async def test_s02_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_s03_the_create_is_rejected_with_field_errors(kind: str) -> None:
-    """The message is that of the Go operator. The same request is repeated after an hour (protocol §12.2)."""
+    """The message is that of the Go operator. The request is repeated with pauses of up to an hour (protocol §13)."""
     told = "One or more validation errors occurred. (status: 400, detail: Validation: Tag: length must be at least 4)"
     async with running_system() as system:
         await refused_create(system, kind)
@@ -72,10 +73,10 @@ async def test_s03_the_create_is_rejected_with_field_errors(kind: str) -> None:
         assert condition(item, "Failed")["message"] == f"Failed ValidationFailed - ERROR [semantic]: {told}"
         assert condition(item, "Ready")["reason"] == "ValidationFailed"
         assert condition(item, "Stalled")["status"] == "True"
-        await asyncio.sleep(3000)
-        assert len(await kinds.posts(system, kind)) == 1
+        await asyncio.sleep(8000)
+        await system.admin("DELETE", "faults")
         await system.until(system.all_active, within=1000, every=5)
-        assert len(await kinds.posts(system, kind)) == 2
+        paced_as_invalid(times_of(await kinds.posts(system, kind)), attempts=14)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -84,13 +85,14 @@ async def test_s04_the_spec_is_corrected_after_a_rejected_create(kind: str) -> N
     """The operator sends the next POST at once and the object becomes Active."""
     async with running_system() as system:
         await refused_create(system, kind)
-        await asyncio.sleep(60)
+        await asyncio.sleep(75)
+        await system.admin("DELETE", "faults")
         async with recording(system) as history:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["longer-tag"]}})
             took = await system.until(system.all_active, within=10)
         assert took < 8
-        refused, accepted = await kinds.posts(system, kind)
-        assert (refused["status"], accepted["status"]) == (400, 201)
+        *refused, accepted = await kinds.posts(system, kind)
+        assert ([post["status"] for post in refused], accepted["status"]) == ([400] * 4, 201)
         assert "longer-tag" in metadata(accepted["requestBody"])["tags"]
         walked = steps(history.of(kind, kinds.name(kind)))
         assert walked[0] == "Failed/ValidationFailed"

@@ -106,6 +106,8 @@ async def left_by_go(kind: str, left: Left, **spec: Any) -> AsyncIterator[tuple[
     Yields the system, the ID of the resource and the number of calls so far. The webhooks are not running yet.
     """
     async with running_system() as system:
+        if "tags" in spec:  # other tags are drift only if the cloud shows tags
+            await system.quirks(dropsTags={})
         items = [*kinds.needs(kind), kinds.subject(kind)]
         ids = await orphaned_resources(system, *items)
         if not left.there:

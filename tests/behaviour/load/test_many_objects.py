@@ -19,6 +19,7 @@ from tests.support.apply_and_delete import all_settled
 from tests.support.checks import condition, no_duplicates
 from tests.support.manifests import make, project, ref, vpc
 from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.pacing import paced_as_invalid
 from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse
 from tests.support.system import System
@@ -163,12 +164,12 @@ async def _wave(system: System) -> None:
     assert max(Counter(row["time"][:19] for row in rows).values()) <= len(reads)
 
 
-REFUSALS = {"with errors": ("invalid", 200), "without": ("not ready", 6)}
+REFUSALS = {"with errors": ("invalid", 10), "without": ("not ready", 6)}
 
 
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
 async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) -> None:
-    """An invalid request is sent once. Other requests are repeated with pauses that grow to five minutes."""
+    """The pauses of an invalid request double after five minutes. Those of other requests grow to five minutes."""
     answer, number = REFUSALS[refusal]
     async with whole.running_system() as system:
         await system.apply(project())
@@ -184,8 +185,8 @@ async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) 
                 at = datetime.fromisoformat(row["time"]).timestamp()
                 tries.setdefault(row["requestBody"]["metadata"]["name"], []).append(at)
         assert len(tries) == number
-        if refusal == "with errors":
-            assert {len(times) for times in tries.values()} == {1}
+        for times in tries.values() if refusal == "with errors" else ():
+            paced_as_invalid(times, attempts=12)
         for times in tries.values() if refusal == "without" else ():
             assert 15 <= len(times) <= 30
             pauses = [pause for pause in (later - earlier for earlier, later in pairwise(times)) if pause > 10]
@@ -193,7 +194,7 @@ async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) 
             assert all(200 <= pause <= 400 for pause in pauses[-4:])
         # Between two attempts: a listing after the refusal, and the proof that nothing exists (protocol §7.3).
         posts = sum(map(len, tries.values()))
-        assert len(rows) - posts <= (130 if refusal == "with errors" else 4 * posts)
+        assert len(rows) - posts <= (2 if refusal == "with errors" else 4) * posts
 
 
 @pytest.mark.parametrize("moment", ["create", "change"])

@@ -77,23 +77,23 @@ async def test_case_67_a_change_in_the_cloud_is_found_at_once(kind: str) -> None
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_67_a_rejected_request_is_repeated_at_once(kind: str) -> None:
-    """An invalid request is normally repeated every hour. Each new value of the annotation repeats it once."""
+    """Each new value of the annotation repeats an invalid request once, long before its next attempt is due."""
     async with running_system() as system:
         item = await kinds.prepared(system, kind)
         fault = {"method": "POST", "path": kinds.collection(kind)}
         await system.faults({"match": fault, "then": {"status": 400, "body": INVALID}})
         await system.apply(item)
-        await asyncio.sleep(300)
-        assert len(await kinds.posts(system, kind)) == 1
+        await asyncio.sleep(700)
+        assert len(await kinds.posts(system, kind)) == 10
         await ask(system, kind, "try-again")
         await asyncio.sleep(300)
-        assert (len(await kinds.posts(system, kind)), await handled(system, kind)) == (2, "try-again")
+        assert (len(await kinds.posts(system, kind)), await handled(system, kind)) == (11, "try-again")
         shown = await system.get(kind, kinds.name(kind)) or {}
         assert condition(shown, "Ready")["reason"] == "ValidationFailed"
         await system.admin("DELETE", "faults")
         await ask(system, kind, "once-more")
         await system.until(system.all_active, within=10)
-        assert len(await kinds.posts(system, kind)) == 3
+        assert len(await kinds.posts(system, kind)) == 12
         await no_duplicates(system)
 
 

@@ -163,6 +163,7 @@ async def gone(system: System, kind: str) -> bool:
 async def test_case_84_the_permission_is_restored(kind: str) -> None:
     """An edit from the time in between is sent now."""
     async with running_system(environ=GRANTED) as system:
+        await system.quirks(dropsTags={})
         made = await permitted(system, kind)
         await say(system, BLUE, allow_references_from=None)
         await until_ready(system, kind, DENIED, GREEN)

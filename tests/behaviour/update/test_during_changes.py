@@ -19,6 +19,7 @@ from tests.support.edits import ACTIONS, EDITS, cloud_has, edit, in_cloud_words,
 from tests.support.go_operator import creates, post_of
 from tests.support.history import History, recording
 from tests.support.kinds import posted, shown
+from tests.support.pacing import paced_as_invalid, times_of
 from tests.support.running_system import running_system
 from tests.support.system import System
 
@@ -152,7 +153,7 @@ def told_true(history: History, kind: str, generation: int) -> list[datetime]:
 async def test_case_13_a_failed_change_is_reported(kind: str, field: str) -> None:
     """Ready is False with the cloud's message. It becomes True only after the request succeeded.
 
-    A request that the cloud finds invalid is not repeated until the spec changes.
+    A request that the cloud finds invalid is repeated with growing pauses until the spec changes.
     """
     one, other = values(kind, field)[:2]
     async with running_system() as system:
@@ -161,7 +162,7 @@ async def test_case_13_a_failed_change_is_reported(kind: str, field: str) -> Non
         before = cloud_has(system, kind, made, field)
         await system.faults(
             {"match": change_of(kind, field, made), "times": 2, "then": {"status": 503}},
-            {"match": change_of(kind, field, made), "after": 1, "times": 1, "then": {"status": 400, "body": WRONG}},
+            {"match": change_of(kind, field, made), "after": 1, "times": 9, "then": {"status": 400, "body": WRONG}},
         )
         async with recording(system) as history:
             await edit(system, kind, field, one)
@@ -180,15 +181,17 @@ async def test_case_13_a_failed_change_is_reported(kind: str, field: str) -> Non
         item = await shown(system, kind)
         assert (item["status"]["phase"], condition(item, "Stalled")["status"]) == ("Active", "True")
         assert "Name: is not liked today" in item["status"]["message"]
-        await asyncio.sleep(300)
-        assert [call["status"] // 100 for call in await system.writes(since)] == [5, 5, 2, 4]
+        await asyncio.sleep(400)
+        calls = await system.writes(since)
+        assert [call["status"] // 100 for call in calls] == [5, 5, 2, *[4] * 9]
+        paced_as_invalid(times_of(calls[3:]), attempts=9)
         grows = kinds.KINDS[kind].by_name[field].grows
         if field == "kubernetesVersion":
             return  # the simulator has no third version to go up to
         for value in (70,) if grows else (one, other):
             await edit(system, kind, field, value)
             await system.until(lambda wanted=value: fulfilled(system, kind, made, field, wanted), within=20)
-        assert [call["status"] // 100 for call in await system.writes(since)] == [5, 5, 2, 4, 2]
+        assert [call["status"] // 100 for call in await system.writes(since)] == [5, 5, 2, *[4] * 9, 2]
 
 
 @pytest.mark.parametrize("field", sorted(ACTIONS))

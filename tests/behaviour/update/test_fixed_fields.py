@@ -201,13 +201,17 @@ async def test_case_21_a_server_changes_only_through_actions() -> None:
 
 
 async def test_case_23_a_security_rule_changes_only_its_metadata() -> None:
-    """New tags are one PUT with name and tags only. The rule keeps its ID."""
+    """New tags are one PUT with name, tags and the unchanged properties. The rule keeps its ID."""
     async with unguarded("SecurityRule", []) as (system, made):
         since = await last_call(system)
         await edit(system, "SecurityRule", "tags", ["web-front"])
         await system.until(lambda: up_to_date(system, "SecurityRule"), within=20)
         [put] = await system.writes(since)
-        assert (put["method"], put["status"], list(put["requestBody"])) == ("PUT", 200, ["metadata"])
+        assert (put["method"], put["status"], list(put["requestBody"])) == ("PUT", 200, ["metadata", "properties"])
+        [post] = await kinds.posts(system, "SecurityRule")
+        created = post["requestBody"]["properties"]
+        as_read = {**created, "target": {**created["target"], "kind": "IP"}}  # the cloud returns `IP` for `Ip`
+        assert put["requestBody"]["properties"] == as_read
         metadata = put["requestBody"]["metadata"]
         assert sorted(metadata) == ["name", "tags"]
         assert [tag for tag in metadata["tags"] if not OWNER_TAG.fullmatch(tag)] == ["web-front"]

@@ -126,6 +126,11 @@ async def test_windows_needs_two_cpus_or_more_memory() -> None:
     assert (await create(session, site, flavorName="CSO1A4")).status_code == 201
 
 
+def is_refused_as_used(body: dict[str, Any]) -> bool:
+    [error] = body["errors"]
+    return (body["status"], error["field"]) == (400, "Resource") and "used by another resource" in error["message"]
+
+
 async def test_attaching_a_volume_takes_the_server_through_updating() -> None:
     session = await opened()
     site = await with_server(session)
@@ -140,7 +145,7 @@ async def test_attaching_a_volume_takes_the_server_through_updating() -> None:
     assert (state(server), state(volume)) == ("Active", "Used")
     assert site["data"] in linked(server)
     assert linked(volume) == [site["server"]]
-    assert (await session.call("DELETE", site["data"])).json()["detail"] == "used by another resource"
+    assert is_refused_as_used((await session.call("DELETE", site["data"])).json())
     await session.call("POST", action, {"volumesToDetach": [site.ref("data")]})
     await asyncio.sleep(0.5)
     volume = await session.get(site["data"])
@@ -206,7 +211,7 @@ async def test_holders_are_released_when_the_server_is_really_gone() -> None:
     answer = await session.call("DELETE", site["server"])
     assert (answer.status_code, state(answer.json())) == (202, "Deleting")
     for name in ("boot", "ip", "subnet", "group", "key"):
-        assert (await session.call("DELETE", site[name])).json()["detail"] == "used by another resource"
+        assert is_refused_as_used((await session.call("DELETE", site[name])).json())
     await asyncio.sleep(0.7)
     assert (await session.call("GET", site["server"])).status_code == 404
     for name in ("boot", "ip"):
