@@ -14,6 +14,7 @@ def plausible_quirks(lag: float) -> dict[str, Any]:
     return {
         **dict.fromkeys(lags, lag),
         **dict.fromkeys(flags, True),
+        "dropsTags": {"SecurityRule": "always"},
         "thinCreate": "noUri",
         "errorShape": 2,
         "secondDelete": 400,

@@ -30,7 +30,7 @@ from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator, Timings, token_path
-from hooks.fakes.aruba_cloud.quirks import Quirks
+from hooks.fakes.aruba_cloud.quirks import Quirks, TagLoss
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.metacontroller import Delivery, Metacontroller
@@ -76,8 +76,9 @@ class System:
         self.vault = vault
         self.seed = seed
         self.simulator = Simulator(self.clock, seed=seed, timings=timings)
+        no_rule_tags: dict[str, TagLoss] = {"SecurityRule": "always"}  # in no response, which is the hardest case
         # A cloud that refuses a second resource with the same name would hide a create that was sent twice.
-        self.simulator.world.set_quirks(Quirks(unsafe_defaults=True, unique_names=False))
+        self.simulator.world.set_quirks(Quirks(unsafe_defaults=True, unique_names=False, drops_tags=no_rule_tags))
         self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded_random(seed))
         self.net = Loopback({CLOUD: self.simulator.app, BEHIND: self.simulator.app, KUBE: self.kubernetes.app})
         self.kube = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)

@@ -58,7 +58,7 @@ class Collection:
         thin_create, body = self.world.quirks.thin_create, self.body(resource)
         if tag_loss := self.world.quirks.drops_tags.get(self.kind.name):
             resource.hidden["dropped_tags"], resource.tags = resource.tags, []
-            body = body if tag_loss == "afterCreate" else self.body(resource)
+            body = body if tag_loss in ("afterCreate", "untilUpdate") else self.body(resource)
         if thin_create in ("noBody", "204"):
             return Response(status_code=204 if thin_create == "204" else 201)
         if thin_create == "noUri":
@@ -84,7 +84,7 @@ class Collection:
         if not resource.settled and resource.state != self.rules.paused_state:
             raise wrong_state()
         self.rules.apply_update(self.world, resource, metadata, properties)
-        stores_tags = self.world.quirks.drops_tags.get(self.kind.name) in (None, "onCreate")
+        stores_tags = self.world.quirks.drops_tags.get(self.kind.name) in (None, "onCreate", "untilUpdate")
         resource.name, resource.tags = name, tags if stores_tags else []
         resource.updated, resource.revision = self.world.now(), resource.revision + 1
         on_updated = partial(self.rules.on_updated, self.world, resource)

@@ -12,7 +12,7 @@ from pydantic.alias_generators import to_camel
 
 Seconds = float
 ResponseType = Literal["create", "read", "list"]
-TagLoss = Literal["always", "onCreate", "afterCreate"]
+TagLoss = Literal["always", "onCreate", "afterCreate", "untilUpdate"]
 
 
 class Omission(BaseModel):
@@ -90,9 +90,10 @@ class Quirks(BaseModel):
 
     omitted: list[Omission] = []
     """Members that responses lack, although the cloud stores them."""
-    drops_tags: dict[str, TagLoss] = {"SecurityRule": "always"}
+    drops_tags: dict[str, TagLoss] = {"SecurityRule": "untilUpdate"}
     """By CR kind: the tags of a request are not stored. With `onCreate`, a PUT stores them. With `afterCreate`, only
-    the response to the create repeats them (api §8.5)."""
+    the response to the create repeats them. `untilUpdate` has both exceptions, so it assumes no more than the live
+    reports show: that reads of a new resource have no tags (api §8.5)."""
     lists_omit_tags: bool = False
     """The items of a list have no tags; a GET shows them."""
     unique_names: bool = True

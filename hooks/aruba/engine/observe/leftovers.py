@@ -93,15 +93,16 @@ async def find_presets(
         if kind := ctx.catalog.get(name):
             path = kind.collection.at({ctx.kind.names.singular: live.id})
             try:
-                found += await finder.search(kind, path, _matches_preset(pattern, ctx.owner_tag))
+                found += await finder.search(kind, path, _has_name(pattern))
             except _UnreadableError:
                 return ()  # they count as somebody else's
-    return tuple(item for item in found if all(map(is_original, item.tree)) and not finder.is_used(item))
+    # The owner tag replaces the flag `default`, which must be removed before the DELETE.
+    marked = (item for item in found if item.live.get("default") is True or ctx.owner_tag in item.live.tags)
+    return tuple(item for item in marked if all(map(is_original, item.tree)) and not finder.is_used(item))
 
 
-def _matches_preset(pattern: str, tag: str) -> Callable[[Live], bool]:
-    """The owner tag replaces the flag `default`, which must be removed before the DELETE."""
-    return lambda row: bool(re.fullmatch(pattern, row.name)) and (row.get("default") is True or tag in row.tags)
+def _has_name(pattern: str) -> Callable[[Live], bool]:
+    return lambda row: bool(re.fullmatch(pattern, row.name))
 
 
 def _remote_reference(kind: Kind) -> FieldSpec | None:
@@ -127,7 +128,8 @@ class _LeftoverFinder:
             if all(is_id(self._ids.get(name, "")) for name in kind.collection.placeholders):
                 found += await self.search(kind, kind.collection.at(self._ids), lambda row: row.name == ctx.owner_tag)
         others = await self._list(self._path) if found else ()
-        twins = (row for row in others if row.id.lower() != ctx.previous.resource_id.lower())
+        own_id = ctx.previous.resource_id.lower()
+        twins = [await self._with_tags(self._path, row) for row in others if row.id.lower() != own_id]
         return [] if any(ctx.owner_tag in row.tags for row in twins) else found
 
     async def find_mirrors(self, kube: KubePort) -> list[Leftover]:
@@ -190,8 +192,17 @@ class _LeftoverFinder:
             for child in self._ctx.catalog.children(kind):
                 inner = f"{path}/{row.id}/{child.collection.name}"
                 contents += await self.search(child, inner, lambda row: not row.unremovable)
-            found.append(Leftover(kind, path, row, tuple(contents)))
+            found.append(Leftover(kind, path, await self._with_tags(path, row), tuple(contents)))
         return found
+
+    async def _with_tags(self, path: str, row: Live) -> Live:
+        """Reads a resource by its own URL if its list shows no tags, because a list may omit them."""
+        if row.tags or not is_id(row.id):
+            return row
+        read = await self._cloud.get_resource(self._ctx.tenant, path, row.id, self._since, self._deadline, proof=True)
+        if isinstance(read, Failure):
+            raise _UnreadableError(read)
+        return read.live or row
 
     async def _list(self, path: str) -> list[Live]:
         listing = await self._cloud.list_resources(self._ctx.tenant, path, self._since, self._deadline, proof=True)
