@@ -45,7 +45,7 @@ async def delete(system: System, kind: str = RULE) -> None:
 @pytest.mark.quick
 @pytest.mark.every_kind(RULE, "Snapshot", "VPCPeering")
 @pytest.mark.usual_bodies
-@pytest.mark.parametrize("loss", ["always", "afterCreate"])
+@pytest.mark.parametrize("loss", ["always", "untilUpdate"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_confirmed_create_is_ours_without_a_tag_and_needs_no_put(kind: str, loss: str) -> None:
     async with running_system(environ=SCOPED) as system:

@@ -97,14 +97,25 @@ async def test_a_volume_and_a_part_in_use_are_kept_and_named() -> None:
         assert len(await system.resources("Subnet")) == 1
 
 
-@pytest.mark.parametrize("stack", ["project", "subnet"])
-async def test_the_presets_of_a_created_project_are_deleted(stack: str) -> None:
+@pytest.mark.parametrize(("stack", "lists_omit_tags"), [("project", True), ("subnet", False)])
+async def test_the_presets_of_a_created_project_are_deleted(stack: str, lists_omit_tags: bool) -> None:
     async with running_system() as system:
-        await system.quirks(projectPreset=True)
+        await system.quirks(projectPreset=True, listsOmitTags=lists_omit_tags)
         await up(system, *stack_of(stack))
         await delete(system, ("Project", "shop"))
         await system.until(system.all_gone, within=200)
         assert await system.resources() == []
+
+
+async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
+    async with running_system() as system:
+        await system.quirks(projectPreset=True, listsOmitTags=True)
+        await up(system, *stack_of("address"))
+        [preset] = await system.resources("VPC")
+        await system.admin("POST", f"resources/{preset['id']}", {"tags": ["mine"]})
+        await delete(system, ("Project", "shop"))
+        assert preset["id"] in await until_reason(system, "Project", "DeletionBlocked")
+        await nothing_is_deleted(system)
 
 
 async def test_a_preset_to_which_somebody_has_added_is_kept_and_named() -> None:
