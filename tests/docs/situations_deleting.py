@@ -13,6 +13,7 @@ from tests.support import kinds
 from tests.support.empty_tenant import EMPTY_TENANT, another_project, only_this_project
 from tests.support.kubernetes_faults import is_selection, refuse
 from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.shop import annotate
 from tests.support.system import CLOUD, System
 
 Object = dict[str, Any]
@@ -56,6 +57,14 @@ async def is_deleted_with_its_owner(system: System) -> str:
     await system.delete("VPC", "shop")
     await system.delete("Subnet", "shop")
     return "Subnet"
+
+
+async def is_deleted_with_its_source(system: System) -> str:
+    await kinds.active(system, "Backup")
+    await annotate(system, "BlockStorage", kinds.name("BlockStorage"), deletion_protection="true")
+    await system.delete("BlockStorage", kinds.name("BlockStorage"))
+    await system.delete("Backup", kinds.name("Backup"))
+    return "Backup"
 
 
 async def furnished(system: System) -> str:
@@ -159,6 +168,7 @@ UNCLEAR = problem(400, "Bad Request", "cannot delete default VPC")
 DELETING = [
     Situation("Dependents are deleted first", "ChildrenExist", has_children, "Subnet default/shop"),
     Situation("Its owner must wait", "WaitingForOwner", is_deleted_with_its_owner, "VPC default/shop"),
+    Situation("Its source must wait", "WaitingForSource", is_deleted_with_its_source, "BlockStorage default/"),
     Situation("Another object uses it", "InUse", is_used, "CloudServer default/shop"),
     Situation("It has snapshots", "SnapshotsExist", has_snapshots, "'before-upgrade' (<id>)"),
     Situation(

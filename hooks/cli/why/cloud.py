@@ -20,7 +20,15 @@ from hooks.cli.why.diagnosis import (
 from hooks.common.kube_types.results import KubeFailure
 
 WAITING_REASONS = frozenset(
-    {"WaitingForReferences", "WaitingForOwner", "DependencyFailed", "ChildrenExist", "InUse", "Timeout"}
+    {
+        "WaitingForReferences",
+        "WaitingForOwner",
+        "WaitingForSource",
+        "DependencyFailed",
+        "ChildrenExist",
+        "InUse",
+        "Timeout",
+    }
 )
 """Reasons whose message names the objects that are waited for."""
 IN_PROGRESS_REASONS = frozenset({"Creating", "Created", "Provisioning", "Updating", "Resizing", "Deleting", "Deleted"})

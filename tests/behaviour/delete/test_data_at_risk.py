@@ -13,6 +13,7 @@ from tests.support import kinds, schedules
 from tests.support.adoption import annotations_patch
 from tests.support.databases import database, grant, until_reason, user, with_service
 from tests.support.manifests import make, ref
+from tests.support.shop import annotate
 from tests.support.system import Object, System, running_system
 
 VOLUME, DATABASE, REGISTRY = ("BlockStorage", "shop"), ("DBaaSDatabase", "shop"), ("ContainerRegistry", "shop")
@@ -97,9 +98,10 @@ async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str,
 
 
 @pytest.mark.kinds("DBaaSRestore")
-async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_protected_one() -> None:
+@pytest.mark.parametrize("kept", [{"deletion_protection": "true"}, {"delete_policy": "orphan"}], ids=str)
+async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_kept_one(kept: dict) -> None:
     async with running_system() as system:
-        await system.apply(restores.database("ledger", deletion_protection="true"), restores.database("scratch"))
+        await system.apply(restores.database("ledger", **kept), restores.database("scratch"))
         await restores.prepare(system)
         await system.apply(restores.restore())
         assert "other databases untouched: 'ledger', 'scratch'" in await restores.shows(system, "ConsentMissing")
@@ -110,3 +112,23 @@ async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_pr
         assert await restores.sent(system) == []
         await system.patch("DBaaSDatabase", "ledger", annotations_patch(allow_restore="undo"))
         await restores.shows(system, "Available")
+
+
+@pytest.mark.kinds("DBaaSRestore")
+@pytest.mark.parametrize("cause", ["must be kept with DBaaS default/shop", "is in another Namespace"])
+async def test_a_restore_needs_the_consent_of_a_database_of_a_protected_server_or_another_team(cause: str) -> None:
+    async with running_system() as system:
+        await restores.prepare(system)
+        ledger = restores.database("ledger")
+        if "Namespace" in cause:
+            await system.namespace("team")
+            await annotate(system, "Namespace", "default", allow_references_from="team")
+            ledger["metadata"]["namespace"], ledger["spec"]["dbaasReference"] = "team", ref("shop")
+        else:
+            await annotate(system, "DBaaS", "shop", deletion_protection="true")
+        await system.apply(ledger)
+        await system.until(system.all_active)
+        await system.patch(*DATABASE, annotations_patch(allow_restore="undo"))
+        await system.apply(restores.restore())
+        assert f"/ledger {cause}" in await restores.shows(system, "ConsentMissing")
+        assert await restores.sent(system) == []

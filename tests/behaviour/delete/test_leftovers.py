@@ -112,7 +112,7 @@ async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
         await system.quirks(projectPreset=True, listsOmitTags=True)
         await up(system, *stack_of("address"))
         [preset] = await system.resources("VPC")
-        await system.admin("POST", f"resources/{preset['id']}", {"tags": ["mine"]})
+        await system.admin("POST", f"resources/{preset['id']}", {"metadata": {"tags": ["mine"]}})
         await delete(system, ("Project", "shop"))
         assert preset["id"] in await until_reason(system, "Project", "DeletionBlocked")
         await nothing_is_deleted(system)

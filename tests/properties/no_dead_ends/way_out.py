@@ -212,6 +212,7 @@ FIXES = {
     "ManagedElsewhere": Fix("arubacloud.com/installation=this", handed_over),
     "DeletionBlocked": Fix("The deletion is blocked", unblocked),
     "WaitingForOwner": Fix("It was deleted together with", confirmed),
+    "WaitingForSource": Fix("It was deleted together with", confirmed),
     "DetachBlocked": Fix("remove arubacloud.com/deletion-protection from it", unprotected),
     "A volume leaves": Fix("Refer to another object in spec.dataVolumeReferences", unnamed),
 }
@@ -226,6 +227,7 @@ ASKING = frozenset(
         "DetachBlocked",
         "WaitingForReferences",
         "WaitingForOwner",
+        "WaitingForSource",
     }
 )
 """Reasons that a person can resolve although Stalled is False."""

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner, prune_duration
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, WAITING_FOR_SOURCE
 from hooks.aruba.engine.observe.holders import describe_holder
 from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
@@ -23,6 +23,7 @@ from hooks.aruba.engine.read.policies import own_deletion_policy
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, MOVED_FROM, PROTECTION
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.common.text import MAX_LISTED, list_first
 
@@ -133,6 +134,15 @@ def check_waiting_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objectio
         yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}", ObjectionEffect.WAIT, WAITING_FOR_OWNER)
 
 
+def check_waiting_source(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Keeps a copy that is deleted together with its source while the source must stay."""
+    if facts.awaited_source is not None:
+        source, user = facts.awaited_source
+        wait = f"which is still used by {user}" if user else "whose deletion has not begun: see that object's message"
+        text = f"It was deleted together with its source {source}, {wait}. {_allow_delete_advice(ctx.as_object)}"
+        yield Objection(text, ObjectionEffect.WAIT, WAITING_FOR_SOURCE)
+
+
 def _owner_policies_apply(ctx: Context, facts: DeletionFacts) -> bool:
     return facts.may_exist and _would_destroy(ctx, facts) and not ctx.as_object.allows_deletion
 
@@ -154,8 +164,14 @@ def _inherit_owner_policy(ctx: Context, owner: Ancestor, inner: OtherObject) -> 
 def _allow_delete_advice(target: OtherObject) -> str:
     arguments = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
     data = " and its data" if target.kind.may_contain_data else ""
+    risk = ", at the risk of losing its backups" if _has_backups(target.kind) else ""
     command = f"kubectl annotate --overwrite {arguments} {ALLOW_DELETE}={target.name}"
-    return f"To delete {target}{data} on purpose, run: {command}"
+    return f"To delete {target}{data} on purpose{risk}, run: {command}"
+
+
+def _has_backups(kind: Kind) -> bool:
+    """Whether `allow-delete` also ends the wait for backups of such a resource."""
+    return any(holder.risk and not holder.increments for holder in kind.held_by)
 
 
 def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -209,9 +225,12 @@ def check_protected_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[
 
 def check_kept_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Blocks if a descendant's resource must be kept, because it cannot outlive the resource that contains it."""
+    lost = {descendant.object.id.lower() for descendant in _losing(facts)}
     for descendant in facts.descendants:
         must_remain = descendant.has_resource and descendant.keeps_resource
-        if must_remain and facts.deletes_resource and not descendant.policies.protected:
+        owner = descendant.object.kind.owner
+        loses_owner = facts.deletes_resource or bool(owner and lost & descendant.object.recorded_ids(owner))
+        if must_remain and loses_owner and not descendant.policies.protected:
             cause = f"{DELETE_POLICY} is orphan" if descendant.policies.deletion == "orphan" else "it was adopted"
             cause += descendant.policies.invalid_remark(DELETE_POLICY)
             advice = f"set {DELETE_POLICY}: delete on it to delete it too"
@@ -219,7 +238,7 @@ def check_kept_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
 
 
 def check_foreign_copies(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    for descendant in filter(_loses_resource, facts.descendants):
+    for descendant in _losing(facts):
         other = descendant.object
         if other.kind.source is not None and other.namespace != ctx.parent.metadata.namespace and not other.deleting:
             yield Objection(f"{other} is a copy in another Namespace: delete it first, if you no longer need its data")
@@ -231,7 +250,7 @@ def check_blocked_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Ob
     for descendant in facts.descendants:
         if descendant.stuck and not (descendant.keeps_resource or ctx.as_object.allows_deletion):
             yield Objection(f"{descendant.object} cannot be deleted ({descendant.object.reason}): see its message")
-    for descendant in filter(_loses_resource, facts.descendants):
+    for descendant in _losing(facts):
         yield from _object_to_users(ctx, facts, descendant.object, descendant.outside_users)
         if descendant.managed_elsewhere:
             yield Objection(f"another installation manages {descendant.object}: see the message of that object")
@@ -277,8 +296,9 @@ def check_endangered_references(ctx: Context, facts: DeletionFacts) -> Iterator[
             yield Objection(f"{cause}: copy its data first. {_allow_delete_advice(ctx.as_object)}")
 
 
-def _loses_resource(descendant: Descendant) -> bool:
-    return descendant.has_resource and not descendant.keeps_resource
+def _losing(facts: DeletionFacts) -> list[Descendant]:
+    """Returns the descendants whose resources are deleted."""
+    return [descendant for descendant in facts.descendants if descendant.loses_resource]
 
 
 def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -313,7 +333,7 @@ def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
     if not facts.deletes_children or ctx.as_object.allows_deletion:
         return
     advice = f"or delete the rest now, with the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name}"
-    has_data = any(descendant.object.kind.holds_data for descendant in filter(_loses_resource, facts.descendants))
+    has_data = any(descendant.object.kind.holds_data for descendant in _losing(facts))
     for found in (found for found in facts.unmanaged if not _is_data(found)):
         if found.rows:
             names = list_first([_describe_row(found, row) for row in found.rows])
@@ -347,6 +367,7 @@ GUARDS = (
     check_deleted_with_kept_owner,
     check_kept_owner_delay,
     check_waiting_owner,
+    check_waiting_source,
     check_pending_move,
     check_other_claimants,
     check_protected_descendants,

@@ -1,12 +1,13 @@
 """Finds out how the deletions of several objects depend on each other (protocol §9.5).
 
 Only an owner reads its whole tree. So a child that is deleted together with its owner waits for the owner's result, and
-an owner waits for the deletions of those who use its tree.
+an owner waits for the deletions of those who use its tree. A copy waits until its source waits for nothing but copies.
 """
 
 from collections.abc import Awaitable, Callable, Sequence
 from datetime import timedelta
 from enum import Enum, auto
+from typing import NamedTuple
 
 from hooks.aruba.engine.observe.dependents import has_cascade_started
 from hooks.aruba.engine.observe.other_policies import as_parent
@@ -35,6 +36,13 @@ class UserFate(Enum):
     """Its deletion has passed the guards, or waits only for the deletion that asks."""
 
 
+class AwaitedSource(NamedTuple):
+    """The source of a copy, whose deletion must wait, and the user that makes it wait, if that is the cause."""
+
+    source: OtherObject
+    user: OtherObject | None = None
+
+
 def prune_duration(ctx: Context) -> timedelta:
     return PRUNE_FACTOR * ctx.settings.deletion_delay
 
@@ -57,23 +65,35 @@ def awaited_owner(ctx: Context) -> Ancestor | None:
     """
     if ctx.as_object.allows_deletion or ctx.kind.overwrites or is_in_cascade(ctx):
         return None
-    requested, inner, found = ctx.parent.metadata.deletionTimestamp or ctx.now, ctx.as_object, None
+    inner, found = ctx.as_object, None
     for owner in reversed(ctx.ancestors):
         label = (inner.metadata.get("labels") or {}).get(f"{OWNER_LABEL}{owner.object.kind.names.singular}")
         if not owner.verified or label != owner.object.uid:
             break  # this owner does not find the object among its descendants
         if _has_passed_guards(owner.object):
             break
-        if owner.deleted_at is not None and abs(requested - owner.deleted_at) <= prune_duration(ctx):
+        if _is_deleted_together(ctx, owner):
             found = owner
         inner = owner.object
     return found
+
+
+def _is_deleted_together(ctx: Context, other: Ancestor) -> bool:
+    """A Namespace deletes all its objects, so that counts also if the other deletion has been waiting for long."""
+    requested = ctx.parent.metadata.deletionTimestamp or ctx.now
+    recent = other.deleted_at is not None and abs(requested - other.deleted_at) <= prune_duration(ctx)
+    return recent or other.namespace_deleting
 
 
 def _has_passed_guards(other: OtherObject) -> bool:
     """Whether the deletion is under way. A timeout replaces the reason, but only a wait for a person is `Stalled`."""
     slow = other.reason == "Timeout" and not other.stalled
     return other.deleting and (has_cascade_started(other.status) or slow or read_status(as_parent(other)).deletion_sent)
+
+
+def _fate_of_copy(copy: OtherObject) -> UserFate:
+    """Another copy that is being deleted is no obstacle unless it is blocked: it may be waiting for this one."""
+    return UserFate.LEAVES if copy.deleting and copy.reason != "DeletionBlocked" else UserFate.WAITS
 
 
 ListUsers = Callable[[OtherObject], Awaitable[Sequence[OtherObject] | KubeFailure]]
@@ -104,6 +124,24 @@ class UserForecast:
         if isinstance(leaves, KubeFailure):
             return leaves
         return UserFate.LEAVES if leaves else UserFate.WAITS
+
+    async def find_awaited_source(self, sources: Sequence[Ancestor]) -> AwaitedSource | KubeFailure | None:
+        """Returns the outermost source that was deleted together with this copy, if it waits for anything else."""
+        source = next((item.object for item in sources if _is_deleted_together(self._ctx, item)), None)
+        if source is None or _has_passed_guards(source):
+            return None
+        if not source.deleting or source.reason != "InUse":
+            return AwaitedSource(source)
+        users = await self._list_users(source)
+        if isinstance(users, KubeFailure):
+            return users
+        for user in users:
+            fate = _fate_of_copy(user) if user.kind.source else await self.fate_of(user)
+            if isinstance(fate, KubeFailure):
+                return fate
+            if fate is not UserFate.LEAVES and user.uid != self._ctx.parent.metadata.uid:
+                return AwaitedSource(source, user)
+        return None
 
     async def _is_free_to_begin(self, root: OtherObject) -> bool | KubeFailure:
         if root.uid in self._can_begin or root.reason != "InUse":

@@ -9,7 +9,13 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.claimants import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
-from hooks.aruba.engine.observe.deleted_together import UserFate, UserForecast, awaited_owner
+from hooks.aruba.engine.observe.deleted_together import (
+    AwaitedSource,
+    UserFate,
+    UserForecast,
+    awaited_owner,
+    is_in_cascade,
+)
 from hooks.aruba.engine.observe.dependents import (
     Dependents,
     has_cascade_started,
@@ -25,6 +31,7 @@ from hooks.aruba.engine.observe.unmanaged import UnmanagedContents, find_unmanag
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.owners import read_source
 from hooks.aruba.engine.read.policies import Policies, keeps_resource
 from hooks.aruba.engine.read.status import History, origin_of, read_status
 from hooks.aruba.model.annotations import INSTALLATION, USED_BY, create_attempt
@@ -50,6 +57,10 @@ class Descendant(NamedTuple):
     outside_users: tuple[OtherObject, ...] = ()
     """The objects that use it and are not deleted with it."""
 
+    @property
+    def loses_resource(self) -> bool:
+        return self.has_resource and not self.keeps_resource
+
 
 class DeletionFacts(NamedTuple):
     """What the deletion guards know about an object that is being deleted. The context has its ancestors."""
@@ -73,6 +84,7 @@ class DeletionFacts(NamedTuple):
     endangered: tuple[Descendant, ...] = ()
     """The objects of the references `may_delete`, also those that do not exist."""
     leftovers: Leftovers = Leftovers()
+    awaited_source: AwaitedSource | None = None
 
 
 class DeletionState(NamedTuple):
@@ -119,9 +131,7 @@ async def observe_deletion(
     found = await _read_tree(ctx, observation, facts, dependents, lister)
     if isinstance(found, KubeFailure):
         return DeletionState(Dependents(failure=found))
-    if found.deletes_resource and found.may_exist and not dependents.outside_users:
-        found = await _read_cloud(ctx, observation, found, dependents, ports.cloud, deadline)
-    return DeletionState(dependents, found)
+    return DeletionState(dependents, await _read_cloud(ctx, observation, found, dependents, ports.cloud, deadline))
 
 
 async def _read_tree(
@@ -140,8 +150,22 @@ async def _read_tree(
     endangered = await _read_endangered(ctx, kube, deadline) if facts.deletes_resource and facts.may_exist else ()
     if isinstance(endangered, KubeFailure):
         return endangered
-    facts = facts._replace(descendants=descendants, claims=claims, endangered=endangered)
+    source = await _find_awaited_source(ctx, lister) if facts.deletes_resource and facts.may_exist else None
+    if isinstance(source, KubeFailure):
+        return source
+    facts = facts._replace(descendants=descendants, claims=claims, endangered=endangered, awaited_source=source)
     return await _forecast_users(ctx, facts, lister) if facts.deletes_children else facts
+
+
+async def _find_awaited_source(ctx: Context, lister: _ObjectLister) -> AwaitedSource | KubeFailure | None:
+    if ctx.kind.source is None or ctx.as_object.allows_deletion or is_in_cascade(ctx):
+        return None
+    sources = await read_source(ctx.as_object, ctx.catalog, lister.kube, lister.deadline)
+    return sources if isinstance(sources, KubeFailure) else await _forecast(ctx, lister).find_awaited_source(sources)
+
+
+def _forecast(ctx: Context, lister: _ObjectLister) -> UserForecast:
+    return UserForecast(ctx, partial(_list_tree_users, ctx, lister), lister.kube, lister.deadline)
 
 
 async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: _ObjectLister) -> DeletionFacts | KubeFailure:
@@ -152,7 +176,7 @@ async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: _ObjectLis
         return listed
     inside = {descendant.object.uid for descendant in facts.descendants}
     own = tuple(user for user in listed if user.uid not in inside)
-    forecast = UserForecast(ctx, partial(_list_tree_users, ctx, lister), lister.kube, lister.deadline)
+    forecast = _forecast(ctx, lister)
     fates: dict[str, UserFate] = {}
     for user in (*own, *(user for descendant in facts.descendants for user in descendant.outside_users)):
         fate = fates.get(user.uid) or await forecast.fate_of(user)
@@ -178,29 +202,49 @@ async def _read_cloud(
     deadline: Deadline,
 ) -> DeletionFacts:
     """Adds what the cloud shows before the first child is deleted, and again before the resource is deleted."""
+    if not facts.deletes_resource:
+        return await _read_descendants_in_cloud(ctx, facts, cloud, deadline)
+    if not facts.may_exist or (dependents.outside_users and not dependents.copies_await_check):
+        return facts
     resource_id = observation.live.id if observation.live is not None else ctx.previous.resource_id
     is_next = observation.live is not None and not dependents.children
-    if (facts.deletes_children or is_next) and ctx.path and resource_id:
+    if (facts.deletes_children or is_next) and ctx.path and resource_id and not dependents.outside_users:
         since, uri = max(deletion_requested_at(ctx), ctx.now - MaxAge.TO_CONFIRM), f"{ctx.path}/{resource_id}"
         holders = (holder for holder in ctx.kind.held_by if holder.risk and not _accepts_risk(ctx, holder.collection))
         holds = [await find_hold(ctx, holder, uri, since, cloud, deadline) for holder in holders]
         facts = facts._replace(holds=tuple(holds))
     if not facts.deletes_children:
         return facts
+    unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
+    live = observation.live if any(found.rows for found in unmanaged) else None
+    if live and (presets := await find_presets(ctx, live, _contents_since(ctx), cloud, deadline)):
+        unmanaged = await _find_unmanaged_in_tree(ctx, facts, [preset.live.id for preset in presets], cloud, deadline)
+    return facts._replace(unmanaged=unmanaged)
+
+
+async def _read_descendants_in_cloud(
+    ctx: Context, facts: DeletionFacts, cloud: CloudPort, deadline: Deadline
+) -> DeletionFacts:
+    """Adds the contents of the resources that are deleted although this one is kept, as in an adopted project."""
+    lost = {descendant.object.uid for descendant in facts.descendants if descendant.loses_resource}
+    if not (lost and ctx.path) or ctx.tenant_violations:
+        return facts
+    unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
+    return facts._replace(unmanaged=tuple(found for found in unmanaged if found.container.uid in lost))
+
+
+async def _find_unmanaged_in_tree(
+    ctx: Context, facts: DeletionFacts, preset_ids: Sequence[str], cloud: CloudPort, deadline: Deadline
+) -> tuple[UnmanagedContents, ...]:
     tree = [ctx.as_object, *(descendant.object for descendant in facts.descendants)]
     users = (*facts.outside_users, *(user for descendant in facts.descendants for user in descendant.outside_users))
-    since = max(deletion_requested_at(ctx), ctx.now - MaxAge.OF_HOLDERS_AFTER_REFUSAL)
-    leaving = {user.id.lower() for user in users}  # the guards ask their objects whether they really leave
-    unmanaged = await find_unmanaged(ctx, tree, since, cloud, deadline, leaving)
-    is_blocked = any(found.rows for found in unmanaged)
-    if (
-        is_blocked
-        and observation.live
-        and (presets := await find_presets(ctx, observation.live, since, cloud, deadline))
-    ):
-        leaving |= {preset.live.id.lower() for preset in presets}
-        unmanaged = await find_unmanaged(ctx, tree, since, cloud, deadline, leaving)
-    return facts._replace(unmanaged=unmanaged)
+    user_ids = (user.id for user in users)  # the guards ask their objects whether they really leave
+    leaving = {resource_id.lower() for resource_id in (*user_ids, *preset_ids)}
+    return await find_unmanaged(ctx, tree, _contents_since(ctx), cloud, deadline, leaving)
+
+
+def _contents_since(ctx: Context) -> datetime:
+    return max(deletion_requested_at(ctx), ctx.now - MaxAge.OF_HOLDERS_AFTER_REFUSAL)
 
 
 def _accepts_risk(ctx: Context, collection: str) -> bool:

@@ -24,7 +24,7 @@ from hooks.common.webhook_api.requests import Related
 
 OWNERS_PER_LIST = 40
 """Maximum number of owners in one label selector, which is part of a URL."""
-WAITING_FOR_OWNER = "WaitingForOwner"
+WAITING_FOR_OWNER, WAITING_FOR_SOURCE = "WaitingForOwner", "WaitingForSource"
 
 
 class DependentState(Enum):
@@ -62,16 +62,24 @@ class Dependents(NamedTuple):
             return DependentState.CHILDREN
         return DependentState.IN_USE if self.users else DependentState.NONE
 
+    @property
+    def copies_await_check(self) -> bool:
+        """Whether the only outside users are deleted copies, which wait until this object has checked its tree."""
+        return bool(self.children) and all(user.kind.source and user.deleting for user in self.outside_users)
+
     def deletable_children(self) -> tuple[OtherObject, ...]:
         """Returns the children to delete now: a child waits while a sibling of another kind may use it.
 
-        Copies wait for the servers too: if a server cannot be deleted, its volumes remain and need their copies.
+        Copies wait for the servers too: if a server cannot be deleted, its volumes remain and need their copies. But
+        they go before a resource with which the cloud may delete their source, such as a registry.
         """
         kinds = {child.kind.names.kind: child.kind for child in self.children}
         deferred = {name for name in kinds if any(refers(kind, name) for other, kind in kinds.items() if other != name)}
-        non_copies = [kind for kind in kinds.values() if kind.source is None]
+        non_copies = [kind for kind in kinds.values() if kind.source is None and not kind.may_delete]
         sources = {name: kind.source.to.kind for name, kind in kinds.items() if kind.source and kind.source.to}
         deferred |= {name for name, source in sources.items() if any(refers(kind, source) for kind in non_copies)}
+        endangering = (kind for kind in kinds.values() if kind.may_delete)
+        deferred |= {str(kind) for kind in endangering if any(refers(kind, source) for source in sources.values())}
         if not all(kind.goes_last for kind in kinds.values()):
             deferred |= {name for name, kind in kinds.items() if kind.goes_last}
         remaining = (child for child in self.children if not child.deleting)
@@ -118,7 +126,7 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
         return None
     cached = _cached_dependents(ctx, related)
     under_way = cached.children and has_cascade_started(ctx.previous.raw) and not cached.need_writes()
-    return cached if cached.outside_users or under_way else None
+    return cached if (cached.outside_users and not cached.copies_await_check) or under_way else None
 
 
 def _cached_dependents(ctx: Context, related: Related) -> Dependents:

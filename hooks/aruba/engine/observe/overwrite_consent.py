@@ -1,9 +1,10 @@
 """Decides whether a create may overwrite the data of another resource: with consent, and once (protocol §18)."""
 
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
-from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.owners import read_ancestors
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import (
@@ -86,7 +87,7 @@ async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, 
     refusal = found.violation if found.violation and found.violation.reason == NO_CONSENT else None
     if target is None or ctx.previous.resource_id or not (refusal or found.state is ResourceState.GONE):
         return found
-    refusal = refusal or await _check_protected_siblings(ctx, target, ports.kube, deadline)
+    refusal = refusal or await _check_siblings(ctx, target, ports.kube, deadline)
     if refusal is None:
         return found
     path, since = reference_uri(target).rpartition("/")[0], ctx.now - MaxAge.OF_NAMED_RESOURCE
@@ -100,26 +101,24 @@ async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, 
     return Observation(ResourceState.NOT_OURS, violation=refusal._replace(text=f"{note}{refusal.text}"))
 
 
-async def _check_protected_siblings(
-    ctx: Context, target: OtherObject, kube: KubePort, deadline: Deadline
-) -> Violation | None:
-    """Returns a violation if a protected sibling has not consented, or if that is unknown."""
-    protected = await _list_protected_siblings(ctx, target, kube, deadline)
-    if isinstance(protected, KubeFailure):
-        text = (
-            f"The operator cannot check whether another {target.kind} is protected, and tries again: {protected.text}"
-        )
+async def _check_siblings(ctx: Context, target: OtherObject, kube: KubePort, deadline: Deadline) -> Violation | None:
+    """Returns a violation if a sibling has not consented although it must, or if that is unknown."""
+    guarded = await _list_guarded_siblings(ctx, target, kube, deadline)
+    if isinstance(guarded, KubeFailure):
+        text = f"The operator cannot check whether another {target.kind} is protected, and tries again: {guarded.text}"
         return Violation(NO_CONSENT, text, NO_CONSENT)
     by_uid = bool(_reason_to_require_uid(ctx, target))
-    for other in (other for other in protected if not _consents(ctx, other, by_uid)):
-        text = f"{other} is protected, and does not allow this restore. Nothing was sent. To allow it, run"
-        return Violation(NO_CONSENT, f"{text}: {_consent_command(ctx, other, by_uid)}", NO_CONSENT)
+    for other, cause in guarded:
+        if not _consents(ctx, other, by_uid):
+            text = f"{other} {cause}, and does not allow this restore. Nothing was sent. To allow it, run"
+            return Violation(NO_CONSENT, f"{text}: {_consent_command(ctx, other, by_uid)}", NO_CONSENT)
     return None
 
 
-async def _list_protected_siblings(
+async def _list_guarded_siblings(
     ctx: Context, target: OtherObject, kube: KubePort, deadline: Deadline
-) -> list[OtherObject] | KubeFailure:
+) -> list[tuple[OtherObject, str]] | KubeFailure:
+    """Lists the siblings that must consent too, each with the cause as a clause."""
     kind, owner = target.kind, target.kind.owner
     assert owner is not None, "a project cannot be overwritten"
     listed = await kube.list_objects(kind.names.plural, "", deadline)
@@ -130,7 +129,22 @@ async def _list_protected_siblings(
     namespaces = await read_namespace_annotations(siblings, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
-    return [other for other in siblings if policies_of(ctx, other, namespaces).protected and not other.handed_over]
+    owners = await read_ancestors(kind, ctx.catalog, as_parent(target), None, kube, deadline) if siblings else ()
+    if isinstance(owners, KubeFailure):
+        return owners
+    keeper = next((item.object for item in owners if item.keeps_resource and item.object.kind.holds_data), None)
+
+    def cause_of(other: OtherObject) -> str:
+        policies = policies_of(ctx, other, namespaces)
+        if policies.protected:
+            return "is protected"
+        if policies.deletion == "orphan":
+            return "must be kept"
+        if other.namespace != target.namespace:
+            return "is in another Namespace"
+        return f"must be kept with {keeper}" if keeper else ""
+
+    return [(other, cause) for other in siblings if not other.handed_over and (cause := cause_of(other))]
 
 
 def _reason_to_require_uid(ctx: Context, target: OtherObject) -> str:

@@ -31,6 +31,7 @@ class Ancestor(NamedTuple):
     """Its policies, without the defaults that it shares with the deleted object, which may override them."""
     deleted_at: datetime | None = None
     """When the deletion of the object or of its Namespace was requested."""
+    namespace_deleting: bool = False
 
     @property
     def orphans(self) -> bool:
@@ -66,6 +67,23 @@ async def read_ancestors(
     return tuple(reversed(owners))
 
 
+async def read_source(
+    copy: OtherObject, catalog: Catalog, kube: KubePort, deadline: Deadline
+) -> tuple[Ancestor, ...] | KubeFailure:
+    """Reads the objects of the resources that a copy was made of, outermost first, such as a DBaaS and its database."""
+    sources: list[Ancestor] = []
+    for field, ref in named_references(copy.kind, copy.spec, copy.namespace):
+        if not (field.source and field.to):
+            continue
+        for resource_id in copy.recorded_ids(field):
+            stub = OtherObject(catalog[field.to.kind], *ref, None)
+            source = await _read_ancestor(stub, resource_id, "", None, kube, deadline)
+            if isinstance(source, KubeFailure):
+                return source
+            sources += [source] if source.verified else []
+    return tuple(sorted(sources, key=lambda source: len(source.object.kind.collection.placeholders)))
+
+
 def _bound_reference(previous: PreviousStatus, name: str) -> tuple[str, str] | None:
     """Returns the object that a reference last led to. An owner's policy also counts if the spec cannot be read."""
     binding = recorded_bindings(previous).get(name)
@@ -97,6 +115,6 @@ async def _read_ancestor(
     if isinstance(namespace, KubeFailure):
         return namespace
     defaults = NO_ANNOTATIONS if other.namespace == own_ns_name else namespace_annotations(namespace)
-    times = (parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace))
+    times = [parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace)]
     policies = read_policies(other.meta, defaults, NO_ANNOTATIONS)
-    return Ancestor(other, verified, policies, min(filter(None, times), default=None))
+    return Ancestor(other, verified, policies, min(filter(None, times), default=None), times[1] is not None)

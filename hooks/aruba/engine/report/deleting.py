@@ -7,7 +7,7 @@ from hooks.aruba.engine.decide.deletion_guards import BLOCKED, DELAYED, Objectio
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.deleted_together import awaited_owner
 from hooks.aruba.engine.observe.deletion_facts import deletion_requested_at
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, DependentState
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, WAITING_FOR_SOURCE, DependentState
 from hooks.aruba.engine.observe.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
@@ -148,7 +148,8 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
     if assessment.situation.resource is ResourceState.FAILED and assessment.previous.delete_accepted:
         return _report_cloud_failure(assessment)
-    objection_ended = assessment.previous.condition("Ready").get("reason") in (BLOCKED, DELAYED, WAITING_FOR_OWNER)
+    objections = (BLOCKED, DELAYED, WAITING_FOR_OWNER, WAITING_FOR_SOURCE)
+    objection_ended = assessment.previous.condition("Ready").get("reason") in objections
     if assessment.previous.delete_accepted or (_has_started(assessment) and not objection_ended):
         return report_unchanged(assessment)
     if assessment.situation.history in (History.NEW, History.INTENT_RECORDED, History.CREATED):
@@ -235,10 +236,11 @@ def _report_objections(assessment: Assessment) -> PassReport:
 
 
 def _report_other_deletion(assessment: Assessment, text: str, reason: str) -> PassReport:
-    """Reports that the deletion of an owner or a user must begin first."""
-    owner = awaited_owner(assessment)
+    """Reports that the deletion of an owner, a user or a source must begin first."""
+    owner, source = awaited_owner(assessment), assessment.deletion_facts and assessment.deletion_facts.awaited_source
+    other = owner.object if owner else source and (source.user or source.source)
     late = (assessment.now - deletion_requested_at(assessment) - assessment.settings.deletion_delay).total_seconds()
-    undecided = owner is not None and owner.object.reason in (DELAYED, "Available")
+    undecided = other is not None and other.reason in (DELAYED, "Available")
     if undecided and late < OWNER_PATIENCE:
         return report_unchanged(assessment, after=max(OWNER_HEAD_START, late / 2))
     return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, reason, after=status_retry_delay(assessment))

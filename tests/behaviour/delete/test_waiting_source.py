@@ -1,0 +1,102 @@
+"""A deletion that must wait keeps the backups that were deleted with it, wherever the Project is (protocol §9.5)."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
+from tests.support import databases, kinds, shop
+from tests.support.databases import until_reason
+from tests.support.manifests import make, ref
+from tests.support.system import System, running_system
+
+pytestmark = pytest.mark.kinds("DBaaSGrant", "DBaaSBackup", "Backup", "Snapshot", "CloudServer", "ContainerRegistry")
+VOLUME, BACKUP = ("BlockStorage", "shop"), ("Backup", "shop")
+
+
+def database_backup(name: str = "shop", **annotations: str) -> dict[str, Any]:
+    return make("DBaaSBackup", name, {"databaseReference": ref("shop")}, **annotations)
+
+
+async def adopted_project(system: System) -> dict[str, Any]:
+    await system.namespace("default")
+    await databases.allow_adoption(system)
+    row = await system.admin("POST", "resources", {"kind": "Project", "name": "shop"})
+    return make("Project", "shop", {}, resource_id=row["id"], adoption_policy="always")
+
+
+@pytest.mark.quick
+async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -> None:
+    async with running_system() as system:
+        await shop.start(system, shop.network()[0], *shop.volume())
+        await shop.annotate(system, *VOLUME, deletion_protection="true")
+        await delete(system, BACKUP, VOLUME)
+        await nothing_is_deleted(system)
+        await shop.annotate(system, *VOLUME, deletion_protection=None)
+        await until_gone(system, BACKUP, VOLUME)
+
+
+async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpose() -> None:
+    async with running_system() as system:
+        await shop.start(system, *kinds.needs("CloudServer"), kinds.subject("CloudServer"), shop.volume()[1])
+        await delete(system, VOLUME, BACKUP)
+        await nothing_is_deleted(system)
+        assert "still used by CloudServer default/shop" in await until_reason(system, "Backup", "WaitingForSource")
+        await shop.annotate(system, *BACKUP, allow_delete="shop")
+        await until_gone(system, BACKUP)
+
+
+async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
+    async with running_system() as system:
+        folder = [*shop.server(), database_backup(), database_backup("year", deletion_protection="true")]
+        await shop.start(system, *shop.network(), *folder)
+        await shop.prune(system, folder)
+        await nothing_is_deleted(system)
+        await shop.annotate(system, "DBaaSBackup", "year", deletion_protection=None)
+        await until_gone(system, ("DBaaS", "shop"), within=180)
+
+
+@pytest.mark.parametrize("deleted", ["folder", "adopted Project"])
+async def test_a_database_without_an_object_keeps_the_backups_of_its_server(deleted: str) -> None:
+    async with running_system() as system:
+        folder, project = [*shop.server(), database_backup()], await adopted_project(system)
+        await shop.start(system, project, *shop.network()[1:], *folder)
+        await databases.by_hand(system, "DBaaSDatabase", "console")
+        await shop.prune(system, folder if deleted == "folder" else [project])
+        await nothing_is_deleted(system)
+        await until_reason(system, "DBaaS" if deleted == "folder" else "Project", "DatabasesExist")
+
+
+async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> None:
+    async with running_system() as system:
+        await shop.start(system, await adopted_project(system), *shop.network()[1:], *shop.server(), *shop.volume())
+        await shop.annotate(system, "DBaaSDatabase", "shop", delete_policy="orphan")
+        await system.delete("Project", "shop")
+        await nothing_is_deleted(system)
+        assert "DBaaSDatabase default/shop must be kept" in await until_reason(system, "Project", "DeletionBlocked")
+
+
+async def test_a_namespace_that_is_deleted_after_its_blocked_project_destroys_nothing() -> None:
+    async with running_system() as system:
+        await system.namespace("team")
+        project, spec = make("Project", "shop", {}, "team"), {"projectReference": ref("shop", "team")}
+        kept = make("BlockStorage", "kept", spec, "team", deletion_protection="true")
+        await shop.start(system, project, kept, make("BlockStorage", "shop", spec, "team"))
+        await system.delete("Project", "shop", "team")
+        await asyncio.sleep(60)
+        (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
+        await nothing_is_deleted(system)
+        await until_reason(system, "BlockStorage", "WaitingForOwner", "shop", "team")
+
+
+async def test_a_project_deletes_the_snapshot_of_a_registry_before_the_registry() -> None:
+    async with running_system() as system:
+        await system.quirks(registryTakesVolume=True)
+        snapshot = make("Snapshot", "shop", {"volumeReference": ref("registry")})
+        await shop.start(system, *kinds.needs("ContainerRegistry"), kinds.subject("ContainerRegistry"), snapshot)
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone, within=300)
+        assert await system.resources() == []
