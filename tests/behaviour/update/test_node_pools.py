@@ -50,6 +50,10 @@ async def told(system: System, text: str) -> None:
     await system.until(says)
 
 
+async def omit(system: System, *members: str) -> None:
+    await system.quirks(omitted=[{"kind": KAAS, "member": member} for member in members])
+
+
 async def next_put(system: System, then: Object) -> None:
     await system.faults({"match": {"method": "PUT"}, "times": 1, "then": then})
 
@@ -170,6 +174,38 @@ async def test_no_pool_of_an_adopted_cluster_is_ours_also_after_a_create_that_fa
         await change(system, "nodePools", [MAIN | {"nodes": 3}])
         assert await pools(system, ids[KAAS, "shop"]) == {"main": 3, "jobs": 1}
         assert (await system.status(KAAS, "shop"))["origin"] == "Adopted"
+
+
+async def test_the_pools_of_a_confirmed_create_are_ours_without_tags_and_dates() -> None:
+    async with running_system() as system:
+        await omit(system, "metadata.tags", "metadata.creationDate", "properties.nodePools.creationDate")
+        made = await up(system, KAAS)
+        await at_console(system, made, "theirs", 3)
+        await change(system, "nodePools", [JOBS])
+        assert await pools(system, made) == {"theirs": 3, "jobs": 1}
+
+
+@pytest.mark.parametrize("evidence", ["uid", "metadata.name", "metadata.creationDate", "nodePools.creationDate"])
+async def test_a_written_created_id_does_not_make_the_pools_of_an_older_cluster_ours(evidence: str) -> None:
+    """A refused create has announced both pools. Only `evidence` shows that it did not create the cluster."""
+    async with running_system() as system:
+        items = [*kinds.needs(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
+        ids = await orphaned_resources(system, *items)
+        made = ids[KAAS, "shop"]
+        members = ("metadata.tags", "metadata.name", "metadata.creationDate", "properties.nodePools.creationDate")
+        await omit(system, *(member for member in members if not member.endswith(evidence)))
+        await asyncio.sleep(300)
+        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items[:-1]))
+        items[-1]["metadata"]["annotations"] = {"arubacloud.com/resource-name": "another"}
+        await system.apply(items[-1])
+        await told(system, "Set spec.nodeCIDR")
+        named = {"arubacloud.com/resource-id": made, "arubacloud.com/adoption-policy": "always"}
+        await system.patch(KAAS, "shop", {"metadata": {"annotations": named}})
+        await system.until(lambda: up_to_date(system, KAAS))
+        uid = "copied" if evidence == "uid" else (await system.get(KAAS, "shop"))["metadata"]["uid"]
+        await system.patch(KAAS, "shop", {"metadata": {"annotations": {"arubacloud.com/created-id": f"{made} {uid}"}}})
+        await change(system, "nodePools", [MAIN | {"nodes": 3}])
+        assert await pools(system, made) == {"main": 3, "jobs": 1}
 
 
 @pytest.mark.parametrize("shown", [None, [], [{"name": "main", "nodes": 2}]])

@@ -12,9 +12,10 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.model import keyed
-from hooks.aruba.model.annotations import ITEMS_REQUESTED, recorded_value
+from hooks.aruba.model.annotations import ITEMS_REQUESTED, created_id, is_owner_tag, recorded_value
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Live
+from hooks.common.times import parse_time
 
 NEVER_CREATED, UNDATED, NO_ID_YET = "-", "?", "new"
 
@@ -51,7 +52,9 @@ def item_records(ctx: Context, field: FieldSpec, live: Live) -> list[ItemRecord]
     for key, record in records.items():
         if record.date == UNDATED:
             records[key] = record._replace(date=dates.get(key, NEVER_CREATED))
-    resource_ids = (live.id.lower(), NO_ID_YET) if ctx.owner_tag in live.tags else (live.id.lower(),)
+    resource_ids = (
+        (live.id.lower(), NO_ID_YET) if _is_from_own_create(ctx, live, dates.values()) else (live.id.lower(),)
+    )
     for key, request in _unconfirmed_requests(ctx, field).items():
         if request.partition("@")[0] in resource_ids and (key in dates or key not in wanted):
             records[key] = ItemRecord(key, dates.get(key, NEVER_CREATED), request)
@@ -74,6 +77,24 @@ def added_items_annotation(ctx: Context, live: Live | None) -> dict[str, str | N
         field.name: (_unconfirmed_requests(ctx, field) if live else {}) | new[field.name] for field in kind.keyed
     }
     return {ITEMS_REQUESTED: f"{json.dumps(by_field, sort_keys=True, separators=(',', ':'))} {meta.uid}"}
+
+
+def _is_from_own_create(ctx: Context, live: Live, item_dates: Iterable[str]) -> bool:
+    """Whether the object's last create made this resource, and with it the items that the create announced.
+
+    Without the owner tag, the annotation `created-id` says so. A person can write that annotation too, so it counts
+    only if nothing that the cloud shows contradicts it: an owner tag, the name, or a date before the request.
+    """
+    if ctx.owner_tag in live.tags:
+        return True
+    meta = ctx.parent.metadata
+    if created_id(meta).lower() != live.id.lower() or ctx.attempt.at is None:
+        return False
+    if any(map(is_owner_tag, live.tags)) or live.name not in ("", ctx.name):
+        return False
+    earliest = max(ctx.attempt.at, meta.creationTimestamp or ctx.attempt.at) - ctx.settings.create_window
+    dates = map(parse_time, (live.meta("creationDate"), *item_dates))
+    return all(date >= earliest for date in dates if date is not None)
 
 
 def _unconfirmed_requests(ctx: Context, field: FieldSpec) -> dict[str, str]:
