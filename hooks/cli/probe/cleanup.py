@@ -8,7 +8,6 @@ from hooks.aruba.engine.act.requests import delete_request, flag_request
 from hooks.aruba.importing import FoundResource, read_project
 from hooks.aruba.model.catalog import refers
 from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.kind import Put
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.model.wire import Listing
 from hooks.cli.probe.account import POLL_INTERVAL, AccountReader, with_id
@@ -106,10 +105,16 @@ def _find_deletable(remaining: Sequence[FoundResource]) -> list[FoundResource]:
 
 
 async def _delete(account: AccountReader, found: FoundResource) -> str:
-    """Deletes a resource and returns the error, if any. Clears its default flag first, or the cloud would keep it."""
+    """Deletes a resource and returns the error, if any.
+
+    If the cloud refuses to delete a default, the flag is cleared for the next attempt, as the operator does. The
+    refusal decides, because a response may lack the flag.
+    """
     kind = found.kind
-    put = next((item for item in kind.changes if isinstance(item, Put) and "default" in item.body), None)
-    if put is not None and kind.owner is not None and found.live.get("default") is True:
-        await account.cloud.write(flag_request(kind, found.item_path, put, found.live, "default", value=False))
     result = await account.cloud.write(delete_request(kind, found.item_path))
-    return result.text if isinstance(result, Failure) else ""
+    if not isinstance(result, Failure):
+        return ""
+    put = kind.default_change
+    if put and kind.owner and "default" in result.text.lower() and found.live.get("default") is not False:
+        await account.cloud.write(flag_request(kind, found.item_path, put, found.live, "default", value=False))
+    return result.text

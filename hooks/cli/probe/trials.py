@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Call
-from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
+from hooks.cli.probe.account import POLL_INTERVAL, or_raise
 from hooks.cli.probe.data_loss import find_lost
 from hooks.cli.probe.session import CreatedResource, ProbeSession, rejection_of
 from hooks.cli.probe.volumes import probe_growth
@@ -39,8 +39,7 @@ async def probe_network(session: ProbeSession) -> TrialNetwork:
     contents = or_raise(await session.account.survey_project(project.found))
     record("empty-project", "other resources" if contents.found[1:] else "")
     vpc = await session.create("VPC", "probe-vpc", {}, project)
-    if _record_default(session, vpc):
-        raise ProbeError("the new VPC became the default VPC, so nothing more is created")
+    _record_default(session, vpc)
     subnet = await session.create("Subnet", "probe-advanced", {"cidr": "10.20.1.0/24"}, vpc, project)
     group = await session.create("SecurityGroup", "probe-group", {}, vpc, project)
     _record_default(session, subnet)
@@ -127,7 +126,6 @@ async def probe_deletion(session: ProbeSession, created: TrialServer) -> None:
     record("backup-stays", "deleted" if await find_lost(session, created.backup.found) else "")
 
 
-def _record_default(session: ProbeSession, created: CreatedResource) -> bool:
+def _record_default(session: ProbeSession, created: CreatedResource) -> None:
     default = created.found.live.get("default") is True
     session.findings.record(f"default-{created.found.kind.names.singular}", "default" if default else "")
-    return default

@@ -21,6 +21,7 @@ from hooks.common.http import AsyncClient, Response
 from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator
 from tests.support.foreign_project import make_foreign_project
 from tests.support.loopback import Loopback
+from tests.support.plausible import plausible_quirks
 from tests.support.time import LoopClock
 
 ENVIRON = {
@@ -190,9 +191,33 @@ async def test_by_default_it_only_reads_and_a_trial_leaves_other_projects_alone(
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, key, quirk):
     cloud = Cloud(tmp_path)
     await cloud.quirks(quirk)
-    assert await cloud.probe("--billable") == (2 if key == "default-vpc" else 1)
+    assert await cloud.probe("--billable") == 1
     assert list(cloud.having("contradicted")) == [key]
     assert await cloud.resources() == []
+
+
+async def test_all_plausible_quirks_together_stop_no_check_and_leave_nothing(tmp_path):
+    cloud = Cloud(tmp_path)
+    await cloud.quirks(plausible_quirks(20.0))
+    assert await cloud.probe("--billable") == 1
+    assert cloud.having("not tried").keys() == MANAGED | OF_TRIALS
+    assert "default-vpc" in cloud.having("contradicted")
+    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
+
+
+async def test_a_cleanup_clears_a_default_flag_that_the_cloud_does_not_show(tmp_path):
+    cloud = Cloud(tmp_path, kill_at=2)
+    await cloud.quirks({"firstVpcDefault": True, "omitted": [{"kind": "VPC", "member": "properties.default"}]})
+    await cloud.probe("--network")
+    assert (await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m"), await cloud.resources()) == (0, [])
+
+
+async def test_a_default_vpc_that_cannot_be_deleted_is_named_and_keeps_nothing_billed(tmp_path, capsys):
+    cloud = Cloud(tmp_path)
+    await cloud.quirks({"firstVpcDefault": True, "defaultStays": True})
+    assert await cloud.probe("--billable", "--timeout=5m") == 2
+    assert {row["kind"] for row in await cloud.resources()} == {"Project", "VPC"}
+    assert "left: VPC probe-vpc" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(("option", "key", "quirk"), DATA_QUIRKS, ids=str)
@@ -237,7 +262,7 @@ async def test_a_list_that_fails_does_not_keep_the_server(tmp_path):
     await cloud.probe("--billable")
     assert "CloudServer" in {row["kind"] for row in await cloud.resources()}
     assert await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m") == 2
-    assert {row["kind"] for row in await cloud.resources()} == {"Project", "BlockStorage"}
+    assert {row["kind"] for row in await cloud.resources()} == {"Project", "BlockStorage", "Backup"}
 
 
 @pytest.mark.quick
