@@ -4,7 +4,7 @@ The reference page is generated from this table, and `probe` checks each row. A 
 member, and shows that the operator works without it.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.kind import Kind
@@ -23,6 +23,8 @@ class Need(NamedTuple):
     evidence: str
     alternatives: tuple[str, ...] = ()
     """Other members that serve the same purpose."""
+    unless: Callable[[Live], bool] | None = None
+    """Whether a resource has no such value, like a rule without a port."""
 
     def applies_to(self, kind: Kind) -> bool:
         if self.kinds:
@@ -31,6 +33,8 @@ class Need(NamedTuple):
         return not (kind.collection.flat or kind.invocation) and (has_state or not self.member.startswith("status."))
 
     def is_met(self, kind: Kind, live: Live) -> bool:
+        if self.unless is not None and self.unless(live):
+            return True
         body = live.body.get("properties") if kind.collection.flat else live.body
         return any(_has_member(body, member.split(".")) for member in (self.member, *self.alternatives))
 
@@ -49,6 +53,26 @@ NEEDS = (
         ("ElasticIP",),
         "is the target of a rule with elasticIPReference",
         "Aruba's Terraform examples connect to it",
+    ),
+    *(
+        Need(
+            member,
+            ("SecurityRule",),
+            "tells what an edit replaces",
+            "Aruba's Terraform provider reads it",
+            unless=unless,
+        )
+        for member, unless in (
+            ("metadata.name", None),
+            ("properties.port", lambda live: str(live.get("protocol")).upper() in ("ANY", "ICMP")),
+            ("properties.target.value", None),
+        )
+    ),
+    Need(
+        "properties.flavor.name",
+        ("CloudServer",),
+        "is the flavor to which a failed resize can return",
+        "Aruba's Terraform provider reads it",
     ),
     Need(
         "properties.privateIpAddress",

@@ -17,8 +17,9 @@ publishes the logs of its live tests. The first two rows do not apply to databas
 endpoints.
 """
 _REST = """\
-Any other member may be missing. A field that the cloud does not show is unknown: it is sent when you edit it, but
-drift goes unnoticed. `make exhaustive` omits each member of each kind in turn, and runs the life of an object.
+Any other member may be missing. A field that the cloud does not show is unknown: an edit is sent if a request
+can carry it, but drift goes unnoticed. `make exhaustive` omits each member of each kind in turn, and runs the life of
+an object.
 
 If the response to a create is lost, the operator also needs the owner tag to recognise the resource. For a security
 rule, the name, the creation time and the values of the request are enough. Otherwise the object reports `Ambiguous`

@@ -55,7 +55,7 @@ async def test_what_the_operator_tolerates_is_only_observed(tmp_path, capsys):
     printed = capsys.readouterr().out
     for line in (
         "a GET shows tags, the list shows them too; a VPC shows no tags at all; a SecurityRule shows no tags at all",
-        "observed      metadata.tags of SecurityRule is missing in: create, get, list, put",
+        "observed      metadata.tags of SecurityRule is missing in: get, list",
         "observed      metadata.name of Project is missing in: create, get, list\n",
         "observed      properties.dhcp.enabled of Subnet is missing in: create, get, list\n",
         "observed      metadata.location.value of KeyPair is missing",

@@ -23,6 +23,7 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import mark_all_replaced
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
+from hooks.aruba.needs import missing_members
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched, Stale
 from hooks.common.times import format_time
@@ -64,11 +65,21 @@ class RefusedReplacement:
             return await self._keep(same)
         obstacle = await self._free_name(own, patience)
         obstacle = obstacle or await find_obstacle(assessment, own, self._ports, self._deadline)
-        if obstacle is None or self._blames_new_value():
+        if self._blames_new_value():
             return refusal
+        if obstacle is None:
+            return self._name_missing_members(own)
         if obstacle.own is None or (self._records[obstacle.own.id.lower()].deleted_at and obstacle.own not in ready):
             return self._explain(f"{obstacle.text}, so the operator waits until it is deleted")
         return await self._delete_when_due(obstacle.text, obstacle.own, patience)
+
+    def _name_missing_members(self, own: list[Live]) -> Failure:
+        """Adds to the refusal that a replaced resource may be its cause, if the cloud hides what would tell that."""
+        for live in own:
+            if missing := missing_members(self._assessment.kind, live):
+                cause = f"The cloud does not show {' and '.join(missing)} of the replaced resource {live.id}"
+                return self._refusal._replace(advice=f"{cause}. If that one is in the way, delete it in the cloud")
+        return self._refusal
 
     def _patience(self) -> timedelta | None:
         """Returns how long this kind of refusal must last. None if another resource cannot be its cause."""

@@ -125,7 +125,7 @@ def compute_diff(ctx: Context, live: Live | None) -> Diff:
         return Diff()
     desired, actual = compared_values(ctx, live)
     hidden = find_hidden_fields(ctx, live, desired, actual)
-    unknown = dict.fromkeys(name for name in hidden if desired[name])
+    unknown = dict.fromkeys(name for name in hidden if desired[name] is not None)
     diff = _compare_values(ctx, live, desired, {**actual, **unknown})
     return _refuse_redirected(ctx, diff._replace(hidden=hidden), live)
 

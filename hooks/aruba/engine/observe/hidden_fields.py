@@ -5,9 +5,10 @@ are read as empty instead, because a person may have removed them. `status.hidde
 empty even after the operator had sent a value.
 """
 
-from hooks.aruba.engine.observe.values import Values
+from hooks.aruba.engine.observe.values import Values, actual_values, desired_values
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.model.annotations import REQUESTED, recorded_value
 from hooks.aruba.model.live import Live
 
 
@@ -24,3 +25,17 @@ def find_hidden_fields(ctx: Context, live: Live, desired: Values, actual: Values
         if is_empty and (is_known or (was_sent and (just_created or just_changed))):
             hidden.append(name)
     return tuple(hidden)
+
+
+def find_uneditable_fields(ctx: Context, live: Live) -> list[str]:
+    """Returns the fields whose edit needs a new resource, but goes unnoticed because the cloud does not show them.
+
+    The record of the operator's own create is enough for a replacement. A resize needs the value that the cloud has.
+    """
+    kind = ctx.kind
+    has_record = ctx.origin is Origin.CREATED and recorded_value(ctx.parent.metadata, REQUESTED) is not None
+    names = [*(() if has_record else kind.replace.fields), *([kind.resize.field] if kind.resize else ())]
+    if not names or ctx.references.spec is None:
+        return []
+    desired, actual = desired_values(kind, ctx.references), actual_values(kind, live)
+    return [name for name in names if desired.get(name) and actual.get(name) is None]

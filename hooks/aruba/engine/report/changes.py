@@ -6,6 +6,7 @@ from typing import Any
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
+from hooks.aruba.engine.observe.hidden_fields import find_uneditable_fields
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.rotation import secret_error
 from hooks.aruba.engine.observe.values import value_pairs
@@ -21,6 +22,7 @@ from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.sent import read_attachments
+from hooks.aruba.needs import missing_members
 from hooks.common.reconcile import requeue
 from hooks.common.text import capitalize, one_line
 
@@ -210,6 +212,10 @@ def _hidden_notes(assessment: Assessment) -> Iterator[str]:
     """Reports values that no read has confirmed. Tags have no effect, so only the status field lists them."""
     if names := [f"spec.{name}" for name in assessment.diff.hidden if name != "tags"]:
         yield f"the cloud has accepted {' and '.join(names)}, but shows no value: check it in the console"
+    live = assessment.observation.ready
+    if live is not None and (names := [f"spec.{name}" for name in find_uneditable_fields(assessment, live)]):
+        members = " and ".join(missing_members(assessment.kind, live)) or "the value"
+        yield f"an edit of {' or '.join(names)} has no effect, because the cloud does not show {members}"
 
 
 def _unmanaged_notes(assessment: Assessment) -> Iterator[str]:

@@ -1,0 +1,67 @@
+"""An edit of a field that the cloud does not show is sent, or the message names the missing member (protocol §14)."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.support import kinds
+from tests.support.databases import until_reason
+from tests.support.edits import up_to_date
+from tests.support.manifests import make, ref
+from tests.support.shop import annotate, until_gone
+from tests.support.system import System, running_system
+
+RULE = "SecurityRule", kinds.name("SecurityRule")
+
+
+async def omit(system: System, kind: str, member: str) -> None:
+    await system.quirks(omitted=[{"kind": kind, "member": member}])
+
+
+async def test_emptying_hidden_tags_is_sent() -> None:
+    async with running_system() as system:
+        await omit(system, "BlockStorage", "metadata.tags")
+        await kinds.active(system, "Project")
+        await system.apply(make("BlockStorage", "shop", {"projectReference": ref("shop"), "tags": ["first"]}))
+        await system.until(system.all_active)
+        await system.patch("BlockStorage", "shop", {"spec": {"tags": []}})
+        await system.until(lambda: system.calls(method="PUT"))
+        await system.until(lambda: up_to_date(system, "BlockStorage"))
+        assert "first" not in (await system.resources("BlockStorage"))[0]["tags"]
+
+
+async def test_a_server_without_a_flavor_says_that_it_cannot_be_resized() -> None:
+    async with running_system() as system:
+        await omit(system, "CloudServer", "properties.flavor")
+        await kinds.active(system, "CloudServer")
+        message = (await system.status("CloudServer", "shop"))["message"]
+        assert "spec.flavorName has no effect, because the cloud does not show properties.flavor.name" in message
+
+
+async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None:
+    async with running_system() as system:
+        await omit(system, "SecurityRule", "properties.target")
+        rule_id = await kinds.active(system, "SecurityRule")
+        assert "no effect" not in (await system.status(*RULE)).get("message", "")
+        await annotate(system, *RULE, delete_policy="orphan")
+        await system.delete(*RULE)
+        await until_gone(system, *RULE)
+        await system.apply(make(*RULE, kinds.subject("SecurityRule")["spec"], resource_id=rule_id))
+        await system.until(system.all_active)
+        assert "does not show properties.target.value" in (await system.status(*RULE))["message"]
+
+
+@pytest.mark.parametrize(
+    ("member", "edit"), [("metadata.name", {"port": "23"}), ("properties.port", {"target": {"value": "10.9.0.0/16"}})]
+)
+async def test_a_refused_replacement_names_the_member_that_would_explain_it(member: str, edit: dict) -> None:
+    async with running_system() as system:
+        await system.quirks(uniqueNames=True, oneRulePerPort=True)
+        await omit(system, "SecurityRule", member)
+        await kinds.active(system, "SecurityRule")
+        await system.patch(*RULE, {"spec": edit})
+        await asyncio.sleep(100)
+        message = await until_reason(system, RULE[0], "ValidationFailed", RULE[1])
+        assert f"does not show {member} of the replaced resource" in message
