@@ -11,6 +11,8 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import States
 
+_EMPTY: tuple[Any, ...] = (None, "", [], {})
+
 
 class Need(NamedTuple):
     """A member that a GET of a resource must return."""
@@ -23,6 +25,8 @@ class Need(NamedTuple):
     evidence: str
     alternatives: tuple[str, ...] = ()
     """Other members that serve the same purpose."""
+    only_if: str = ""
+    """A flag beside the member. If it is named, only the items of a list in which it is true need the member."""
     unless: Callable[[Live], bool] | None = None
     """Whether a resource has no such value, like a rule without a port."""
 
@@ -32,11 +36,20 @@ class Need(NamedTuple):
         has_state = kind.states in (States.SHOWN, States.SWITCHED)
         return not (kind.collection.flat or kind.invocation) and (has_state or not self.member.startswith("status."))
 
-    def is_met(self, kind: Kind, live: Live) -> bool:
+    def is_relevant(self, kind: Kind, live: Live) -> bool:
+        """Whether the resource has anything that needs the member."""
         if self.unless is not None and self.unless(live):
-            return True
+            return False
+        return not self.only_if or any(self._values(kind, live))
+
+    def is_met(self, kind: Kind, live: Live) -> bool:
+        shown = (values and all(value not in _EMPTY for value in values) for values in self._values(kind, live))
+        return any(shown) or not self.is_relevant(kind, live)
+
+    def _values(self, kind: Kind, live: Live) -> list[list[Any]]:
+        """Returns the values of the member, and those of each alternative."""
         body = live.body.get("properties") if kind.collection.flat else live.body
-        return any(_has_member(body, member.split(".")) for member in (self.member, *self.alternatives))
+        return [_values_at(body, member.split("."), self.only_if) for member in (self.member, *self.alternatives)]
 
 
 NEEDS = (
@@ -97,6 +110,24 @@ NEEDS = (
         )
     ),
     Need(
+        "properties.nodePools.autoscaling",
+        ("KaaS",),
+        "must be repeated in every change, which would otherwise turn autoscaling off",
+        "none; the OpenAPI file says that it is never null",
+        ("properties.nodesPool.autoscaling",),
+    ),
+    *(
+        Need(
+            f"properties.nodePools.{member}",
+            ("KaaS",),
+            "must be repeated in every change for a pool with autoscaling",
+            "none; the OpenAPI file has them",
+            (f"properties.nodesPool.{member}",),
+            only_if="autoscaling",
+        )
+        for member in ("minCount", "maxCount")
+    ),
+    Need(
         "properties.volume.uri",
         ("Snapshot",),
         "tells which volume must not be deleted yet",
@@ -129,10 +160,13 @@ def missing_members(kind: Kind, live: Live) -> list[str]:
     return [need.member for need in needs_of(kind) if not need.is_met(kind, live)]
 
 
-def _has_member(value: Any, path: Sequence[str]) -> bool:
-    """Whether the member at `path` has a value. In a list, each item must have the member."""
+def _values_at(value: Any, path: Sequence[str], only_if: str) -> list[Any]:
+    """Returns the value at `path`, or None if it is missing. A list on the way gives a value for each item."""
     if not path:
-        return value not in (None, "", [], {})
+        return [value]
     if isinstance(value, list):
-        return bool(value) and all(_has_member(item, path) for item in value)
-    return isinstance(value, Mapping) and _has_member(value.get(path[0]), path[1:])
+        return [found for item in value for found in _values_at(item, path, only_if)]
+    members = value if isinstance(value, Mapping) else {}
+    if only_if and len(path) == 1 and members.get(only_if) is not True:
+        return []
+    return _values_at(members.get(path[0]), path[1:], only_if)

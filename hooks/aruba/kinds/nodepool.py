@@ -47,7 +47,8 @@ def creation_dates(live: Live) -> list[Any]:
 
 
 def node_count(live: Live) -> int | None:
-    return sum(pool["nodes"] for pool in from_response(live) or ()) if from_response(live) else None
+    counts = [raw_at(pool, "nodes") for pool in _raw_pools(live)]
+    return sum(counts) if counts and all(isinstance(count, int) for count in counts) else None
 
 
 def from_response(live: Live) -> list[Raw] | None:
@@ -57,7 +58,7 @@ def from_response(live: Live) -> list[Raw] | None:
 
 
 def _to_request_shape(pool: Any) -> Raw:
-    scaling = raw_at(pool, "autoscaling") is True
+    scaling = raw_at(pool, "autoscaling")
     fields = {name: raw_at(pool, name) for name in ("name", "nodes", *(("minCount", "maxCount") if scaling else ()))}
     for name in ("instance", "dataCenter"):
         fields[name] = raw_at(pool, f"{name}.code") or raw_at(pool, f"{name}.name") or raw_at(pool, name)
@@ -65,6 +66,9 @@ def _to_request_shape(pool: Any) -> Raw:
 
 
 def _is_complete(pool: Raw) -> bool:
+    """Bounds do not replace a missing flag `autoscaling`: a pool may keep them when autoscaling is turned off."""
+    if not isinstance(pool.get("autoscaling"), bool):
+        return False
     numbers = ("nodes", "minCount", "maxCount") if pool["autoscaling"] else ("nodes",)
     texts = all(isinstance(pool.get(name), str) and pool[name] for name in ("name", "instance", "dataCenter"))
     return texts and all(isinstance(pool.get(name), int) for name in numbers)

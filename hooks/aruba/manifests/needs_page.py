@@ -21,6 +21,10 @@ Any other member may be missing. A field that the cloud does not show is unknown
 can carry it, but drift goes unnoticed. `make exhaustive` omits each member of each kind in turn, and runs the life of
 an object.
 
+A hidden `apiServerAccessProfile` of a KaaS looks like an API server without restrictions. A change could then clear an
+allow-list that the spec does not have, so keep the list in `spec.apiServer`. `probe --managed` exits with 1 if the
+cloud hides the profile or a part of it.
+
 If the response to a create is lost, the operator also needs the owner tag to recognise the resource. For a security
 rule, the name, the creation time and the values of the request are enough. Otherwise the object reports `Ambiguous`
 until you [name the resource](adoption.md#adoption-by-id-or-name); it never creates a second one.

@@ -8,12 +8,14 @@ from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from functools import partial
 
+from hooks.aruba.kinds import nodepool
 from hooks.aruba.kinds.dbaas import private_address
 from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.live import Live
 from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
 from hooks.cli.probe.data_loss import check_kept
 from hooks.cli.probe.read_only import probe_project
-from hooks.cli.probe.session import CreatedResource, ProbeSession, rejection_of
+from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession, rejection_of
 from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork
 from hooks.common.http import AsyncClient, HTTPError
 from hooks.common.kube_types.objects import Raw
@@ -26,6 +28,7 @@ connect: Connect = partial(client_for, user_agent="aruba-hooks-probe")
 
 NODE_CIDR, DATABASE_PORT = "172.16.0.0/24", "3306"
 NODE_POOL = {"flavorName": "K2A4", "zone": "ITBG-1", "nodes": 1}
+ALLOWED_RANGE = "203.0.113.0/24"
 MIN_LOGIN_LIFETIME = timedelta(days=2)
 """The operator downloads the kubeconfig daily, and its login must outlast one failed download."""
 WORKLOAD_TIMEOUT, DELETION_TIMEOUT = 600.0, 300.0
@@ -56,6 +59,7 @@ async def probe_cluster(
         except (HTTPError, KubeconfigError, ValueError) as error:
             session.log(f"skipping the remaining checks inside the cluster: {str(error) or type(error).__name__}")
     await _probe_pools(session, kaas)
+    await _probe_access(session, kaas)
     await _probe_scheduled_upgrade(session, kaas, later_version)
     before |= await _probe_deletion(session, net, kaas, before)
     deadline = session.account.clock.monotonic() + DELETION_TIMEOUT
@@ -92,9 +96,41 @@ async def _list_resources(session: ProbeSession, net: TrialNetwork) -> set[tuple
 async def _probe_pools(session: ProbeSession, kaas: CreatedResource) -> None:
     await session.retag(kaas)
     body = await session.build_put(kaas, {}, "tags")
+    await _probe_autoscaling(session, kaas, body)
     if not rejection_of(await session.send_put(kaas, body, {"nodePools": body["properties"]["nodePools"][:1]})):
         live = kaas.found.kind.translated((await session.wait_ready(kaas.found)).live)
         session.findings.record("put-pools", "kept" if len(live.get("nodePools") or ()) > 1 else "")
+
+
+async def _probe_autoscaling(session: ProbeSession, kaas: CreatedResource, body: Raw) -> None:
+    """Lets the last pool scale, so that reads show whether its bounds come back. A response may omit a bound of 0."""
+    *others, last = body["properties"]["nodePools"]
+    for minimum in (0, 1):
+        pools = [*others, last | {"autoscaling": True, "minCount": minimum, "maxCount": last["nodes"]}]
+        if not rejection_of(await session.send_put(kaas, body, {"nodePools": pools})):
+            await session.wait_ready(kaas.found, _shows_autoscaling, MAX_ATTEMPTS)
+            return
+    session.log("the cloud refused a pool with autoscaling, so its minCount and maxCount are not checked")
+
+
+def _shows_autoscaling(live: Live) -> bool:
+    return any(pool["autoscaling"] for pool in nodepool.from_response(live) or ())
+
+
+async def _probe_access(session: ProbeSession, kaas: CreatedResource) -> None:
+    """Restricts the API server. A PUT can repeat only what the cloud shows, and no list looks like a hidden one."""
+    spec = {"apiServer": {"allowedCIDRs": [ALLOWED_RANGE], "private": False}}
+    body = await session.build_put(kaas, spec, "apiServer.allowedCIDRs")
+    if refusal := rejection_of(await session.send_put(kaas, body, {})):
+        session.findings.note("cluster-access", f"an allow-list is refused with {refusal}")
+        return
+    live = (await session.wait_ready(kaas.found, lambda live: not _missing_access(live), MAX_ATTEMPTS)).live
+    session.findings.record("cluster-access", ", ".join(f"no {member}" for member in _missing_access(live)))
+
+
+def _missing_access(live: Live) -> list[str]:
+    members = ("authorizedIpRanges", "enablePrivateCluster")
+    return [member for member in members if live.get(f"apiServerAccessProfile.{member}") in (None, [])]
 
 
 async def _probe_scheduled_upgrade(session: ProbeSession, kaas: CreatedResource, version: str) -> None:

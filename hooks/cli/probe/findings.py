@@ -66,6 +66,7 @@ ASSUMPTIONS = MappingProxyType(
         "flavor-fixed": "a PUT of a DBaaS with another flavor is refused",
         "cluster-details": "a KaaS shows its management address and the range of its Pods",
         "cluster-pools": "a KaaS shows its pools in nodePools",
+        "cluster-access": "a KaaS shows who can reach its API server, so that a PUT can repeat it",
         "put-pools": "a PUT of a KaaS removes the pools that it omits",
         "upgrade-date": "a PUT with upgradeDate schedules an upgrade, and the operator's next PUT keeps it",
         "kubeconfig-form": "the kubeconfig comes in base64",

@@ -35,7 +35,7 @@ class NeedChecker:
         state = classify_state(kind.states, live.state)
         for need in needs_of(kind):
             identifies = need.member == kind.collection.id_member
-            if source == "list" and not identifies:
+            if (source == "list" and not identifies) or not need.is_relevant(kind, live):
                 continue
             is_shown = need.is_met(kind, live)
             is_state = need.member.partition(".")[0] == "status"

@@ -82,7 +82,7 @@ MANAGED_QUIRKS = [
     ("upgrade-date", {"upgradeDateIgnored": True}),
 ]
 MANAGED = {key for key, _ in MANAGED_QUIRKS} | {"date-zone", "date-stable", "kubeconfig-life", "pods-reach"}
-MANAGED |= {"same-size", "password-sign", "put-harmless", "cluster-volumes-stay"}
+MANAGED |= {"same-size", "password-sign", "put-harmless", "cluster-volumes-stay", "cluster-access"}
 """The assumptions about databases and clusters."""
 TRIAL_QUIRKS = [
     ("peering", "mirror-tags", {"mirrorsHaveTags": True}),

@@ -86,6 +86,17 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, first):
     assert {"pods-reach", "kubeconfig-life"} <= cloud.having("not tried").keys(), "the cluster does not answer"
 
 
+async def test_a_hidden_allow_list_and_a_hidden_bound_of_a_pool_are_found(tmp_path, capsys):
+    cloud = Cloud(tmp_path)
+    members = ("apiServerAccessProfile.authorizedIpRanges", "nodePools.minCount")
+    await cloud.quirks({"omitted": [{"kind": "KaaS", "member": f"properties.{member}"} for member in members]})
+    assert (await cloud.probe("--managed"), await cloud.resources()) == (1, [])
+    assert cloud.having("contradicted") == {"cluster-access": "no authorizedIpRanges"}
+    printed = capsys.readouterr().out
+    assert "contradicted  the operator needs properties.nodePools.minCount of KaaS" in printed
+    assert "confirmed     the operator needs properties.nodePools.maxCount of KaaS" in printed
+
+
 async def test_what_only_a_cluster_or_a_clock_can_show(tmp_path):
     cloud = WithCluster(tmp_path, exit_code=EXIT_UNREACHABLE, shift=timedelta(hours=2))
     await cloud.login(timedelta(hours=8))

@@ -219,6 +219,36 @@ async def test_nothing_is_sent_while_the_cloud_hides_pools(shown: Any) -> None:
         assert await system.writes(since) == []
 
 
+@pytest.mark.parametrize("member", ["autoscaling", "minCount"])
+async def test_a_cluster_is_ready_without_the_autoscaling_of_a_pool_and_an_edit_names_the_member(member: str) -> None:
+    async with running_system() as system:
+        await ready(system, KAAS)
+        await omit(system, f"properties.nodePools.{member}")
+        await system.apply(kinds.subject(KAAS, nodePools=[SCALING, JOBS]))
+        await system.until(lambda: up_to_date(system, KAAS))
+        status = await system.status(KAAS, "shop")
+        theirs = {"name": "theirs", "nodes": 3, "autoscaling": True, "minCount": 0, "maxCount": 9}
+        await system.admin("POST", f"resources/{status['resourceID']}/pools", theirs)
+        await edit(system, KAAS, "nodePools", [MAIN])
+        await told(system, f"(properties.nodePools.{member} missing)")
+        assert (status["nodes"], await sent_pools(system)) == (3, [])
+        await omit(system)
+        await system.until(lambda: up_to_date(system, KAAS), within=400)
+        shown = await system.admin("GET", f"resources/{status['resourceID']}/pools")
+        assert {pool["name"]: pool["autoscaling"] for pool in shown} == {"main": False, "theirs": True}
+
+
+async def test_no_put_clears_a_hidden_allow_list_that_the_spec_has() -> None:
+    async with running_system(environ=SOON) as system:
+        await omit(system, "properties.apiServerAccessProfile.authorizedIpRanges")
+        made = await up(system, KAAS)
+        await at_console(system, made, "main", 4)
+        await system.until(lambda: system.calls(method="PUT"))
+        await change(system, "tags", ["other-tag"])
+        bodies = [call["requestBody"]["properties"] for call in await system.calls(method="PUT")]
+        assert {tuple(body["apiServerAccessProfile"]["authorizedIpRanges"]) for body in bodies} == {("192.0.2.0/24",)}
+
+
 async def test_other_shapes_of_a_cluster() -> None:
     async with running_system() as system:
         await system.quirks(thinCluster=True, poolsMisnamed=True, putResetsOmitted=True)

@@ -152,12 +152,14 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
             if field.at is None or not (requested or field.at.path.split(".")[0] in put.body):
                 continue
             is_known = subject.created_by_us or field.name in kind.mutable or field.default is None
-            missing = field.read(live) is None and is_known and field.name not in put.only_if_shown
+            shown = field.read(live)
+            may_be_hidden = shown is None or (shown == [] and bool(_request_value(field, subject.references)))
+            missing = may_be_hidden and is_known and field.name not in put.only_if_shown
             changed = field.name in fields or missing
             if field.to is not None and not changed:
                 continue
             # Old resources have legacy values, such as `hourly`, which the API no longer accepts. `read` replaces them.
-            value = _request_value(field, subject.references) if changed else plain(field.read(live))
+            value = _request_value(field, subject.references) if changed else plain(shown)
             if value is None and field.name in fields:  # the translation derives it from other fields
                 value = desired_values(kind, subject.references)[field.name]
             if changed and field.keyed is not None and (spec := subject.references.spec) is not None:

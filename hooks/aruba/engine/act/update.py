@@ -115,7 +115,7 @@ def _check_items(assessment: Assessment, field: FieldSpec, live: Live) -> Failur
     assert field.keyed is not None
     desired, actual = (values[field.name] for values in compared_values(assessment, live))
     if actual is None:
-        text = f"the cloud does not show all of spec.{field.name}, so an update would remove the entries that it omits"
+        text = f"the cloud does not show all of spec.{field.name}, so an update could remove or change its entries"
         text += f" ({', '.join(missing)} missing)" if (missing := missing_members(assessment.kind, live)) else ""
         return Failure(Cause.NOT_READY, text, sent=False)
     for name, wanted, present in keyed.changed_parts(field, desired, actual, field.keyed.fixed):
