@@ -135,6 +135,26 @@ async def test_a_server_keeps_its_address_if_the_other_one_is_protected() -> Non
         assert attached(system) == expected(START)
 
 
+@pytest.mark.kinds(SERVER, "DBaaS")
+async def test_an_address_moves_to_another_kind_before_the_server_sees_it_free() -> None:
+    async with with_servers({"a": "a"}, **BLIND) as system:
+        since = await last_call(system)
+        await system.patch(SERVER, "server-a", {"spec": {"elasticIPReference": None}})
+        await system.until(lambda: system.writes(since), every=0.01)
+        await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: "true"}}})
+        missing = [
+            item for item in kinds.needs("DBaaS") if not await system.get(item["kind"], item["metadata"]["name"])
+        ]
+        await system.apply(*missing, kinds.subject("DBaaS", elasticIPReference=ref("address-a")))
+        await asyncio.sleep(60)
+        assert (await system.status("DBaaS", kinds.name("DBaaS")))["phase"] == "Active"
+        since = await last_call(system)
+        await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: None}}})
+        await asyncio.sleep(60)
+        assert await system.writes(since) == []
+        assert condition(await system.get(SERVER, "server-a"), "Ready")["status"] == "True"
+
+
 @pytest.mark.kinds("ScheduledJob")
 async def test_two_jobs_swap_their_servers() -> None:
     async with with_servers(START, uniqueNames=True) as system:

@@ -62,12 +62,23 @@ async def forget_moved(ctx: Context, observed: Observation, kube: KubePort, dead
         return observed
     inferred = {f: as_set(live.known.get(f.name)) for f in ctx.kind.attachments if f.exclusive}
     dropped = {f: ids - as_set(ctx.references.ids(f)) for f, ids in inferred.items()}
-    others = await list_others(ctx, kube, deadline) if any(dropped.values()) else []
-    if isinstance(others, KubeFailure):
-        return observed
-    moved = {f: {item for other in others for item in ids & other.recorded_ids(f)} for f, ids in dropped.items()}
+    moved = {f: ids & await _find_held_ids(ctx, f, kube, deadline) for f, ids in dropped.items() if ids}
     known = {f.name: inferred[f] - ids for f, ids in moved.items() if ids}
     return observed._replace(live=live._replace(known={**live.known, **known})) if known else observed
+
+
+async def _find_held_ids(ctx: Context, field: FieldSpec, kube: KubePort, deadline: Deadline) -> set[str]:
+    """Returns the IDs of this field's kind that other objects of any kind occupy. A failed list contributes none."""
+    assert field.to is not None, "only references are attached"
+    kinds = ctx.catalog.linking_users(ctx.catalog[field.to.kind])
+    holding = [(kind, fields) for kind in kinds if (fields := [f for f in kind.uses(field.to.kind) if f.exclusive])]
+    lists = await kube.gather(kube.list_objects(kind.names.plural, "", deadline) for kind, _ in holding)
+    held: set[str] = set()
+    for (kind, fields), listed in zip(holding, lists, strict=True):
+        objects = [] if isinstance(listed, KubeFailure) else [wrap_object(kind, raw) for raw in listed]
+        others = (other for other in objects if other.uid != ctx.parent.metadata.uid)
+        held.update(*(other.recorded_ids(f) for other in others for f in fields))
+    return held
 
 
 async def detach_first(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:
