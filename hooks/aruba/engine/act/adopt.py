@@ -6,7 +6,12 @@ therefore sees the other. The younger object withdraws. Nothing is sent to the c
 
 from collections.abc import Mapping
 
-from hooks.aruba.engine.act.hand_over import inherited_annotations, inherited_tag, mark_predecessor
+from hooks.aruba.engine.act.hand_over import (
+    inherited_annotations,
+    inherited_replacement,
+    inherited_tag,
+    mark_predecessor,
+)
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import MaxAge
@@ -74,10 +79,15 @@ async def _complete_adoption(
     old = assessment.move.predecessor if assessment.move.offered_id else None
     if old is not None and (stale := await mark_predecessor(assessment, old, ports.kube, deadline)):
         return stale
-    tag = creation_tag(assessment, live) if old is None else inherited_tag(old)
-    annotations = mark_adopted(meta, live.id, ResourceLocation(assessment.tenant, assessment.path or "", account), tag)
+    location = ResourceLocation(assessment.tenant, assessment.path or "", account)
+    annotations: dict[str, str | None] = {}
     if str(assessment.installation):  # a restored status, which may be written at any time, names the old installation
         annotations[INSTALLATION] = f"{assessment.installation} {meta.uid}"
+    if old is not None and assessment.move.continues_replacement:
+        annotations |= inherited_replacement(assessment, old, location)
+        return await _patch_annotations(assessment, annotations, version, ports, deadline) or Done()
+    tag = creation_tag(assessment, live) if old is None else inherited_tag(old)
+    annotations |= mark_adopted(meta, live.id, location, tag)
     if old is not None:
         annotations |= inherited_annotations(assessment, old, live)
     elif (restored := await _is_restored_login(assessment, ports, deadline)) is True:

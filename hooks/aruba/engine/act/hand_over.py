@@ -13,11 +13,15 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.status import ADOPTED
 from hooks.aruba.model.annotations import (
+    ADOPTING,
     ATTACHMENTS,
+    CREATE_PENDING,
+    CREATED_ID,
     HANDED_OVER,
     ITEMS_REQUESTED,
     OVERWRITTEN_BY,
     OWNER_LABEL,
+    OWNER_TAG,
     REPLACED,
     REQUESTED,
     RESIZING,
@@ -25,13 +29,18 @@ from hooks.aruba.model.annotations import (
     RESTORED,
     SECRET_REPLACED,
     USED_BY,
+    ResourceLocation,
+    create_attempt,
     recorded_value,
+    resource_name,
+    restore_mark,
     tag_of,
     user_label,
 )
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.replaced import mark_all_replaced
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
@@ -69,6 +78,25 @@ def inherited_annotations(assessment: Assessment, old: OtherObject, live: Live) 
     return records
 
 
+def inherited_replacement(
+    assessment: Assessment, old: OtherObject, location: ResourceLocation
+) -> dict[str, str | None]:
+    """Returns the annotations with which the new object continues a replacement, as if it had sent the last create.
+
+    That create may have succeeded, so the new object needs its time, values, name and tag to find the resource.
+    """
+    meta, attempt = assessment.parent.metadata, create_attempt(old.meta)
+    records: dict[str, str | None] = {ADOPTING: None, **location.to_annotations(meta)}
+    records |= mark_all_replaced(meta, old.replaced)
+    for name in (CREATE_PENDING, CREATED_ID, REQUESTED):
+        records[name] = f"{value} {meta.uid}" if (value := old.recorded_value(name)) else None
+    if not attempt.present:
+        records |= restore_mark(meta, assessment.now, location.path)
+    is_settled = attempt.present and (attempt.at is None or attempt.refused)
+    records[OWNER_TAG] = None if is_settled else f"{tag_of(old.meta)} {meta.uid}"
+    return {RESOURCE_NAME: meta.annotations.get(RESOURCE_NAME) or resource_name(old.meta), **records}
+
+
 async def hand_over(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Carries out the old object's side of a rename. `Done.gone` means that the object may be released."""
     meta, successor = assessment.parent.metadata, assessment.move.successor
@@ -96,7 +124,8 @@ def _is_successor_ready(assessment: Assessment, successor: OtherObject) -> bool:
     ready = condition_of(successor.status, "Ready")
     settled = successor.phase == Phase.ACTIVE and ready.get("reason") != "WaitingForSecret"
     deleted_at = assessment.parent.metadata.deletionTimestamp or assessment.now
-    return bool(successor.id) and (settled or assessment.now - deleted_at > SUCCESSOR_TIMEOUT)
+    has_taken_over = bool(successor.id or successor.status.get("replaces"))
+    return has_taken_over and (settled or assessment.now - deleted_at > SUCCESSOR_TIMEOUT)
 
 
 async def _relabel_dependents(

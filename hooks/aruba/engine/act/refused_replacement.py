@@ -11,11 +11,11 @@ from hooks.aruba.engine.act.delete_replaced import is_ours, temporary_name
 from hooks.aruba.engine.act.outcome import Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import state_of
-from hooks.aruba.engine.observe.ownership import check_no_rival
+from hooks.aruba.engine.observe.ownership import check_no_rival, foreign_tag
 from hooks.aruba.engine.observe.replacement import create_only_digest, shown_values_digest
 from hooks.aruba.engine.observe.replacement_obstacle import Obstacle, find_obstacle
 from hooks.aruba.engine.read.references import reference_uri
-from hooks.aruba.model.annotations import mark_created, restore_mark
+from hooks.aruba.model.annotations import OWNER_TAG, mark_created, restore_mark
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Put
 from hooks.aruba.model.live import Live
@@ -118,7 +118,10 @@ class RefusedReplacement:
     async def _keep(self, live: Live) -> Outcome:
         """Makes the replaced resource the object's own again, because the spec has returned to its values."""
         meta, old = self._assessment.parent.metadata, self._records.pop(live.id.lower())
-        await self._store(mark_created(meta, live.id) | restore_mark(meta, self._ports.clock.now(), old.collection))
+        records = mark_created(meta, live.id) | restore_mark(meta, self._ports.clock.now(), old.collection)
+        if tag := foreign_tag(self._assessment, live):  # it was created before a rename or a restore
+            records[OWNER_TAG] = f"{tag} {meta.uid}"
+        await self._store(records)
         return Stale(f"the replaced resource {live.id} matches the spec again")
 
     async def _free_name(self, own: list[Live], patience: timedelta) -> Obstacle | None:

@@ -65,7 +65,9 @@ def _is_proven_own(ctx: Context, live: Live) -> bool:
 def _is_offered(ctx: Context, live: Live) -> bool:
     """Whether the status of the old object of a rename has the resource. Objects of one Namespace trust each other."""
     old = ctx.move.predecessor
-    return old is not None and old.namespace == ctx.parent.metadata.namespace and old.id.lower() == live.id.lower()
+    if old is None or old.namespace != ctx.parent.metadata.namespace:
+        return False
+    return old.status_shows(live.id)
 
 
 def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:

@@ -92,7 +92,7 @@ async def find_claims(
 ) -> list[ResourceClaim] | KubeFailure:
     """Returns the claims to the resources of these objects of one kind. `name` is this object's name in the cloud."""
     claims = []
-    for target in (target for target in targets if target.id and candidates.claimants):
+    for target in (target for target in targets if candidates.claimants and target.movable_id):
         names = {*_cloud_names(target), *([name] if target.uid == ctx.parent.metadata.uid else [])}
         for other in (other for other in candidates.claimants if other.uid != target.uid):
             basis = _claim_basis(target, other, names, other.moved_from in candidates.names)
@@ -105,14 +105,14 @@ async def find_claims(
 
 
 def _claim_basis(target: OtherObject, other: OtherObject, names: set[str], old_exists: bool) -> ClaimBasis | None:
-    if other.id.lower() == target.id.lower():
+    if other.moved_from == target.key and not other.id:
+        return ClaimBasis.MOVE
+    if other.id and other.id.lower() == target.id.lower():
         return ClaimBasis.PREDECESSOR if other.handed_over else None  # `check_no_rival` decides other duplicates
-    if other.moved_from == target.key:
-        if not other.id:
-            return ClaimBasis.MOVE
+    if other.moved_from == target.key and target.id:
         # An object that is older than the target names an earlier object of the same name.
         return ClaimBasis.LATE_MOVE if _creation_time(target) <= _creation_time(other) else None
-    if other.id:
+    if other.id or not target.id:  # only a rename takes over a resource that is being replaced
         return None
     named_ids = {other.annotation(RESOURCE_ID).strip().lower()}
     if target.kind.collection.cloud_names:
@@ -159,7 +159,7 @@ async def _may_claim(
 ) -> bool | KubeFailure:
     """Whether the claim counts. An object in another Namespace must have the resource, a consent or a grant."""
     scope = ctx.settings.for_kind(target.kind).adoption
-    if other.namespace == target.namespace or other.id.lower() == target.id.lower() or scope == "any":
+    if other.namespace == target.namespace or other.id.lower() == target.movable_id.lower() or scope == "any":
         return True
     if parse_name(target.annotation(MOVED_TO), target.namespace) == other.key:
         return True

@@ -111,6 +111,7 @@ async def observe_deletion(
     is_only_record = ctx.kind.invocation and previous.resource_id  # a renamed object may still need it
     absent = state in (ResourceState.GONE, ResourceState.NOT_OURS) and not is_only_record
     may_exist = not absent and bool(previous.resource_id or ctx.attempt.at or observation.live)
+    may_exist = may_exist or ctx.as_object.still_in_effect is not None
     facts = DeletionFacts(ctx.goal is Goal.DELETE and state is not ResourceState.NOT_OURS, False, may_exist)
     if state is ResourceState.GONE and ctx.goal is Goal.DELETE:
         facts = facts._replace(leftovers=await find_leftovers(ctx, ports.cloud, kube, deadline))

@@ -318,7 +318,7 @@ async def filter_credible(
 
 def _has_proof(ctx: Context, other: OtherObject, live: Live) -> bool:
     """Whether its status or the resource shows the claim. Objects within one Namespace trust each other."""
-    proven = other.id.lower() == live.id.lower() or owner_tag(other.uid) in live.tags
+    proven = other.status_shows(live.id) or owner_tag(other.uid) in live.tags
     return proven or other.namespace == ctx.parent.metadata.namespace
 
 
@@ -343,4 +343,5 @@ def owns(other: OtherObject, live: Live) -> bool:
     if other.kind.collection.by_name and other.id == live.name:  # it has just created a resource with this name
         return True
     created_id = "" if any(map(is_owner_tag, live.tags)) else other.recorded_value(CREATED_ID)  # the status may lag
-    return tag in live.tags or (other.id or created_id or adopted_id).lower() == live.id.lower()
+    recorded = (other.id or created_id or adopted_id).lower() == live.id.lower()
+    return tag in live.tags or recorded or other.status_shows(live.id)

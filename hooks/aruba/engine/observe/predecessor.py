@@ -6,7 +6,7 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import INSTALLATION, MOVED_FROM, MOVED_TO
+from hooks.aruba.model.annotations import INSTALLATION, MOVED_FROM, MOVED_TO, create_attempt
 from hooks.aruba.model.ports import CloudPort
 from hooks.common.deadline import Deadline
 
@@ -19,19 +19,27 @@ async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: De
     assert old is not None, "only a predecessor offers a resource"
     if not ctx.move.consented:
         return _refuse_unavailable(ctx, old)
-    if path is None:
+    if path is None or _may_still_get_id(ctx, old):
         return Observation(ResourceState.NOT_CHECKED)
-    if old.namespace != ctx.parent.metadata.namespace and not may_adopt(ctx, old.id):
+    if old.namespace != ctx.parent.metadata.namespace and not may_adopt(ctx, old.movable_id):
         return refuse_adoption(ctx)
     if ctx.installation.other_manager(old.annotation(INSTALLATION), old.uid, str(old.status.get("installation") or "")):
         return _refuse_move(f"Another installation manages {old}: see the message of that object first")
-    found = await find_annotated_id(ctx, path, old.id, cloud, deadline)
+    found = await find_annotated_id(ctx, path, old.movable_id, cloud, deadline)
     if found.violation is None:
         return found
     return _refuse_move(
-        f"The cloud does not have the resource {old.id} of {old} at {path}, because a resource cannot change its "
-        f"parent: correct the references in the spec. If the resource is lost, remove the annotation {MOVED_FROM}"
+        f"The cloud does not have the resource {old.movable_id} of {old} at {path}, because a resource cannot change "
+        f"its parent: correct the references in the spec. If the resource is lost, remove the annotation {MOVED_FROM}"
     )
+
+
+def _may_still_get_id(ctx: Context, old: OtherObject) -> bool:
+    """Whether a pass of the old object may still record the response to the create of its replacement."""
+    if old.still_in_effect is None:
+        return False
+    attempt = create_attempt(old.meta)
+    return attempt.at is not None and not attempt.refused and abs(ctx.now - attempt.at) < ctx.settings.hook_timeout
 
 
 def refuse_empty_move(ctx: Context) -> Observation | None:

@@ -80,7 +80,7 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
         return Observation(ResourceState.NOT_CHECKED)
     if ctx.tenant_violations:  # only a deletion gets here
         return Observation(ResourceState.NOT_CHECKED if _may_exist(ctx) else ResourceState.GONE)
-    if ctx.move.predecessor is not None and ctx.move.predecessor.id:
+    if ctx.move.predecessor is not None and ctx.move.predecessor.movable_id:
         return await find_predecessor_resource(ctx, cloud, deadline)
     never_sent = ctx.create_mark in UNSENT_MARKS and ctx.history in (History.NEW, History.INTENT_RECORDED)
     can_adopt = never_sent and (ctx.goal is Goal.KEEP or _has_go_create_pending(ctx))

@@ -37,7 +37,12 @@ class Move(NamedTuple):
     @property
     def offered_id(self) -> str:
         """The ID of the resource that this object takes over; empty if there is none."""
-        return self.predecessor.id if self.predecessor is not None and self.consented else ""
+        return self.predecessor.movable_id if self.predecessor is not None and self.consented else ""
+
+    @property
+    def continues_replacement(self) -> bool:
+        """Whether the offered resource is being replaced, so that this object must still create the new one."""
+        return self.predecessor is not None and self.consented and self.predecessor.still_in_effect is not None
 
 
 async def read_move(
@@ -54,12 +59,16 @@ async def read_move(
     old_name = moved_from(meta) if MOVED_FROM in meta.annotations and not meta.deleting else None
     if old_name is None or (previous := read_status(parent)).text_of("resourceID") or previous.was_active:
         return Move()
-    if (attempt := create_attempt(meta)).at is not None and not attempt.refused:
+    if any(record.proven for record in previous.replaced):
+        return Move()  # it has taken the resource, and is replacing it
+    if (attempt := create_attempt(meta)).at is not None and not attempt.refused and not previous.replaced:
         return Move()  # it has asked for a resource of its own before it got the annotation
     raw = await kube.get_object(kind.names.plural, *old_name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
     predecessor = OtherObject(kind, *old_name, raw)
+    if previous.is_replaced(predecessor.id) and predecessor.still_in_effect is None:
+        return Move()  # it has taken the resource, and a resize has deleted it
     new_name = ReferencedName(meta.namespace or "", meta.name)
     consented = await _has_consented(predecessor, new_name, settings, kube, deadline)
     return consented if isinstance(consented, KubeFailure) else Move(predecessor, consented)
@@ -90,9 +99,13 @@ async def _read_successor(kind: Kind, parent: Parent, kube: KubePort, deadline: 
     holders = (other for other in others if other.id and other.id == resource_id and not other.handed_over)
     name = meta.annotations.get(HANDED_OVER, "").partition(" ")[0]
     matches = (other for other in others if str(other.key) == name and other.moved_from == (meta.namespace, meta.name))
-    pending = (other for other in matches if not (other.deleting or (other.id and resource_id)))
+    pending = (other for other in matches if not (other.deleting or _has_unrelated_resource(other, resource_id)))
     successor = next(holders, None) or next(pending, None)
     return Move(handed_over=record is not None or successor is not None, successor=successor)
+
+
+def _has_unrelated_resource(other: OtherObject, resource_id: str) -> bool:
+    return bool(other.id and resource_id) and not other.has_replaced(resource_id)
 
 
 async def follow_rename(

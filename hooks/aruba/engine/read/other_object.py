@@ -2,12 +2,13 @@
 
 from datetime import datetime
 
-from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM
+from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM, REPLACED
 from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName, long_form
 from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import ObjectMeta, Raw
 from hooks.common.times import parse_time
@@ -138,6 +139,32 @@ class OtherObject:
     def handed_over(self) -> bool:
         """Whether it has given its resource to another object."""
         return self.recorded_value(HANDED_OVER) is not None
+
+    @property
+    def replaced(self) -> tuple[Replaced, ...]:
+        """Its earlier resources, also those that are gone."""
+        has_records = self.status.get("replaces") or self.annotation(REPLACED)
+        return read_replaced(self.meta, self.status) if has_records else ()
+
+    def has_replaced(self, resource_id: str) -> bool:
+        return any(record.id == resource_id.lower() for record in self.replaced)
+
+    def status_shows(self, resource_id: str) -> bool:
+        """Whether its status has this ID, as its resource or as one that it must still delete."""
+        replaced = (record.id for record in self.replaced if record.proven and record.collection)
+        return resource_id.lower() in (self.id.lower(), *replaced)
+
+    @property
+    def still_in_effect(self) -> Replaced | None:
+        """The resource that an edit is replacing, while the new one has no ID and its own deletion has not begun."""
+        if not self.kind.replace.fields or (self.id and not self.has_replaced(self.id)):
+            return None
+        return next((old for old in reversed(self.replaced) if old.collection and not old.deleted_at), None)
+
+    @property
+    def movable_id(self) -> str:
+        """The ID of the resource that a rename takes over; empty if there is none."""
+        return old.id if (old := self.still_in_effect) else self.id
 
     @property
     def allows_deletion(self) -> bool:

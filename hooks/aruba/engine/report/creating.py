@@ -53,7 +53,8 @@ def report_intent(assessment: Assessment, outcome: Outcome) -> PassReport:
     text = f"The resource {lost_id} was deleted in the cloud; the operator creates a new one" if lost_id else "Creating"
     live = assessment.observation.live
     pending_ids = (item.id for item in assessment.pending_replaced)
-    if old := (live.id if live and assessment.diff.replaced else next(pending_ids, "")):
+    begins = assessment.diff.replaced or assessment.move.continues_replacement
+    if old := (live.id if live and begins else next(pending_ids, "")):
         text = (
             f"Creating a new resource for the edited spec. The current resource {old} is kept until the new one is "
             "ready"
@@ -129,6 +130,8 @@ def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | Ret
         advice = _rival_advice(assessment, outcome)
         text = f"The resource {live.id} belongs to {outcome.rival}, so nothing was changed. {advice}"
         return PassReport(Phase.FAILED, Reason.INTENTION_FAILED, text, "AlreadyExists", stalled=True, error=text)
+    if assessment.move.continues_replacement:
+        return report_intent(assessment, outcome)
     text = f"Adopted {live.id}; comparing it with the spec"
     reason = Reason.SYNCHRONIZING if started else Reason.SYNCHRONIZED
     return PassReport(phase, reason, text, "Adopted", requeue_after=0.05, restart_clock=True)

@@ -16,7 +16,7 @@ _RESOURCE_FIELDS = ("origin", "appliedSpec", "defaultedFields", "hiddenFields", 
 def report_moved(assessment: Assessment) -> PassReport:
     """Reports that the object has handed its resource over."""
     successor, deleting = assessment.move.successor, assessment.parent.metadata.deleting
-    resource = assessment.previous.resource_id or "of this object"
+    resource = assessment.previous.resource_id or assessment.as_object.movable_id or "of this object"
     advice = "No action is needed" if deleting else "Delete this object; nothing is deleted in the cloud"
     if successor is None:
         text = (
@@ -40,6 +40,8 @@ def report_moved(assessment: Assessment) -> PassReport:
 def inherited_status(assessment: Assessment) -> Raw:
     """Returns what only the old object's status knows, such as the accepted password and the node pools it made."""
     old = assessment.move.predecessor
+    if old is not None and assessment.move.continues_replacement:
+        return {"replaces": [record.path for record in old.replaced if record.proven and record.collection]}
     per_object = {*CommonStatus.model_fields, "connection", *(field.name for field in assessment.kind.references)}
     old_status = old.status if old is not None and assessment.move.offered_id else {}
     return {name: value for name, value in old_status.items() if name in _RESOURCE_FIELDS or name not in per_object}

@@ -1,0 +1,176 @@
+"""A rename before or during a replacement: the old resource is kept until the new one is ready, and none is left."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from itertools import count
+from typing import Any
+
+import pytest
+
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.resizing import NEW, resize, stack, with_server
+from tests.support.shop import renamed
+from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
+from tests.unit.cli.test_plan_report import plan
+
+Object = dict[str, Any]
+RULE, JOB = "SecurityRule", "ScheduledJob"
+EDITS: dict[str, Object] = {RULE: {"port": 443}, JOB: {"cron": "0 5 * * *"}}
+REFUSAL = {"status": 400, "body": {"title": "Refused", "errors": [{"field": "Target", "message": "no"}]}}
+
+pytestmark = pytest.mark.kinds(*EDITS)
+
+
+@asynccontextmanager
+async def with_resource(kind: str, scope: str = "none") -> AsyncIterator[tuple[System, str]]:
+    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
+        await system.quirks(uniqueNames=True)
+        await kinds.active(system, kind)
+        yield system, (await system.status(kind, kinds.name(kind)))["resourceID"]
+
+
+def successor(kind: str, name: str = "second", **spec: Any) -> Object:
+    return renamed(kinds.subject(kind, **spec), name, moved_from=kinds.name(kind))
+
+
+async def edit(system: System, kind: str) -> None:
+    await system.patch(kind, kinds.name(kind), {"spec": EDITS[kind]})
+
+
+async def existing(system: System, kind: str) -> list[str]:
+    return [row["id"] for row in await system.resources(kind) if row["state"] != "Deleted"]
+
+
+async def until_ready(system: System, kind: str) -> str:
+    """Returns the ID of the new object's resource, which must be the only one."""
+
+    async def is_ready() -> bool:
+        return condition(await system.get(kind, "second"), "Ready").get("status") == "True"
+
+    await system.until(is_ready, within=400, every=2)
+    resource_id: str = (await system.status(kind, "second"))["resourceID"]
+    assert await existing(system, kind) == [resource_id]
+    return resource_id
+
+
+async def check_replaced_once(system: System, kind: str, old: str) -> None:
+    assert await until_ready(system, kind) != old
+    assert len(await system.resources(kind, everything=True)) == 2
+
+
+@pytest.mark.parametrize("kind", [pytest.param(RULE, marks=pytest.mark.quick), JOB])
+async def test_one_apply_renames_and_edits(kind: str) -> None:
+    async with with_resource(kind) as (system, old):
+        await system.apply(successor(kind, **EDITS[kind]))
+        await asyncio.sleep(3)
+        assert (await system.status(kind, "second"))["phase"] != "Pending"
+        await check_replaced_once(system, kind, old)
+        await asyncio.sleep(400)
+        assert f"{kind} default/second has taken over" in (await system.status(kind, kinds.name(kind)))["message"]
+
+
+async def test_plan_shows_the_move_and_the_replacement() -> None:
+    async with with_resource(RULE) as (system, _):
+        made = await plan(system, successor(RULE, **EDITS[RULE]))
+        assert made.summary.startswith("Plan: 1 to add, 0 to change, 1 to destroy, 1 to move.")
+
+
+@pytest.mark.parametrize(
+    ("kind", "reverted"), [pytest.param(RULE, False, marks=pytest.mark.quick), (RULE, True), (JOB, False), (JOB, True)]
+)
+async def test_the_old_resource_is_kept_while_the_new_one_is_refused(kind: str, reverted: bool) -> None:
+    async with with_resource(kind) as (system, old):
+        await system.faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
+        await edit(system, kind)
+        await asyncio.sleep(40)
+        await system.delete(kind, kinds.name(kind))
+        await asyncio.sleep(3)
+        await system.apply(successor(kind, **({} if reverted else EDITS[kind])))
+        await asyncio.sleep(100)
+        assert (await existing(system, kind), await system.get(kind, kinds.name(kind))) == ([old], None)
+        if reverted:
+            assert await until_ready(system, kind) == old
+        else:
+            await system.admin("DELETE", "faults")
+            await check_replaced_once(system, kind, old)
+
+
+async def test_the_old_object_waits_for_a_slow_successor() -> None:
+    async with with_resource(RULE) as (system, old):
+        await system.faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
+        await edit(system, RULE)
+        await asyncio.sleep(40)
+        await system.apply(successor(RULE, port="90-80"))
+        await system.delete(RULE, kinds.name(RULE))
+        await asyncio.sleep(60)
+        assert await existing(system, RULE) == [old]
+        await system.admin("DELETE", "faults")
+        await system.patch(RULE, "second", {"spec": EDITS[RULE]})
+        await check_replaced_once(system, RULE, old)
+
+
+async def test_a_replacement_is_handed_over_only_once() -> None:
+    async with with_resource(RULE) as (system, _):
+        await system.faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
+        await edit(system, RULE)
+        await asyncio.sleep(10)
+        await system.apply(successor(RULE, **EDITS[RULE]))
+        await asyncio.sleep(10)
+        await system.apply(successor(RULE, "third", port=444))
+        await asyncio.sleep(10)
+        assert "belongs to SecurityRule default/second" in (await system.status(RULE, "third"))["message"]
+
+
+@pytest.mark.parametrize("kind", EDITS)
+async def test_the_new_object_finds_the_result_of_a_lost_response(kind: str) -> None:
+    async with with_resource(kind, scope="any") as (system, old):
+        await system.quirks(uniqueNames=False)
+        lost = {"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": {"delay": 2, "drop": "after"}}
+        await system.faults(lost)
+        await edit(system, kind)
+        await asyncio.sleep(1.8)
+        await system.delete(kind, kinds.name(kind))
+        await system.apply(successor(kind, **EDITS[kind]))
+        await check_replaced_once(system, kind, old)
+
+
+@pytest.mark.kinds("CloudServer")
+async def test_a_resize_ends_while_the_old_object_exists() -> None:
+    async with with_server() as (system, old):
+        await resize(system)
+        await system.until(lambda: system.calls(method="DELETE"), every=0.01)
+        await system.apply(renamed(stack(flavorName=NEW, resizePolicy="Replace")[-1], "second", moved_from="shop"))
+        assert await until_ready(system, "CloudServer") != old
+
+
+@pytest.mark.parametrize("rename_first", [False, True])
+@pytest.mark.parametrize("write", range(1, 9))
+async def test_a_kill_after_any_write(write: int, rename_first: bool) -> None:
+    """The writes are those of the replacement, or those of the hand-over of a refused replacement."""
+    async with with_resource(RULE, scope="any") as (system, old):
+        await system.quirks(uniqueNames=False)
+        if rename_first:
+            await system.faults({"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": REFUSAL})
+            await edit(system, RULE)
+            await asyncio.sleep(3)
+        writes, killed = count(0), asyncio.Event()
+        for host in (CLOUD, KUBE):
+
+            async def dying(scope: Any, receive: Any, send: Any, app: Any = system.net.hosts[host]) -> None:
+                await app(scope, receive, send)
+                if scope["method"] != "GET" and "securityrules" in scope["path"].lower() and next(writes) == write:
+                    system.net.cut(HOOKS)
+                    killed.set()
+
+            system.net.hosts[host] = dying
+        await (system.apply(successor(RULE, **EDITS[RULE])) if rename_first else edit(system, RULE))
+        await asyncio.wait_for(killed.wait(), 60)
+        if not rename_first:
+            await system.apply(successor(RULE, **EDITS[RULE]))
+        await system.delete(RULE, kinds.name(RULE))
+        system.operator = system.start_hooks()
+        await check_replaced_once(system, RULE, old)
