@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 
+from hooks.aruba.model.annotations import REPLACED, SUSPEND
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.resizing import NEW, resize, stack, with_server
@@ -104,17 +105,19 @@ async def test_the_old_object_waits_for_a_slow_successor() -> None:
         await system.faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
         await edit(system, RULE)
         await asyncio.sleep(40)
-        await system.apply(successor(RULE, port="90-80"))
+        await system.apply(
+            renamed(successor(RULE, **EDITS[RULE]), "second", moved_from=kinds.name(RULE), suspend="true")
+        )
         await system.delete(RULE, kinds.name(RULE))
         await asyncio.sleep(60)
         assert await existing(system, RULE) == [old]
         await system.admin("DELETE", "faults")
-        await system.patch(RULE, "second", {"spec": EDITS[RULE]})
+        await system.patch(RULE, "second", {"metadata": {"annotations": {SUSPEND: None}}})
         await check_replaced_once(system, RULE, old)
 
 
 async def test_a_replacement_is_handed_over_only_once() -> None:
-    async with with_resource(RULE) as (system, _):
+    async with with_resource(RULE) as (system, old):
         await system.faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
         await edit(system, RULE)
         await asyncio.sleep(10)
@@ -123,6 +126,30 @@ async def test_a_replacement_is_handed_over_only_once() -> None:
         await system.apply(successor(RULE, "third", port=444))
         await asyncio.sleep(10)
         assert "belongs to SecurityRule default/second" in (await system.status(RULE, "third"))["message"]
+        await system.admin("DELETE", "faults")
+        await check_replaced_once(system, RULE, old)
+
+
+async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
+    async with with_resource(RULE) as (system, old):
+        await system.quirks(uniqueNames=False)
+        await system.faults({"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": {"status": 500}})
+        await edit(system, RULE)
+        await asyncio.sleep(35)
+        kube, killed = system.net.hosts[KUBE], asyncio.Event()
+
+        async def dying(scope: Any, receive: Any, send: Any) -> None:
+            await kube(scope, receive, send)
+            is_patch = scope["method"] == "PATCH" and scope["path"].endswith("/second") and not killed.is_set()
+            if is_patch and REPLACED in (await system.get(RULE, "second"))["metadata"]["annotations"]:
+                system.net.cut(HOOKS)
+                killed.set()
+
+        system.net.hosts[KUBE] = dying
+        await system.apply(successor(RULE, **EDITS[RULE]))
+        await asyncio.wait_for(killed.wait(), 60)
+        system.operator = system.start_hooks()
+        await check_replaced_once(system, RULE, old)
 
 
 @pytest.mark.parametrize("kind", EDITS)

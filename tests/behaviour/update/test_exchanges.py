@@ -16,7 +16,7 @@ from tests.support.console import last_call
 from tests.support.manifests import ref
 from tests.support.resizing import OLD, servers
 from tests.support.stacks import stack_of
-from tests.support.system import System, running_system
+from tests.support.system import CLOUD, System, running_system
 from tests.unit.cli.test_plan_report import plan
 
 Object = dict[str, Any]
@@ -138,10 +138,16 @@ async def test_a_server_keeps_its_address_if_the_other_one_is_protected() -> Non
 @pytest.mark.kinds(SERVER, "DBaaS")
 async def test_an_address_moves_to_another_kind_before_the_server_sees_it_free() -> None:
     async with with_servers({"a": "a"}, **BLIND) as system:
-        since = await last_call(system)
-        await system.patch(SERVER, "server-a", {"spec": {"elasticIPReference": None}})
-        await system.until(lambda: system.writes(since), every=0.01)
-        await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: "true"}}})
+        cloud = system.net.hosts[CLOUD]
+
+        async def suspending(scope: Any, receive: Any, send: Any) -> None:
+            if scope["method"] == "POST" and "/cloudServers/" in scope["path"]:
+                system.net.hosts[CLOUD] = cloud
+                await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: "true"}}})
+            await cloud(scope, receive, send)
+
+        system.net.hosts[CLOUD] = suspending
+        await apply(system, {"a": "a"}, elasticIPReference=ref("address-b"))
         missing = [
             item for item in kinds.needs("DBaaS") if not await system.get(item["kind"], item["metadata"]["name"])
         ]
