@@ -59,6 +59,8 @@ def from_response(live: Live) -> list[Raw] | None:
 
 def _to_request_shape(pool: Any) -> Raw:
     scaling = raw_at(pool, "autoscaling")
+    if scaling is None and not raw_at(pool, "maxCount"):
+        scaling = False  # a response may omit false values, and a pool without an upper bound cannot scale
     fields = {name: raw_at(pool, name) for name in ("name", "nodes", *(("minCount", "maxCount") if scaling else ()))}
     for name in ("instance", "dataCenter"):
         fields[name] = raw_at(pool, f"{name}.code") or raw_at(pool, f"{name}.name") or raw_at(pool, name)
