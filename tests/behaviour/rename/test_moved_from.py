@@ -144,7 +144,8 @@ async def test_the_contents_of_a_server_that_is_asked_for_stay_too():
         since = await last_call(system)
         await system.apply(renamed(old[0], "store", resource_name="shop"))
         await prune(system, old[::-1])
-        assert "DBaaS default/store asks" in await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        assert "DBaaS default/store asks" in await until_reason(system, "DBaaS", "DeletionBlocked")
+        await until_reason(system, "DBaaSDatabase", "WaitingForOwner")
         await asyncio.sleep(120)
         assert await system.writes(since) == []
 

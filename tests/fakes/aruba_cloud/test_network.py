@@ -182,7 +182,7 @@ async def test_a_rule_put_takes_no_location_and_answers_with_the_port_as_an_obje
     answer = await session.call("PUT", rule, body)
     assert answer.json()["properties"]["port"] == {"value": "22"}
     shown = await session.get(rule)
-    assert (shown["metadata"]["name"], shown["metadata"]["tags"]) == ("ssh", [])  # a rule never has tags
+    assert (shown["metadata"]["name"], shown["metadata"]["tags"]) == ("ssh", ["new-tag"])
     assert shown["properties"]["port"] == "22"
 
 

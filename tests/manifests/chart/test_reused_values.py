@@ -13,6 +13,8 @@ from tools.charts import CHART, COMPONENT, merge_values
 
 UNSET = at("options.httpSources", None)
 """A new list stays unset, and the process then has the same default."""
+TOKEN_HOST = at("config.auth.idp", "https://mylogin.aruba.it/auth")
+"""The value that the changelog tells users to set, because the old default names a host that Aruba has left."""
 
 
 @pytest.mark.parametrize(
@@ -23,6 +25,7 @@ def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, 
     file = f"helm/{chart.name}/values.yaml"
     reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
     shutil.copy(released(commit, tmp_path, file) / file, reused)
+    values = merge_values(values, TOKEN_HOST) if chart == CHART else values
     assert objects(values, chart=reused) == objects(values if chart == CHART else values | UNSET, chart=chart)
 
 

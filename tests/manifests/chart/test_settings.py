@@ -227,7 +227,8 @@ def test_case_109_the_operator_accepts_the_charts_settings(mode):
     found = objects(MODES[mode])
     loaded = Settings.load(*given(found))
     assert loaded.faults == ()
-    assert loaded.warnings == ()
+    old_host = mode.startswith("upstream")  # the values of the Go operator's chart
+    assert [warning.partition(":")[0] for warning in loaded.warnings] == (["keycloak-url"] if old_host else [])
 
 
 @pytest.mark.parametrize("mode", MODES)

@@ -37,7 +37,7 @@ WITNESSES = {
     "check_data_of_unknown_owner": Witness(602, CONTENT),
     "check_deleted_with_kept_owner": Witness(764, WITH_OWNER),
     "check_kept_owner_delay": Witness(19, WITH_OWNER),
-    "check_waiting_owner": Witness(35, "destroyed .* which has to wait"),
+    "check_deleted_together": Witness(35, "destroyed .* which has to wait"),
     "check_pending_move": Witness(145, STILL_WANTED),
     "check_other_claimants": Witness(177, STILL_WANTED),
     "check_protected_descendants": Witness(146, HALF_DONE),

@@ -127,15 +127,11 @@ def check_kept_owner_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
             yield Objection(text, ObjectionEffect.DELAY, DELAYED, until)
 
 
-def check_waiting_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Keeps what is deleted together with an owner until that owner has found nothing to wait for."""
+def check_deleted_together(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Keeps what is deleted together with an owner or a source until that one has found nothing to wait for."""
     if (owner := awaited_owner(ctx)) and _owner_policies_apply(ctx, facts):
         cause = f"It was deleted together with {owner.object}, whose deletion has not begun: see that object's message"
         yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}", ObjectionEffect.WAIT, WAITING_FOR_OWNER)
-
-
-def check_waiting_source(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Keeps a copy that is deleted together with its source while the source must stay."""
     if facts.awaited_source is not None:
         source, user = facts.awaited_source
         wait = f"which is still used by {user}" if user else "whose deletion has not begun: see that object's message"
@@ -366,8 +362,7 @@ GUARDS = (
     check_data_of_unknown_owner,
     check_deleted_with_kept_owner,
     check_kept_owner_delay,
-    check_waiting_owner,
-    check_waiting_source,
+    check_deleted_together,
     check_pending_move,
     check_other_claimants,
     check_protected_descendants,

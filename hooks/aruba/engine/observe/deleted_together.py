@@ -92,8 +92,8 @@ def _has_passed_guards(other: OtherObject) -> bool:
 
 
 def _fate_of_copy(copy: OtherObject) -> UserFate:
-    """Another copy that is being deleted is no obstacle unless it is blocked: it may be waiting for this one."""
-    return UserFate.LEAVES if copy.deleting and copy.reason != "DeletionBlocked" else UserFate.WAITS
+    """Another copy counts only if its deletion is blocked, so that a person can delete the copies one by one."""
+    return UserFate.WAITS if copy.reason == "DeletionBlocked" else UserFate.LEAVES
 
 
 ListUsers = Callable[[OtherObject], Awaitable[Sequence[OtherObject] | KubeFailure]]
