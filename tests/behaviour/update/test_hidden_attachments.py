@@ -42,6 +42,7 @@ OTHERS: list[Object] = [
     {"emptyListIs404": True, "pageLimit": 2},
 ]
 ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
+ELSEWHERE |= {"parts_linger", "parts_without_uri", "mirror_stays"}
 ELSEWHERE |= {"omitted", "drops_tags", "rule_busies_group", "target_kind_as_sent", "advanced_needs_dhcp", "release_lag"}
 ELSEWHERE |= {"create_fails", "order_refused", "restore_locks_backup", "peer_reserved", "address_in_engine"}
 ELSEWHERE |= {"engine_aliases", "default_stays"}
