@@ -131,7 +131,20 @@ class ShadowCloud:
             if isinstance(found, Failure):
                 return found
             live = found
+        elif live is not None and self._may_lack_tags(tenant, path, live):
+            found = await self._load_item(tenant, path, live.id)
+            if isinstance(found, Failure):
+                return found
+            if found is not None and found.tags and rows.get(live.id.lower()) is live:
+                live = rows.put(Live({**live.body, "metadata": found.body["metadata"]}))
         return Reading(live, self._clock.now())
+
+    def _may_lack_tags(self, tenant: str, path: str, row: Live) -> bool:
+        """Whether a row that the plan has not changed has no tags, although its own URL may show some."""
+        kind = self._kinds.get(path.rpartition("/")[2])
+        if row.tags or kind is None or kind.collection.flat or kind.collection.drops_tags or _is_planned(row.id):
+            return False
+        return not any(call.path.lower() == f"{path}/{row.id}".lower() for call in self.sent)
 
     async def project_visibility(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline

@@ -12,6 +12,7 @@ from tests.support.edits import up_to_date
 from tests.support.manifests import make, ref
 from tests.support.shop import annotate, until_gone
 from tests.support.system import System, running_system
+from tests.unit.cli.test_plan_report import plan
 
 RULE = "SecurityRule", kinds.name("SecurityRule")
 
@@ -65,3 +66,13 @@ async def test_a_refused_replacement_names_the_member_that_would_explain_it(memb
         await asyncio.sleep(100)
         message = await until_reason(system, RULE[0], "ValidationFailed", RULE[1])
         assert f"does not show {member} of the replaced resource" in message
+
+
+async def test_plan_shows_the_tags_that_a_list_omits() -> None:
+    async with running_system() as system:
+        await system.quirks(listsOmitTags=True)
+        await kinds.active(system, "Project")
+        await system.apply(make("VPC", "shop", {"projectReference": ref("shop"), "tags": ["first"]}))
+        await system.until(system.all_active)
+        made = await plan(system, make("VPC", "shop", {"projectReference": ref("shop"), "tags": ["second"]}))
+        assert "first" in str(made.data["changes"])
