@@ -198,3 +198,14 @@ async def test_an_ambiguous_child_keeps_its_siblings(together: bool) -> None:
         await nothing_is_deleted(system)
         await system.admin("DELETE", f"resources/{first['id']}")
         await system.until(system.all_gone, within=400)
+
+
+async def test_a_project_does_not_wait_in_a_circle_for_a_vpc_whose_reference_is_broken() -> None:
+    async with running_system() as system:
+        items = stack_of("server")
+        await up(system, *items)
+        await system.patch("VPC", "shop", {"spec": {"projectReference": {"name": "typo"}}})
+        await asyncio.sleep(5)
+        await delete(system, *((item["kind"], item["metadata"]["name"]) for item in items))
+        await system.until(system.all_gone, within=400)
+        assert await system.resources() == []

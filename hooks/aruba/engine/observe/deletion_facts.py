@@ -132,7 +132,7 @@ async def observe_deletion(
     found = await _read_tree(ctx, observation, facts, dependents, lister)
     if isinstance(found, KubeFailure):
         return DeletionState(Dependents(failure=found))
-    return DeletionState(dependents, await _read_cloud(ctx, observation, found, dependents, ports.cloud, deadline))
+    return DeletionState(dependents, await _read_cloud(ctx, observation, found, dependents, ports.cloud, lister))
 
 
 async def _read_tree(
@@ -200,9 +200,10 @@ async def _read_cloud(
     facts: DeletionFacts,
     dependents: Dependents,
     cloud: CloudPort,
-    deadline: Deadline,
+    lister: _ObjectLister,
 ) -> DeletionFacts:
     """Adds what the cloud shows before the first child is deleted, and again before the resource is deleted."""
+    deadline = lister.deadline
     if not facts.deletes_resource:
         return await _read_descendants_in_cloud(ctx, facts, cloud, deadline)
     if not facts.may_exist or (dependents.outside_users and not dependents.copies_await_check):
@@ -217,10 +218,23 @@ async def _read_cloud(
     if not facts.deletes_children:
         return facts
     unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
-    live = observation.live if any(found.rows for found in unmanaged) else None
-    if live and (presets := await find_presets(ctx, live, _contents_since(ctx), cloud, deadline)):
-        unmanaged = await _find_unmanaged_in_tree(ctx, facts, [preset.live.id for preset in presets], cloud, deadline)
+    if observation.live and any(found.rows for found in unmanaged):
+        presets = await find_presets(ctx, observation.live, _contents_since(ctx), cloud, deadline)
+        if ids := [*(preset.live.id for preset in presets), *await _ids_awaiting_users(ctx, lister)]:
+            unmanaged = await _find_unmanaged_in_tree(ctx, facts, ids, cloud, deadline)
     return facts._replace(unmanaged=unmanaged)
+
+
+async def _ids_awaiting_users(ctx: Context, lister: _ObjectLister) -> list[str]:
+    """Returns the resources of the Namespace whose deletion waits only for their users, which may wait for this object.
+
+    An object whose reference to its owner is broken does not count as a child, but its resource is still inside.
+    """
+    kinds = ctx.catalog.children(ctx.kind)
+    if await lister.load(kinds):
+        return []  # they count as somebody else's
+    others = (other for kind in kinds for other in lister[kind] if other.namespace == ctx.parent.metadata.namespace)
+    return [other.id for other in others if other.id and other.deleting and other.reason == "InUse"]
 
 
 async def _read_descendants_in_cloud(
@@ -235,12 +249,12 @@ async def _read_descendants_in_cloud(
 
 
 async def _find_unmanaged_in_tree(
-    ctx: Context, facts: DeletionFacts, preset_ids: Sequence[str], cloud: CloudPort, deadline: Deadline
+    ctx: Context, facts: DeletionFacts, leaving_ids: Sequence[str], cloud: CloudPort, deadline: Deadline
 ) -> tuple[UnmanagedContents, ...]:
     tree = [ctx.as_object, *(descendant.object for descendant in facts.descendants)]
     users = (*facts.outside_users, *(user for descendant in facts.descendants for user in descendant.outside_users))
     user_ids = (user.id for user in users)  # the guards ask their objects whether they really leave
-    leaving = {resource_id.lower() for resource_id in (*user_ids, *preset_ids)}
+    leaving = {resource_id.lower() for resource_id in (*user_ids, *leaving_ids)}
     return await find_unmanaged(ctx, tree, _contents_since(ctx), cloud, deadline, leaving)
 
 
