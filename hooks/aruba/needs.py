@@ -82,6 +82,12 @@ NEEDS = (
         )
     ),
     Need(
+        "properties.network.address",
+        ("Subnet",),
+        "is the range of a route that refers to the subnet",
+        "Krateo reports the range of a Basic subnet",
+    ),
+    Need(
         "properties.flavor.name",
         ("CloudServer",),
         "is the flavor to which a failed resize can return",

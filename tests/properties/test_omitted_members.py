@@ -30,11 +30,16 @@ async def members_by_kind(system: System, kind: str) -> dict[str, list[str]]:
 async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
     async with running_system() as system:
         members = await members_by_kind(system, kind)
-        omitted = [{"kind": of, "member": one} for of in members for one in members[of] if not is_needed(of, one)]
-        assert omitted
+    omitted = [{"kind": of, "member": one} for of in members for one in members[of] if not is_needed(of, one)]
+    assert omitted
+    async with running_system() as system:  # the objects that the subject refers to never see these members either
+        await system.quirks(omitted=omitted)
+        await prepare(system, kind)
         life = Life(system, kind, 1)
         await life.run(omitted)
         assert life.stops == []
+        if kind in ("VPCPeeringRoute", "VPNRoute"):  # a Project needs a name or a link to recognise a mirror or a part
+            await system.quirks(omitted=[])
         if kind != "Project":
             await system.delete("Project", "shop")
             await system.until(system.all_gone, within=600, every=1)

@@ -136,9 +136,13 @@ def normalize(values: dict[str, Any]) -> dict[str, Any]:
 
 
 def allows_tcp(rule: Live, direction: str, port: int | None = None) -> bool:
-    """Whether a rule in the cloud lets TCP pass in this direction: on `port`, or on any port if that is None."""
+    """Whether a rule in the cloud may let TCP pass in this direction: on `port`, or on any port if that is None.
+
+    Only a value that the cloud shows can contradict that.
+    """
     rule = from_response(rule)
-    if str(rule.get("direction")).lower() != direction.lower() or rule.get("protocol") not in ("TCP", "ANY"):
+    shown_direction, protocol = str(rule.get("direction") or direction), rule.get("protocol") or "TCP"
+    if shown_direction.lower() != direction.lower() or protocol not in ("TCP", "ANY"):
         return False
     ports = PORTS.fullmatch(rule.get("port") or "*")
     return port is None or ports is None or int(ports[1]) <= port <= int(ports[2] or ports[1])

@@ -19,7 +19,8 @@ endpoints.
 _REST = """\
 Any other member may be missing. A field that the cloud does not show is unknown: an edit is sent if a request
 can carry it, but drift goes unnoticed. `make exhaustive` omits each member of each kind in turn, and runs the life of
-an object.
+an object. If the subnet of a tunnel or the mirror of a peering shows neither a name nor a link, it blocks the deletion
+of its Project, and the message gives its ID.
 
 A hidden `apiServerAccessProfile` of a KaaS looks like an API server without restrictions. A change could then clear an
 allow-list that the spec does not have, so keep the list in `spec.apiServer`. `probe --managed` exits with 1 if the
