@@ -45,7 +45,8 @@ def restrict_to_scope(ctx: Context, found: Observation) -> Observation:
             and tuple(row for row in found.name_conflicts if may_adopt(ctx, row.id)),
         )
     if found.violation is None:
-        is_unproven = found.state is ResourceState.AMBIGUOUS and not (ctx.previous.resource_id or live.tags)
+        may_be_own = found.state is ResourceState.AMBIGUOUS or is_from_lost_request(ctx, live)
+        is_unproven = may_be_own and not (ctx.previous.resource_id or live.tags)
         return refuse_adoption(ctx, missing_evidence(ctx, live) if is_unproven else ())
     text = found.violation.text.replace(live.id, "ID not shown")
     return Observation(found.state, violation=found.violation._replace(text=text))
