@@ -213,6 +213,7 @@ SUBNET = Kind(
             body=("type", "default", "network", "dhcp"),
             metadata=("name", "tags"),
             doubtful=("dhcp.enabled",),
+            whole=("dhcp.range",),
         ),
     ),
     checks=(Check(("cidr",), cidr_must_be_valid), Check(("dhcp.range.start",), dhcp_must_fit)),

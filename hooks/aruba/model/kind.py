@@ -105,6 +105,8 @@ class Put(NamedTuple):
     """Fields that a resource may really lack, so that the spec's value does not replace a missing one."""
     repeated: tuple[str, ...] = ()
     """Properties that the request cannot change, but repeats exactly as the cloud shows them."""
+    whole: tuple[str, ...] = ()
+    """Nested properties that the API refuses if a member is missing. The request then omits them."""
 
 
 class Action(NamedTuple):

@@ -14,7 +14,7 @@ from hooks.aruba.engine.read.references import ResolvedRefs, reference_uri
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag, resource_name, tag_of
-from hooks.aruba.model.fields import FieldSpec, plain, set_at, value_at
+from hooks.aruba.model.fields import FieldSpec, plain, raw_at, set_at, value_at
 from hooks.aruba.model.kind import Action, Kind, Put, Rotate, Switch
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.schema import BaseSpec
@@ -167,8 +167,18 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
                 value = keyed.request(field, spec, cloud_items, subject.owned_keys.get(field.name, ()))
             if value is not None:
                 set_at(properties, field.at.path, value)
+        _drop_incomplete(kind, put, properties)
         body["properties"] = kind.translation.write(properties) if put.translated and kind.translation else properties
     return body
+
+
+def _drop_incomplete(kind: Kind, put: Put, properties: Raw) -> None:
+    """Removes the nested properties of which the cloud shows only a part, although it accepts them only whole."""
+    for path in put.whole:
+        members = (field.at.path for field in kind.fields if field.at and field.at.path.startswith(f"{path}."))
+        if raw_at(properties, path) is not None and any(raw_at(properties, member) is None for member in members):
+            parent, _, name = path.rpartition(".")
+            set_at(properties, parent, {key: value for key, value in raw_at(properties, parent).items() if key != name})
 
 
 def _put_metadata(subject: PutSubject, put: Put, live: Live) -> Raw:
