@@ -30,7 +30,8 @@ async def members_by_kind(system: System, kind: str) -> dict[str, list[str]]:
 async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
     async with running_system() as system:
         members = await members_by_kind(system, kind)
-    omitted = [{"kind": of, "member": one} for of in members for one in members[of] if not is_needed(of, one)]
+    pairs = ((name, member) for name in members for member in members[name])
+    omitted = [{"kind": name, "member": member} for name, member in pairs if not is_needed(name, member)]
     assert omitted
     async with running_system() as system:  # the objects that the subject refers to never see these members either
         await system.quirks(omitted=omitted)
@@ -67,7 +68,7 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
     """Tags, name and creation time are needed only here. A missing property is named by its field in the spec."""
     async with running_system() as system:
         members = (await members_by_kind(system, kind))[kind]
-        for number, member in enumerate((one for one in members if one.count(".") <= 1), 1):
+        for number, member in enumerate((path for path in members if path.count(".") <= 1), 1):
             life = Life(system, kind, number)
             await life.run([{"kind": kind, "member": member}], lose_response=True)
             with subtests.test(member):

@@ -109,6 +109,6 @@ def plan_retry(ctx: Context, failure: Failure, rule: FailureRule, began: datetim
 
 
 def _refused_since(ctx: Context, rule: FailureRule, is_invalid: bool) -> datetime:
-    """Returns the start of the series of refusals. An edit starts a new one, and so does a first validation error."""
+    """Returns when the cloud first refused the request. An edit or a first validation error resets that time."""
     is_new = ctx.edited or (is_invalid and ctx.previous.condition("Ready").get("reason") != rule.reason)
     return ctx.now if is_new else min(ctx.previous.refused_since or ctx.now, ctx.now)
