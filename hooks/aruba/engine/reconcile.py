@@ -14,7 +14,8 @@ from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.engine.decide.step import Step, restrict_step
 from hooks.aruba.engine.observe.attachments import observe_attachments
 from hooks.aruba.engine.observe.claimants import CandidateCache
-from hooks.aruba.engine.observe.deletion_facts import DeletionState, observe_deletion
+from hooks.aruba.engine.observe.deletion import observe_deletion
+from hooks.aruba.engine.observe.deletion_facts import DeletionState
 from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, was_just_deleted
 from hooks.aruba.engine.observe.detach_guard import block_protected_detach
 from hooks.aruba.engine.observe.diff import compute_diff, prioritize_changes

@@ -1,0 +1,151 @@
+"""Collects the facts for a deletion: first from Kubernetes (`deletion_tree`), and then from the cloud."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from hooks.aruba.engine.observe.claimants import CandidateCache
+from hooks.aruba.engine.observe.deleted_together import (
+    awaited_owner,
+)
+from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionState, deletion_requested_at
+from hooks.aruba.engine.observe.deletion_tree import ObjectLister, read_tree
+from hooks.aruba.engine.observe.dependents import (
+    Dependents,
+    has_cascade_started,
+    list_dependents,
+)
+from hooks.aruba.engine.observe.holders import find_hold
+from hooks.aruba.engine.observe.leftovers import find_leftovers, find_presets
+from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
+from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.unmanaged import UnmanagedContents, find_unmanaged
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.status import History
+from hooks.aruba.model.annotations import USED_BY
+from hooks.aruba.model.ports import CloudPort, Ports
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+
+
+async def observe_deletion(
+    ctx: Context, observation: Observation, cache: CandidateCache, ports: Ports, deadline: Deadline
+) -> DeletionState:
+    """Returns the dependents and the facts. Whatever cannot be read makes the dependents unknown."""
+    previous = ctx.previous
+    if ctx.goal not in (Goal.DELETE, Goal.ORPHAN) or ctx.history is History.DELETED:
+        return DeletionState()
+    state, kube = observation.state, ports.kube
+    is_only_record = ctx.kind.invocation and previous.resource_id  # a renamed object may still need it
+    absent = state in (ResourceState.GONE, ResourceState.NOT_OURS) and not is_only_record
+    may_exist = not absent and bool(previous.resource_id or ctx.attempt.at or observation.live)
+    may_exist = may_exist or ctx.as_object.still_in_effect is not None
+    facts = DeletionFacts(ctx.goal is Goal.DELETE and state is not ResourceState.NOT_OURS, False, may_exist)
+    if state is ResourceState.GONE and ctx.goal is Goal.DELETE:
+        facts = facts._replace(leftovers=await find_leftovers(ctx, ports.cloud, kube, deadline))
+    if previous.delete_accepted or (ctx.tenant_violations and ctx.goal is Goal.DELETE and may_exist):
+        return DeletionState(facts=facts)
+    if ctx.policy_failure is not None:
+        return DeletionState(Dependents(failure=ctx.policy_failure))
+    is_delayed = ctx.now < deletion_requested_at(ctx) + ctx.settings.deletion_delay
+    if may_exist and (is_delayed or (facts.deletes_resource and awaited_owner(ctx))):
+        return DeletionState(facts=facts)  # what is read now would have to be read again
+    dependents = await _drop_foreign_children(ctx, await list_dependents(ctx, kube, deadline), kube, deadline)
+    if dependents.failure is not None:
+        return DeletionState(dependents)
+    if ctx.policies.deletion == "orphan":  # the way out of every deadlock: users do not stop it
+        dependents = Dependents(children=dependents.children)
+    cascades = bool(dependents.children) and not has_cascade_started(previous.raw) and ctx.policies.deletion != "orphan"
+    facts, lister = facts._replace(deletes_children=cascades), ObjectLister(cache, kube, deadline)
+    found = await read_tree(ctx, observation, facts, dependents, lister)
+    if isinstance(found, KubeFailure):
+        return DeletionState(Dependents(failure=found))
+    return DeletionState(dependents, await _read_cloud(ctx, observation, found, dependents, ports.cloud, lister))
+
+
+async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort, deadline: Deadline) -> Dependents:
+    """Drops the children in other Namespaces that may neither block this deletion nor be deleted with it.
+
+    The admission policies refuse to delete an object that is protected or has the annotation used-by.
+    """
+    foreign = [child for child in found.children if not ctx.relatives.may_block(child)]
+    namespaces = await read_namespace_annotations(foreign, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return Dependents(failure=namespaces)
+    undeletable = {obj.uid for obj in foreign if policies_of(ctx, obj, namespaces).protected or obj.annotation(USED_BY)}
+    return found._replace(children=tuple(child for child in found.children if child.uid not in undeletable))
+
+
+async def _read_cloud(
+    ctx: Context,
+    observation: Observation,
+    facts: DeletionFacts,
+    dependents: Dependents,
+    cloud: CloudPort,
+    lister: ObjectLister,
+) -> DeletionFacts:
+    """Adds what the cloud shows before the first child is deleted, and again before the resource is deleted."""
+    deadline = lister.deadline
+    if not facts.deletes_resource:
+        return await _read_descendants_in_cloud(ctx, facts, cloud, deadline)
+    if not facts.may_exist or (dependents.outside_users and not dependents.copies_await_check):
+        return facts
+    resource_id = observation.live.id if observation.live is not None else ctx.previous.resource_id
+    is_next = observation.live is not None and not dependents.children
+    if (facts.deletes_children or is_next) and ctx.path and resource_id and not dependents.outside_users:
+        since, uri = max(deletion_requested_at(ctx), ctx.now - MaxAge.TO_CONFIRM), f"{ctx.path}/{resource_id}"
+        holders = (holder for holder in ctx.kind.held_by if holder.risk and not _accepts_risk(ctx, holder.collection))
+        holds = [await find_hold(ctx, holder, uri, since, cloud, deadline) for holder in holders]
+        facts = facts._replace(holds=tuple(holds))
+    if not facts.deletes_children:
+        return facts
+    unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
+    if observation.live and any(found.rows for found in unmanaged):
+        presets = await find_presets(ctx, observation.live, _contents_since(ctx), cloud, deadline)
+        if ids := [*(preset.live.id for preset in presets), *await _ids_awaiting_users(ctx, lister)]:
+            unmanaged = await _find_unmanaged_in_tree(ctx, facts, ids, cloud, deadline)
+    return facts._replace(unmanaged=unmanaged)
+
+
+async def _ids_awaiting_users(ctx: Context, lister: ObjectLister) -> list[str]:
+    """Returns the resources of the Namespace whose deletion waits only for their users, which may wait for this object.
+
+    An object whose reference to its owner is broken does not count as a child, but its resource is still inside.
+    """
+    kinds = ctx.catalog.children(ctx.kind)
+    if await lister.load(kinds):
+        return []  # they count as somebody else's
+    others = (other for kind in kinds for other in lister[kind] if other.namespace == ctx.parent.metadata.namespace)
+    return [other.id for other in others if other.id and other.deleting and other.reason == "InUse"]
+
+
+async def _read_descendants_in_cloud(
+    ctx: Context, facts: DeletionFacts, cloud: CloudPort, deadline: Deadline
+) -> DeletionFacts:
+    """Adds the contents of the resources that are deleted although this one is kept, as in an adopted project."""
+    lost = {descendant.object.uid for descendant in facts.descendants if descendant.loses_resource}
+    if not (lost and ctx.path) or ctx.tenant_violations:
+        return facts
+    unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
+    return facts._replace(unmanaged=tuple(found for found in unmanaged if found.container.uid in lost))
+
+
+async def _find_unmanaged_in_tree(
+    ctx: Context, facts: DeletionFacts, leaving_ids: Sequence[str], cloud: CloudPort, deadline: Deadline
+) -> tuple[UnmanagedContents, ...]:
+    tree = [ctx.as_object, *(descendant.object for descendant in facts.descendants)]
+    users = (*facts.outside_users, *(user for descendant in facts.descendants for user in descendant.outside_users))
+    user_ids = (user.id for user in users)  # the guards ask their objects whether they really leave
+    leaving = {resource_id.lower() for resource_id in (*user_ids, *leaving_ids)}
+    return await find_unmanaged(ctx, tree, _contents_since(ctx), cloud, deadline, leaving)
+
+
+def _contents_since(ctx: Context) -> datetime:
+    return max(deletion_requested_at(ctx), ctx.now - MaxAge.OF_HOLDERS_AFTER_REFUSAL)
+
+
+def _accepts_risk(ctx: Context, collection: str) -> bool:
+    """Whether `allow-delete` is set on the object, or on a deleted owner that the same copies would hold."""
+    owners = (owner.object for owner in ctx.ancestors if owner.verified and owner.object.deleting)
+    held = (other for other in (ctx.as_object, *owners) if any(h.collection == collection for h in other.kind.held_by))
+    return any(other.allows_deletion for other in held)

@@ -1,0 +1,216 @@
+"""Reads from Kubernetes what a deletion affects: descendants, their users, and claims to resources (protocol §9.4)."""
+
+from collections.abc import Mapping, Sequence
+from functools import partial
+
+from hooks.aruba.engine.observe.claimants import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
+from hooks.aruba.engine.observe.deleted_together import (
+    AwaitedSource,
+    UserFate,
+    UserForecast,
+    is_in_cascade,
+)
+from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
+from hooks.aruba.engine.observe.dependents import (
+    Dependents,
+    has_cascade_started,
+    list_descendants,
+    list_users,
+)
+from hooks.aruba.engine.observe.observation import Observation
+from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations, was_recovered
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.moves import follow_rename
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.owners import read_source
+from hooks.aruba.engine.read.policies import Policies, keeps_resource
+from hooks.aruba.engine.read.status import origin_of, read_status
+from hooks.aruba.model.annotations import INSTALLATION, create_attempt
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import named_references
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+
+
+class ObjectLister:
+    """Lists all objects of a kind on demand, at most once per pass."""
+
+    def __init__(self, cache: CandidateCache, kube: KubePort, deadline: Deadline) -> None:
+        self._cache, self.kube, self.deadline = cache, kube, deadline
+        self._objects: dict[str, list[OtherObject]] = {}
+
+    async def load(self, kinds: Sequence[Kind]) -> KubeFailure | None:
+        new = list({str(kind): kind for kind in kinds if str(kind) not in self._objects}.values())
+        results = await self.kube.gather(self.kube.list_objects(kind.names.plural, "", self.deadline) for kind in new)
+        for kind, listed in zip(new, results, strict=True):
+            if isinstance(listed, KubeFailure):
+                return listed
+            self._objects[str(kind)] = [wrap_object(kind, raw) for raw in listed]
+        return None
+
+    def __getitem__(self, kind: Kind) -> list[OtherObject]:
+        return self._objects[str(kind)]
+
+    async def list_candidates(self, ctx: Context, kind: Kind) -> ClaimCandidates | KubeFailure:
+        """Returns the possible claimants, from a list that began after the delay of this deletion had ended."""
+        cached = self._cache.get(kind, deletion_requested_at(ctx) + ctx.settings.deletion_delay, ctx.now)
+        if cached is not None:
+            return cached
+        if failure := await self.load([kind]):
+            return failure
+        listed = ClaimCandidates.from_objects(self[kind], ctx.now)
+        self._cache.put(kind, listed)
+        return listed
+
+
+async def read_tree(
+    ctx: Context, observation: Observation, facts: DeletionFacts, dependents: Dependents, lister: ObjectLister
+) -> DeletionFacts | KubeFailure:
+    kube, deadline = lister.kube, lister.deadline
+    subtree = await list_descendants(ctx, dependents.children, kube, deadline) if facts.deletes_children else []
+    if isinstance(subtree, KubeFailure):
+        return subtree
+    descendants = await _describe_descendants(ctx, ctx.as_object, subtree, lister)
+    if isinstance(descendants, KubeFailure):
+        return descendants
+    claims = await _find_tree_claims(ctx, observation, facts, subtree, lister)
+    if isinstance(claims, KubeFailure):
+        return claims
+    endangered = await _read_endangered(ctx, kube, deadline) if facts.deletes_resource and facts.may_exist else ()
+    if isinstance(endangered, KubeFailure):
+        return endangered
+    source = await _find_awaited_source(ctx, lister) if facts.deletes_resource and facts.may_exist else None
+    if isinstance(source, KubeFailure):
+        return source
+    facts = facts._replace(descendants=descendants, claims=claims, endangered=endangered, awaited_source=source)
+    return await _forecast_users(ctx, facts, lister) if facts.deletes_children else facts
+
+
+async def _find_awaited_source(ctx: Context, lister: ObjectLister) -> AwaitedSource | KubeFailure | None:
+    if ctx.kind.source is None or ctx.as_object.allows_deletion or is_in_cascade(ctx):
+        return None
+    sources = await read_source(ctx.as_object, ctx.catalog, lister.kube, lister.deadline)
+    return sources if isinstance(sources, KubeFailure) else await _forecast(ctx, lister).find_awaited_source(sources)
+
+
+def _forecast(ctx: Context, lister: ObjectLister) -> UserForecast:
+    return UserForecast(ctx, partial(_list_tree_users, ctx, lister), lister.kube, lister.deadline)
+
+
+async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts | KubeFailure:
+    """Adds the outside users of the object itself, and the fates of all outside users."""
+    kinds = ctx.catalog.peer_users(ctx.kind) if facts.deletes_resource and facts.may_exist else ()
+    listed = await list_users(ctx, ctx.as_object, kinds, lister.kube, lister.deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    inside = {descendant.object.uid for descendant in facts.descendants}
+    own = tuple(user for user in listed if user.uid not in inside)
+    forecast = _forecast(ctx, lister)
+    fates: dict[str, UserFate] = {}
+    for user in (*own, *(user for descendant in facts.descendants for user in descendant.outside_users)):
+        fate = fates.get(user.uid) or await forecast.fate_of(user)
+        if isinstance(fate, KubeFailure):
+            return fate
+        fates[user.uid] = fate
+    return facts._replace(outside_users=own, fates=fates)
+
+
+async def _list_tree_users(ctx: Context, lister: ObjectLister, root: OtherObject) -> list[OtherObject] | KubeFailure:
+    """Lists the outside users of another object and of its descendants."""
+    tree = await list_descendants(ctx, [root], lister.kube, lister.deadline)
+    described = tree if isinstance(tree, KubeFailure) else await _describe_descendants(ctx, root, tree, lister)
+    return described if isinstance(described, KubeFailure) else [u for item in described for u in item.outside_users]
+
+
+async def _read_endangered(ctx: Context, kube: KubePort, deadline: Deadline) -> tuple[Descendant, ...] | KubeFailure:
+    """Reads the objects whose resources the cloud may delete together with this resource."""
+    found, own = [], ctx.as_object
+    for field, ref in named_references(ctx.kind, own.spec, own.namespace):
+        if field.name not in ctx.kind.may_delete or field.to is None:
+            continue
+        kind, ids = ctx.catalog[field.to.kind], own.recorded_ids(field)
+        raw = await kube.get_object(kind.names.plural, *ref, deadline)
+        if isinstance(raw, KubeFailure):
+            return raw
+        other = await follow_rename(OtherObject(kind, *ref, raw), ids, kube, deadline)
+        if isinstance(other, KubeFailure):
+            return other
+        if other.raw is None or (ids and other.id.lower() not in ids):
+            found.append(Descendant(OtherObject(kind, *ref, None), Policies(), True, True, managed_elsewhere=False))
+            continue
+        namespaces = await read_namespace_annotations([other], kube, deadline)
+        if isinstance(namespaces, KubeFailure):
+            return namespaces
+        found.append(_build_descendant(ctx, other, namespaces, ()))
+    return tuple(found)
+
+
+async def _find_tree_claims(
+    ctx: Context, observation: Observation, facts: DeletionFacts, subtree: Sequence[OtherObject], lister: ObjectLister
+) -> tuple[ResourceClaim, ...] | KubeFailure:
+    """Finds the claims, unless an owner did so for its whole subtree before it began to delete its children."""
+    deleting = [owner.object for owner in ctx.ancestors if owner.verified and owner.deleted_at]
+    if not facts.may_exist or any(has_cascade_started(owner.status) for owner in deleting):
+        return ()
+    targets = [ctx.as_object, *deleting, *(other for other in subtree if other.kind.holds_data)]
+    claims: list[ResourceClaim] = []
+    name = observation.live.name if observation.live is not None else ""
+    for kind in {str(target.kind): target.kind for target in targets}.values():
+        candidates = await lister.list_candidates(ctx, kind)
+        if isinstance(candidates, KubeFailure):
+            return candidates
+        of_kind = [target for target in targets if target.kind is kind]
+        found = await find_claims(ctx, of_kind, candidates, name, lister.kube, lister.deadline)
+        if isinstance(found, KubeFailure):
+            return found
+        claims += found
+    return tuple(claims)
+
+
+async def _describe_descendants(
+    ctx: Context, root: OtherObject, subtree: Sequence[OtherObject], lister: ObjectLister
+) -> tuple[Descendant, ...] | KubeFailure:
+    namespaces = await read_namespace_annotations(subtree, lister.kube, lister.deadline)
+    if isinstance(namespaces, KubeFailure):
+        return namespaces
+    kinds = {str(other.kind): other.kind for other in subtree}.values()
+    user_kinds = list({str(user): user for kind in kinds for user in ctx.catalog.users(kind)}.values())
+    if failure := await lister.load(user_kinds):
+        return failure
+    tree_uids = {root.uid, *(other.uid for other in subtree)}
+    users = _index_by_target([user for kind in user_kinds for user in lister[kind] if user.uid not in tree_uids])
+    described = []
+    for other in subtree:
+        candidates = dict.fromkeys((*users.get(str(other), ()), *users.get(other.id.lower(), ())))
+        outside = tuple(filter(ctx.relatives.for_target(other).is_user, candidates))
+        described.append(_build_descendant(ctx, other, namespaces, outside))
+    return tuple(described)
+
+
+def _index_by_target(users: Sequence[OtherObject]) -> dict[str, list[OtherObject]]:
+    """Indexes users by the names and IDs that they refer to."""
+    index: dict[str, list[OtherObject]] = {}
+    for user in users:
+        for field, ref_name in named_references(user.kind, user.spec, user.namespace):
+            for key in (f"{field.to.kind if field.to else ''} {ref_name}", *user.recorded_ids(field)):
+                index.setdefault(key, []).append(user)
+    return index
+
+
+def _build_descendant(
+    ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[str, str]], users: tuple[OtherObject, ...]
+) -> Descendant:
+    parent, policies = as_parent(other), policies_of(ctx, other, namespaces)
+    previous, attempt = read_status(parent), create_attempt(parent.metadata)
+    keeps = keeps_resource(policies, origin_of(previous, parent.metadata, attempt, other.kind.names.singular))
+    manager = ctx.installation.other_manager(other.annotation(INSTALLATION), other.uid, previous.installation)
+    return Descendant(
+        other,
+        policies,
+        has_resource=bool(previous.resource_id or attempt.at) and not (previous.deletion_sent or other.handed_over),
+        keeps_resource=keeps and (policies.deletion == "orphan" or not was_recovered(other)),
+        managed_elsewhere=bool(manager),
+        stuck=other.reason in ("Ambiguous", "TenantNotAllowed") or (other.deleting and other.reason == "CloudFailed"),
+        outside_users=users,
+    )
