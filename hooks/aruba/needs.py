@@ -11,6 +11,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import States
 
+Condition = Callable[[Mapping[str, Any]], bool]
 _EMPTY: tuple[Any, ...] = (None, "", [], {})
 
 
@@ -25,10 +26,8 @@ class Need(NamedTuple):
     evidence: str
     alternatives: tuple[str, ...] = ()
     """Other members that serve the same purpose."""
-    only_if: str = ""
-    """A flag beside the member. If it is named, only the items of a list in which it is true need the member."""
-    unless: Callable[[Live], bool] | None = None
-    """Whether a resource has no such value, like a rule without a port."""
+    only_if: Condition | None = None
+    """Tells from the members beside this one whether it must be there. A rule for ICMP, for example, has no port."""
 
     def applies_to(self, kind: Kind) -> bool:
         if self.kinds:
@@ -38,9 +37,7 @@ class Need(NamedTuple):
 
     def is_relevant(self, kind: Kind, live: Live) -> bool:
         """Whether the resource has anything that needs the member."""
-        if self.unless is not None and self.unless(live):
-            return False
-        return not self.only_if or any(self._values(kind, live))
+        return self.only_if is None or any(self._values(kind, live))
 
     def is_met(self, kind: Kind, live: Live) -> bool:
         shown = (values and all(value not in _EMPTY for value in values) for values in self._values(kind, live))
@@ -73,11 +70,11 @@ NEEDS = (
             ("SecurityRule",),
             "tells what an edit replaces",
             "Aruba's Terraform provider reads it",
-            unless=unless,
+            only_if=only_if,
         )
-        for member, unless in (
+        for member, only_if in (
             ("metadata.name", None),
-            ("properties.port", lambda live: str(live.get("protocol")).upper() in ("ANY", "ICMP")),
+            ("properties.port", lambda rule: str(rule.get("protocol")).upper() not in ("ANY", "ICMP")),
             ("properties.target.value", None),
         )
     ),
@@ -129,7 +126,7 @@ NEEDS = (
             "must be repeated in every change for a pool with autoscaling",
             "none; the OpenAPI file has them",
             (f"properties.nodesPool.{member}",),
-            only_if="autoscaling",
+            only_if=lambda pool: pool.get("autoscaling") is True,
         )
         for member in ("minCount", "maxCount")
     ),
@@ -166,13 +163,13 @@ def missing_members(kind: Kind, live: Live) -> list[str]:
     return [need.member for need in needs_of(kind) if not need.is_met(kind, live)]
 
 
-def _values_at(value: Any, path: Sequence[str], only_if: str) -> list[Any]:
+def _values_at(value: Any, path: Sequence[str], only_if: Condition | None) -> list[Any]:
     """Returns the value at `path`, or None if it is missing. A list on the way gives a value for each item."""
     if not path:
         return [value]
     if isinstance(value, list):
         return [found for item in value for found in _values_at(item, path, only_if)]
     members = value if isinstance(value, Mapping) else {}
-    if only_if and len(path) == 1 and members.get(only_if) is not True:
+    if only_if and len(path) == 1 and not only_if(members):
         return []
     return _values_at(members.get(path[0]), path[1:], only_if)

@@ -118,7 +118,8 @@ def _check_items(assessment: Assessment, field: FieldSpec, live: Live) -> Failur
         text = f"the cloud does not show all of spec.{field.name}, so an update could remove or change its entries"
         text += f" ({', '.join(missing)} missing)" if (missing := missing_members(assessment.kind, live)) else ""
         return Failure(Cause.NOT_READY, text, sent=False)
-    for name, wanted, present in keyed.changed_parts(field, desired, actual, field.keyed.fixed):
+    if changed := keyed.changed_parts(field, desired, actual, field.keyed.fixed):
+        name, wanted, present = changed[0]
         text = f"spec.{name} cannot change from {present} to {wanted}"
         advice = f"Set it to {present}, or give that entry a new {field.keyed.key} to replace it"
         return Failure(Cause.SEMANTIC, text, title="Fixed value", sent=False, advice=advice)
