@@ -38,6 +38,19 @@ async def test_a_volume_waits_until_its_backups_are_known() -> None:
         await until_gone(system, VOLUME)
 
 
+@pytest.mark.kinds("Backup")
+async def test_a_blocked_volume_with_an_invalid_policy_does_not_rewrite_its_status() -> None:
+    async with running_system() as system:
+        await up(system, *kinds.needs("Backup"), backup("kept", delete_policy="orphan"))
+        await system.patch(*VOLUME, annotations_patch(on_external_delete="misspelt"))
+        await delete(system, ("Backup", "kept"), VOLUME)
+        await until_reason(system, "BlockStorage", "BackupsExist")
+        await asyncio.sleep(10)
+        before = await system.get(*VOLUME)
+        await asyncio.sleep(120)
+        assert (await system.get(*VOLUME))["status"] == before["status"]
+
+
 @pytest.mark.kinds("DBaaSGrant", "DBaaSBackup")
 @pytest.mark.parametrize("kind", ["DBaaS", "DBaaSDatabase"])
 async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) -> None:

@@ -31,7 +31,7 @@ from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_stat
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import retry_kubernetes
-from hooks.common.text import list_first
+from hooks.common.text import list_first, one_line
 from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import RetryLater
 
@@ -229,7 +229,8 @@ def _report_objections(assessment: Assessment) -> PassReport:
     text = f"The deletion is blocked: {causes}. {advice}"
     # A chain of backups is deleted one by one, so the waits must not grow while it gets shorter.
     facts = assessment.deletion_facts
-    progressed = bool(facts and facts.holds) and assessment.previous.raw.get("message") != text
+    reported = assessment.previous.text_of("message")
+    progressed = bool(facts and facts.holds) and not reported.startswith(one_line(text).removesuffix("…"))
     after = status_retry_delay(assessment)
     report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, restart=progressed, after=after)
     return report._replace(stalled=True)
