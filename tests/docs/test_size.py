@@ -16,4 +16,4 @@ def test_tutorials_guides_and_explanations():
 
 
 def test_all_pages():
-    assert words("**/*.md") < 108_000
+    assert words("**/*.md") < 105_000
