@@ -68,14 +68,15 @@ spec:
               type: object
               properties:
                 schedule:
-                  description: A cron expression with five fields and a single minute, such as "30 2 * * *"; or @hourly,
-                    @daily, @weekly or @monthly.
+                  description: A cron expression as in a CronJob, with a single minute, such as "30 2 * * *"; or a macro
+                    such as @daily.
                   type: string
                   maxLength: 200
                   x-kubernetes-validations:
                     - rule: self.matches('^ *([0-9]+( +[^ ]+){4}|@hourly|@daily|@weekly|@monthly) *$')
-                      message: must have five fields and a single number as the minute, such as '30 2 * * *', because a
-                        schedule runs at most once an hour
+                      message: must be one of @hourly, @daily, @weekly, @monthly, or have five fields between spaces and
+                        a single number as the minute, such as '30 2 * * *'. A schedule runs at most once an hour, and its
+                        time zone is in spec.timeZone
                 timeZone:
                   description: Time zone of spec.schedule, for example Europe/Rome.
                   type: string

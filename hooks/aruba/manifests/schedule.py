@@ -2,6 +2,7 @@
 
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.schedules.cron import FORM_RULE
 from hooks.aruba.schedules.model import (
     SCHEDULE,
     SCHEDULE_GROUP,
@@ -10,7 +11,6 @@ from hooks.aruba.schedules.model import (
     BackupScheduleSpec,
     BackupScheduleStatus,
 )
-from hooks.aruba.schedules.times import EXPRESSION_PATTERN, EXPRESSION_RULE
 from hooks.common.kube_types.objects import Raw
 from hooks.manifests import ServedKind, pages
 from hooks.manifests.schema import VALIDATIONS, node_at, structural_schema
@@ -33,7 +33,7 @@ _EXAMPLE_SPEC = {
 
 def describe_schedule(crd_names: Raw) -> ServedKind:
     spec, status = structural_schema(BackupScheduleSpec), structural_schema(BackupScheduleStatus)
-    expression_rule = {"rule": f"self.matches('{EXPRESSION_PATTERN}')", "message": EXPRESSION_RULE}
+    expression_rule = {"rule": f"self.matches('{FORM_RULE.pattern}')", "message": FORM_RULE.message}
     node_at(spec, "schedule")[VALIDATIONS] = [expression_rule]
     node_at(spec, "template")[VALIDATIONS] = [_SOURCE_RULE]
     node_at(status, "conditions").update({"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]})

@@ -9,27 +9,21 @@ from datetime import UTC, datetime, timedelta
 from difflib import get_close_matches
 from functools import cache, lru_cache
 from itertools import islice
-from types import MappingProxyType
 from typing import NamedTuple
 from zoneinfo import ZoneInfo, available_timezones
 
-from cronsim import CronSim, CronSimError
+from cronsim import CronSim
 
-MACROS = MappingProxyType(
-    {"@hourly": "0 * * * *", "@daily": "0 0 * * *", "@weekly": "0 0 * * 0", "@monthly": "0 0 1 * *"}
-)
-EXPRESSION_PATTERN = rf"^ *([0-9]+( +[^ ]+){{4}}|{'|'.join(MACROS)}) *$"
-EXPRESSION_RULE = (
-    "must have five fields and a single number as the minute, such as '30 2 * * *', because a schedule runs at most "
-    "once an hour"
-)
+from hooks.aruba.schedules.cron import find_fault, to_debian
+
 _REFERENCE_TIME = datetime(2024, 1, 1, tzinfo=UTC)
 """Spans are measured from a fixed time, so that they do not change from pass to pass."""
 _SAMPLED_SPANS = 200
+_OFFSET = re.compile(r"(?i)(?:gmt|utc)? ?([-+])(\d\d?)(?::?00)?")
 
 
 class Timetable(NamedTuple):
-    """A valid cron expression with its time zone."""
+    """A valid cron expression in Debian's dialect, with its time zone."""
 
     expression: str
     zone: str
@@ -71,20 +65,26 @@ def longest_span(timetable: Timetable, runs: int) -> timedelta:
 def parse_timetable(expression: str, zone: str) -> Timetable | str:
     """Returns the timetable, or what is wrong with it."""
     if zone not in _zones():
-        by_lower = {name.lower(): name for name in _zones()}
-        similar = (by_lower[name] for name in get_close_matches(zone.lower(), by_lower, 1))
-        return f"spec.timeZone {zone!r} is unknown: use a name such as {next(similar, 'Europe/Rome')}"
-    if not re.fullmatch(EXPRESSION_PATTERN, expression):
-        return f"spec.schedule {expression!r} {EXPRESSION_RULE}"
-    timetable = Timetable(MACROS.get(expression.strip(), expression), zone)
-    try:
-        timetable.next_after(_REFERENCE_TIME)
-    except CronSimError as error:
-        field = str(error).removeprefix("Bad ")
-        return f"spec.schedule {expression!r} has an invalid {field}: use minute, hour, day, month and day of the week"
-    except StopIteration:
-        return f"spec.schedule {expression!r} matches no date: correct its day or month"
-    return timetable
+        return f"spec.timeZone {zone!r} is unknown: {_suggest_zone(zone)}"
+    if fault := find_fault(expression):
+        return f"spec.schedule {expression!r} {fault}"
+    return Timetable(to_debian(expression), zone)
+
+
+def _suggest_zone(zone: str) -> str:
+    """Suggests only similar names of places. Similar abbreviations, such as PST and EST, are hours apart."""
+    if offset := _OFFSET.fullmatch(zone):
+        fixed = f"Etc/GMT{'-' if offset[1] == '+' else '+'}{int(offset[2])}"
+        if fixed in _zones():
+            return (
+                f"use a place such as Europe/Rome, which follows daylight saving time, or {fixed} for this fixed "
+                "offset (these names have the opposite sign)"
+            )
+    names = {name.lower(): name for name in sorted(_zones())}
+    places = {lower: name for lower, name in names.items() if "/" in name and not name.startswith("Etc/")}
+    places |= {lower.rpartition("/")[2]: name for lower, name in places.items()}
+    similar = (places[lower] for lower in get_close_matches(zone.lower(), places, 1, cutoff=0.75) if len(zone) > 4)
+    return f"use a name such as {(places | names).get(zone.lower()) or next(similar, 'Europe/Rome')}"
 
 
 @cache

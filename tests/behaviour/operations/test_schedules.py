@@ -297,7 +297,7 @@ async def test_other_bad_input_is_explained_and_removes_nothing():
             ({"timeZone": "europe/roma"}, "such as Europe/Rome"),
             ({"timeZone": "../../etc/passwd"}, "is unknown"),
             ({"schedule": "30 25 * * *"}, "invalid hour"),
-            ({"schedule": "0 0 31 2 *"}, "invalid day-of-month"),
+            ({"schedule": "0 0 31 2 *"}, "matches no date"),
             ({"template": schedule(kind="Snapshot", copy={"retentionDays": 3})["spec"]["template"]}, "has no field"),
             ({"template": schedule(kind="DBaaSBackup")["spec"]["template"]}, "enableGroups.databases=true"),
             ({"template": schedule()["spec"]["template"] | adopting}, "cannot share arubacloud.com/resource-id"),

@@ -43,3 +43,35 @@ def test_the_longest_span_includes_weekends_and_long_months(expression, runs, da
 
 def test_a_rare_schedule_with_many_copies_has_a_span():
     assert longest_span(parse_timetable("0 0 29 2 *", "UTC"), 1000) > timedelta(days=3650)
+
+
+@pytest.mark.parametrize(
+    ("expression", "days"),
+    [
+        ("0 2 ? * MON", [4, 11, 18]),
+        ("0 2 */2 * 1", [1, 3, 4]),
+        ("0 2 * * 1/2", [1, 4, 6]),
+        ("0 2 * * 7", [3, 10, 17]),
+        ("0 2 L,LW * *", [29, 31, 26]),
+        ("0 2 * * 5L,fri#2\n", [8, 29, 12]),
+    ],
+)
+def test_days_are_those_of_a_cronjob_or_of_an_extension(expression, days):
+    times = parse_timetable(expression, "UTC").times_after(at("2027-01-01T00:00Z"))
+    assert [time.day for time in islice(times, 3)] == days
+
+
+@pytest.mark.parametrize(
+    ("zone", "advice"),
+    [
+        ("GMT+1", "or Etc/GMT-1 for"),
+        ("utc-05:00", "or Etc/GMT+5 for"),
+        ("UTC+5:30", "such as Europe/Rome"),
+        ("PST", "such as Europe/Rome"),
+        ("Berlin", "such as Europe/Berlin"),
+        ("utc", "such as UTC"),
+        ("etc/gmt+1", "such as Etc/GMT+1"),
+    ],
+)
+def test_the_advice_for_an_unknown_zone_keeps_its_offset(zone, advice):
+    assert advice in parse_timetable("@daily", zone)
