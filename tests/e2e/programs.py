@@ -33,7 +33,8 @@ NODE = "kubernetes-node==1.34.3"
 NODE_PACKAGES = {"kube-scheduler": KUBERNETES, "kubelet": NODE, "kube-proxy": NODE}
 """Only `make e2e-node` needs these programs, so they are installed only by name."""
 _PINS = ChainMap(PACKAGES, NODE_PACKAGES)
-ORACLES = {name: Path(__file__).parent / "oracles" / name for name in ("kstatus", "flux", "fluxsubst", "envsubst")}
+_ORACLE_NAMES = ("kstatus", "flux", "fluxsubst", "envsubst", "cron")
+ORACLES = {name: Path(__file__).parent / "oracles" / name for name in _ORACLE_NAMES}
 """The Go module of each oracle."""
 NAMES = (*PACKAGES, *ORACLES)
 GO = {

@@ -1,6 +1,6 @@
 """The cron dialect of a BackupSchedule: that of Kubernetes' CronJob, with at most one run in an hour.
 
-The rules are regular expressions, because the cost limits of CEL do not allow for a parser.
+The CRD has the same rules. They are regular expressions, because the cost limits of CEL do not allow for a parser.
 """
 
 import re
@@ -12,8 +12,11 @@ _MACROS = MappingProxyType(
     {
         "@hourly": "0 * * * *",
         "@daily": "0 0 * * *",
+        "@midnight": "0 0 * * *",
         "@weekly": "0 0 * * 0",
         "@monthly": "0 0 1 * *",
+        "@yearly": "0 0 1 1 *",
+        "@annually": "0 0 1 1 *",
     }
 )
 _STEP = "(/0*[1-9][0-9]*)?"

@@ -67,7 +67,7 @@ def test_a_folder_without_any_of_the_programs_is_refused(folder, tmp_path, monke
     [
         (["helm"], "Cannot get helm: install micromamba, or name their folder with PREBUILT=FOLDER"),
         (["kstatus"], "Cannot get kstatus: install Go 1.26 or newer, or "),
-        ([], "envsubst: install micromamba and Go 1.26 or newer, or "),
+        ([], "cron: install micromamba and Go 1.26 or newer, or "),
         (["kubeadm"], "kubeadm is unknown: choose from etcd, "),
     ],
 )

@@ -1,0 +1,94 @@
+"""A cron expression means the same in a BackupSchedule as in a CronJob, or the API server refuses it."""
+
+from __future__ import annotations
+
+import json
+import random
+import subprocess
+from datetime import UTC, datetime
+from itertools import islice, product
+
+import pytest
+
+from hooks.aruba.schedules.times import parse_timetable
+from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.programs import binary
+from tests.e2e.test_whole_status import GROUP, define
+from tests.e2e.waiting import until
+from tests.support.pages import TOP
+from tests.support.schedules import schedule
+
+START = datetime(2027, 1, 1, tzinfo=UTC)
+"""The oracle starts here too."""
+ACCEPTED = (
+    *("@hourly", "@daily", "@midnight", "@weekly", "@monthly", "@yearly", "@annually"),
+    *("0 2 ? * MON", "0 ? 1 ? ?", "0 2 */2 * 1", "0 2 1 * */2", "0 2 1,* * 1", "0 2 */1 * 1", "0 2 1-31 * 1"),
+    *("0 2 * * 1/2", "00 02 01 Jan-MAR/2 sun", " 0  2 * * *\n", "0 0 29 2 *", "0 0 31 2/3 *", "0 0 31 2 1"),
+)
+REFUSED = {
+    "*/5 * * * *": "at most once an hour",
+    "@every 2h": "must be one of @hourly",
+    "CRON_TZ=UTC 0 2 * * *": "spec.timeZone",
+    "0 2 * *": "five fields",
+    "60 2 * * *": "invalid minute",
+    "0 +2 * * *": "invalid hour",
+    "0 2\t3 * * *": "invalid hour",
+    "0 \t 2 * *": "invalid hour",
+    "0 2 0 * *": "invalid day-of-month",
+    "0 2 * */0 *": "invalid month",
+    "0 2 * * 1,,2": "invalid day-of-week",
+    "0 22-2 * * *": "ends before it begins",
+    "0 0 31 4-6/2,feb ?": "matches no date",
+}
+MONTHS = ("jan", "FEB", "Apr", "jun", "sep", "nov", "dec")
+VALUES = ((*range(25),), (0, 1, 2, 15, 29, 30, 31, 32), (*range(14), *MONTHS), (*range(7), 8, "sun", "MON", "Fri"))
+
+
+def random_field(chance: random.Random, values: tuple[object, ...]) -> str:
+    def term() -> str:
+        first, last = chance.choices(values, k=2)
+        base = chance.choice(["*", "?", f"{first}", f"{first}", f"{first}-{last}"])
+        return base + chance.choice(["", "", f"/{chance.choice([0, 1, 1, 2, 2, 3, 5, 7, 40])}"])
+
+    return ",".join(term() for _ in range(chance.choice([1, 1, 2])))
+
+
+def test_the_times_are_those_of_the_library_of_cronjob() -> None:
+    chance = random.Random(1)  # noqa: S311 - repeatable test data
+    generated = [f"5 {' '.join(random_field(chance, values) for values in VALUES)}" for _ in range(1500)]
+    ranges = product((30, 31), (2, 4, 6, 9, 11), ("", *(f"-{end}" for end in range(2, 13))), range(1, 14))
+    expressions = [*ACCEPTED, *generated, *(f"0 0 {day} {start}{end}/{step} *" for day, start, end, step in ranges)]
+    lines = "\n".join(map(json.dumps, expressions)).encode()
+    answers = subprocess.run([binary("cron")], input=lines, capture_output=True, check=True).stdout.splitlines()
+    for expression, answer in zip(expressions, answers, strict=True):
+        expected, timetable = json.loads(answer), parse_timetable(expression, "UTC")
+        assert isinstance(timetable, str) == (not expected), (expression, timetable)
+        if expected:
+            times = islice(timetable.times_after(START), len(expected))
+            assert [time.timestamp() for time in times] == expected, expression
+
+
+@pytest.mark.real_time
+async def test_the_api_server_admits_only_what_works(cluster: Cluster) -> None:
+    pod = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "a"}]}
+    job = {"jobTemplate": {"spec": {"template": {"spec": pod}}}}
+    async with cluster.client() as kube:
+        await define(kube, (TOP / "crds/operations/backupschedules.yaml").read_text())
+        path = f"/apis/{GROUP}/v1alpha1/namespaces/default/backupschedules"
+
+        async def try_schedule(expression: str):
+            item = schedule(schedule=expression) | {"apiVersion": f"{GROUP}/v1alpha1"}
+            return await kube.post(path, json=item | {"metadata": {"name": "a"}}, params={"dryRun": "All"})
+
+        async def is_served() -> bool:
+            return (await try_schedule("@daily")).is_success
+
+        await until(is_served)
+        for expression in ACCEPTED:
+            cron_job = {"metadata": {"name": "a"}, "spec": job | {"schedule": expression}}
+            theirs = await kube.post("/apis/batch/v1/namespaces/default/cronjobs?dryRun=All", json=cron_job)
+            assert (theirs.status_code, (await try_schedule(expression)).status_code) == (201, 201), expression
+        for expression, reason in REFUSED.items():
+            (cause,) = (await try_schedule(expression)).json()["details"]["causes"]
+            assert reason in cause["message"]
+            assert reason in parse_timetable(expression, "UTC")
