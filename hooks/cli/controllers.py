@@ -3,7 +3,6 @@
 They replace those in metacontroller/, which call a Service inside the cluster by plain HTTP.
 """
 
-import ssl
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from pathlib import Path
@@ -13,6 +12,7 @@ from hooks.cli.serve import whole_number
 from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.kind_groups import add_kind_groups
 from hooks.cli.shared.operators import add_operator, import_operator_module
+from hooks.common.http.tls import authority_context
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file
 from hooks.common.parsing.text import read_pem
@@ -79,8 +79,8 @@ def _validate_arguments(args: Namespace, base_url: str, default_url: str) -> str
 def _read_certificates(file: Path) -> str:
     text = read_pem(read_file(file))
     try:
-        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=text)
-    except (ssl.SSLError, ValueError):
+        authority_context(text)
+    except ValueError:
         raise InvalidFileError("the file has no certificate, or a damaged certificate") from None
     return text
 

@@ -9,7 +9,7 @@ from hooks.aruba.model.phases import GROUP as ARUBA_GROUP
 from hooks.cli.install import add_installation_options, api, requested_charts, run_with_helm
 from hooks.cli.install.charts import ARUBA, CHARTS
 from hooks.cli.install.values import has_metacontroller
-from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, dig, meta, with_cluster
+from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, cluster_access, dig, meta, with_cluster
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
@@ -51,7 +51,7 @@ async def _uninstall(cluster: ApiClient, args: Namespace) -> int:
     from hooks.cli.install.installations import find_installation, save_values  # noqa: PLC0415
 
     print_message(f"Cluster: {cluster.server}, Kubernetes {await check_cluster(cluster)}")
-    helm, charts = Helm(args.kubeconfig, args.context), requested_charts(args) or tuple(CHARTS.values())
+    helm, charts = Helm(cluster_access(args)), requested_charts(args) or tuple(CHARTS.values())
     found = [await find_installation(cluster, helm, chart, args.namespace or "") for chart in charts]
     installed = sorted((item for item in found if item.release), key=_has_metacontroller)
     for item in found:

@@ -4,20 +4,25 @@ Unsupported fields are rejected, because ignoring them could lead to the wrong s
 """
 
 import base64
-import binascii
+import os
 from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple
+from urllib.parse import quote
 
 import yaml
 
 from hooks.common.http import URL, InvalidURL
+from hooks.common.http.proxies import ProxyAddress
+from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file
-from hooks.common.parsing.text import normalize_text, read_pem, strip_invisible
+from hooks.common.parsing.text import normalize_text, read_pem, read_token
 
 FILE_FIELDS = ("tokenFile", "certificate-authority", "client-certificate", "client-key")
+_COMMAND_FIELDS = ("exec", "auth-provider", "username", "password", "as", "as-groups", "as-uid", "proxy-url")
+"""Operators run no programs, use no proxy for Kubernetes, and choose themselves whom they impersonate."""
 _MAX_NODES = 2000
 """Enough for about 50 clusters with their users."""
 
@@ -26,12 +31,25 @@ class KubeconfigError(Exception):
     """The configuration does not lead to an API server; the text says why and what to do."""
 
 
-class UnsupportedFieldError(KubeconfigError):
-    """The kubeconfig has a field that only kubectl understands."""
+class Impersonation(NamedTuple):
+    """The fields `as`, `as-uid`, `as-groups` and `as-user-extra` of a kubeconfig."""
+
+    user: str = ""
+    uid: str = ""
+    groups: tuple[str, ...] = ()
+    extra: tuple[tuple[str, tuple[str, ...]], ...] = ()
+
+    def headers(self) -> list[tuple[str, str]]:
+        pairs = [("User", self.user), ("Uid", self.uid), *(("Group", group) for group in self.groups)]
+        pairs += [(f"Extra-{quote(key, safe='')}", value) for key, values in self.extra for value in values]
+        return [(f"Impersonate-{name}", value) for name, value in pairs if value]
 
 
 class RestConfig(NamedTuple):
-    """Server URL and credentials; `token` may be the path of a file, certificates and key are PEM."""
+    """Server URL and credentials; `token` may be the path of a file, certificates and key are PEM.
+
+    Only the commands set the last three fields.
+    """
 
     server: str
     token: str | Path = ""
@@ -39,11 +57,19 @@ class RestConfig(NamedTuple):
     certificate: bytes = b""
     key: bytes = b""
     insecure: bool = False
+    server_name: str = ""
+    proxy: ProxyAddress | None = None
+    impersonation: Impersonation = Impersonation()
+    basic_auth: tuple[str, str] | None = None
+
+    @property
+    def uses_tls(self) -> bool:
+        return self.server.lower().startswith("https://")
 
 
 def read_kubeconfig(file: Path) -> RestConfig:
-    """Returns the server and user of the current context. Raises `KubeconfigError`."""
-    return to_rest_config(load_kubeconfig(file), file)
+    """Returns the server and user of the current context, for an operator. Raises `KubeconfigError`."""
+    return _read_for_operator(load_kubeconfig(file), file)
 
 
 def parse_untrusted(text: str) -> RestConfig:
@@ -56,9 +82,9 @@ def parse_untrusted(text: str) -> RestConfig:
             )
         if not (document := read_map("kubeconfig", text)):
             raise KubeconfigError("the content is not a valid kubeconfig, because it is empty")
-        config = to_rest_config(document, Path("kubeconfig"), FILE_FIELDS)
+        config = _read_for_operator(document, Path("kubeconfig"), FILE_FIELDS)
         URL(config.server).host.encode("idna")
-        str(config.token).encode("ascii")
+        config.server_name.encode("idna")
     except InvalidFileError as error:
         raise KubeconfigError(f"the content is not a valid {error}") from None
     except (AttributeError, LookupError, TypeError, ValueError, InvalidURL):
@@ -76,22 +102,23 @@ def _is_simple(text: str) -> bool:
     return "\\'" not in text  # the reader would go on after this escape
 
 
-def select_context(document: dict[str, Any], file: Path) -> tuple[dict[str, Any], dict[str, Any], dict[str, Any]]:
-    """Returns the current context, its cluster and its user. Raises `KubeconfigError`."""
-    context = _find_entry(document, "contexts", "context", document.get("current-context"), file)
-    cluster = _find_entry(document, "clusters", "cluster", context.get("cluster"), file)
-    user = _find_entry(document, "users", "user", context.get("user"), file) if context.get("user") else {}
-    return context, cluster, user
+def _read_for_operator(document: Raw, file: Path, forbidden: tuple[str, ...] = ()) -> RestConfig:
+    context = find_entry(document, "context", document.get("current-context"), file)
+    cluster = find_entry(document, "cluster", context.get("cluster"), file)
+    user = find_entry(document, "user", context["user"], file) if context.get("user") else {}
+    for field in (*forbidden, *_COMMAND_FIELDS):
+        if cluster.get(field) or user.get(field):
+            if field in forbidden:
+                raise KubeconfigError(f"{file}: {field!r} names a file: put its content into the kubeconfig")
+            advice = "connect directly" if field == "proxy-url" else "use a token or a client certificate"
+            raise KubeconfigError(f"{file}: {field!r} is not supported here: {advice}")
+    return to_rest_config(cluster, user, file)
 
 
-def to_rest_config(document: dict[str, Any], file: Path, forbidden: tuple[str, ...] = ()) -> RestConfig:
-    _, cluster, user = select_context(document, file)
-    if file_fields := [field for field in forbidden if cluster.get(field) or user.get(field)]:
-        raise KubeconfigError(f"{file}: {file_fields[0]!r} names a file: put its content into the kubeconfig")
-    _reject_fields(file, cluster, ("proxy-url", "tls-server-name"))
-    _reject_fields(file, user, ("exec", "auth-provider", "username", "password", "as", "as-groups", "as-uid"))
+def to_rest_config(cluster: Raw, user: Raw, file: Path) -> RestConfig:
+    """Reads the fields that both the operators and the commands support. Raises `KubeconfigError`."""
     server = cluster.get("server")
-    if not isinstance(server, str) or not server.startswith(("https://", "http://")):
+    if not isinstance(server, str) or not server.lower().startswith(("https://", "http://")):
         raise KubeconfigError(f"{file}: the cluster has no server URL")
     return RestConfig(
         server.rstrip("/"),
@@ -100,40 +127,49 @@ def to_rest_config(document: dict[str, Any], file: Path, forbidden: tuple[str, .
         certificate=read_pem(_read_data_or_file(file, user, "client-certificate")).encode(),
         key=read_pem(_read_data_or_file(file, user, "client-key")).encode(),
         insecure=cluster.get("insecure-skip-tls-verify") is True,
+        server_name=str(cluster.get("tls-server-name") or ""),
     )
 
 
-def load_kubeconfig(file: Path) -> dict[str, Any]:
+def load_kubeconfig(file: Path) -> Raw:
+    """Returns the content of a file, which may be empty. Raises `KubeconfigError`."""
     try:
-        document = read_map(str(file), read_file(file))
+        return read_map(str(file), read_file(file))
     except InvalidFileError as error:
         raise KubeconfigError(f"not a readable kubeconfig: {error}") from None
-    if not document:
-        raise KubeconfigError(f"{file}: not a kubeconfig")
-    return document
 
 
-def _find_entry(document: dict[str, Any], group: str, field: str, name: object, file: Path) -> dict[str, Any]:
+def mappings(value: Any) -> list[Raw]:
+    """Returns the entries of a list in a kubeconfig."""
+    return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else []
+
+
+def find_entry(document: Raw, field: str, name: object, file: Path) -> Raw:
+    """Returns the first context, cluster or user of this name. Raises `KubeconfigError`."""
     if not name:
         raise KubeconfigError(f"{file}: no {field} is selected: set current-context")
-    for entry in document.get(group) or ():
-        if isinstance(entry, dict) and entry.get("name") == name:
+    for entry in mappings(document.get(f"{field}s")):
+        if entry.get("name") == name:
             found = entry.get(field)
             return found if isinstance(found, dict) else {}
-    raise KubeconfigError(f"{file}: {group} has no entry named {name!r}")
+    raise KubeconfigError(f"{file}: {field}s has no entry named {name!r}")
 
 
-def _reject_fields(file: Path, section: dict[str, Any], fields: tuple[str, ...]) -> None:
-    for field in fields:
-        if section.get(field):
-            raise UnsupportedFieldError(f"{file}: {field!r} is not supported here: use a token or a client certificate")
+def read_bearer_token(name: str, content: bytes | str) -> str:
+    """Returns the result of `read_token`. Raises `KubeconfigError` if a header cannot carry it."""
+    with suppress(InvalidFileError):
+        if (token := read_token(name, content)).isascii() and token.isprintable():
+            return token
+    raise KubeconfigError(f"{name}: the token is not valid, because it is not one line of ASCII text")
 
 
-def _token(file: Path, user: dict[str, Any]) -> str | Path:
-    """Returns the token. A token file takes precedence, as in kubectl."""
-    if user.get("tokenFile"):
-        return _resolve_path(file, str(user["tokenFile"]))
-    return strip_invisible(str(user.get("token") or ""))
+def _token(file: Path, user: Raw) -> str | Path:
+    """Returns the token. As in kubectl, a token file takes precedence if it can be read."""
+    token = read_bearer_token(str(file), str(user.get("token") or ""))
+    if not user.get("tokenFile"):
+        return token
+    path = _resolve_path(file, str(user["tokenFile"]))
+    return path if not token or os.access(path, os.R_OK) else token
 
 
 def _resolve_path(file: Path, path: str) -> Path:
@@ -141,11 +177,11 @@ def _resolve_path(file: Path, path: str) -> Path:
     return file.parent / path
 
 
-def _read_data_or_file(file: Path, section: dict[str, Any], field: str) -> bytes:
+def _read_data_or_file(file: Path, section: Raw, field: str) -> bytes:
     """Returns the bytes of `…-data` (base64), or else of the file at the given path, as kubectl does."""
     try:
         if section.get(f"{field}-data"):
-            return base64.b64decode(str(section[f"{field}-data"]), validate=True)
+            return base64.b64decode("".join(str(section[f"{field}-data"]).split()), validate=True)
         return _resolve_path(file, str(section[field])).read_bytes() if section.get(field) else b""
-    except (OSError, binascii.Error) as error:
+    except (OSError, ValueError) as error:
         raise KubeconfigError(f"{file}: {field} cannot be read: {error}") from None

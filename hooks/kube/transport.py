@@ -15,6 +15,7 @@ from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import URL, AsyncClient, HTTPError, InvalidURL, Response
 from hooks.common.http.clients import ApiServerClient
+from hooks.common.http.errors import describe_connection_error
 from hooks.common.http.pool import MemoryAllowance
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.clock import ServerClock
@@ -108,7 +109,7 @@ class KubeTransport:
         except TimeoutError:
             response = KubeFailure(f"the Kubernetes API did not answer within {remaining:.0f} s")
         except (HTTPError, InvalidURL, OSError) as error:
-            response = KubeFailure(f"the Kubernetes API could not be reached: {type(error).__name__}")
+            response = KubeFailure(f"the Kubernetes API could not be reached: {describe_connection_error(error)}")
         if self._allowance and self._allowance.remaining < 0:
             response = KubeFailure("the responses are too large for one pass: read or apply fewer objects")
         self._record_metrics(method, resource, response, start)

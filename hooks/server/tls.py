@@ -7,6 +7,8 @@ certificate stays in use and `/readyz` reports the error. Without any valid cert
 import ssl
 from pathlib import Path
 
+from hooks.common.http.tls import server_context
+
 CERTIFICATE, KEY = "tls.crt", "tls.key"
 
 
@@ -65,9 +67,8 @@ class CertificateReloader:
 
 
 def _new_context() -> ssl.SSLContext:
-    """Requires TLS 1.2, without session tickets: clients could use them after their certificate became invalid."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.minimum_version = ssl.TLSVersion.TLSv1_2
+    """Turns session tickets off: clients could use them after their certificate became invalid."""
+    context = server_context()
     context.options |= ssl.OP_NO_TICKET
     context.num_tickets = 0
     return context

@@ -181,7 +181,10 @@ def test_the_cloud_needs_a_trusted_certificate_for_its_name(
     if trusted and name == "localhost":
         assert answer.body == b"{}"
     else:
-        assert ("CERTIFICATE_VERIFY_FAILED" in answer.text, answer.sent) == (True, False)
+        assert (("another name" if trusted else "not signed by a trusted CA") in answer.text, answer.sent) == (
+            True,
+            False,
+        )
 
 
 async def test_requests_to_the_cloud_still_use_a_proxy(monkeypatch: pytest.MonkeyPatch) -> None:

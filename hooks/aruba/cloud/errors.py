@@ -10,6 +10,7 @@ from email.utils import parsedate_to_datetime
 from hooks.aruba.cloud.problem import FieldError, Problem, parse_problem
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.http import ConnectError, ConnectTimeout, PoolTimeout
+from hooks.common.http.errors import describe_connection_error
 from hooks.common.http.pool import RawResponse
 from hooks.common.text import MAX_LINE_LENGTH, one_line, redact
 
@@ -64,7 +65,7 @@ def classify_response(status: int, headers: Mapping[str, str], body: bytes, now:
 
 def connection_failure(error: Exception, host: str) -> Failure:
     """Returns the failure for a request that got no response."""
-    reason = one_line(str(error)) or type(error).__name__
+    reason = describe_connection_error(error)
     busy = isinstance(error, PoolTimeout)
     text = f"all connections to {host} are in use" if busy else f"the request to {host} failed: {reason}"
     sent = not isinstance(error, NEVER_SENT)

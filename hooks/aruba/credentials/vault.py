@@ -11,6 +11,7 @@ from typing import Any
 import hvac
 import requests
 from hvac.exceptions import Forbidden, InvalidPath, InvalidRequest, Unauthorized, VaultError
+from requests.adapters import HTTPAdapter
 
 from hooks.aruba.credentials.vault_types import (
     LoginFileError,
@@ -21,6 +22,8 @@ from hooks.aruba.credentials.vault_types import (
     VaultDownError,
     VaultLease,
 )
+from hooks.common.http.errors import describe_connection_error
+from hooks.common.http.tls import empty_context
 from hooks.common.parsing import errors as reading
 from hooks.common.parsing.files import read_file
 from hooks.common.parsing.text import read_token, strip_invisible
@@ -104,6 +107,7 @@ def _request(config: VaultConfig, token: str, call: Callable[[hvac.Client], Any]
     """Sends one request. Without a token it must be "": for None, hvac takes one from the environment or a file."""
     with closing(requests.Session()) as session:
         session.trust_env = False
+        session.mount("https://", _TlsAdapter())
         session.verify = config.ca_file or True
         try:
             client = hvac.Client(
@@ -185,8 +189,12 @@ def _error_text(error: VaultError) -> str:
 
 
 def _describe_connection_error(error: requests.RequestException) -> str:
-    if isinstance(error, requests.exceptions.SSLError):
-        return f"its certificate is not accepted (vault-ca-file): {one_line(str(error))}"
-    if isinstance(error, requests.exceptions.Timeout):
-        return "no answer in time"
-    return "no connection" if isinstance(error, requests.exceptions.ConnectionError) else type(error).__name__
+    setting = " (vault-ca-file, vault-address)" if isinstance(error, requests.exceptions.SSLError) else ""
+    return describe_connection_error(error) + setting
+
+
+class _TlsAdapter(HTTPAdapter):
+    """Verifies with our own rules. `requests` loads the CAs of `session.verify` into the context."""
+
+    def init_poolmanager(self, *args: Any, **options: Any) -> None:
+        super().init_poolmanager(*args, ssl_context=empty_context(), **options)

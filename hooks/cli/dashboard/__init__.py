@@ -7,15 +7,13 @@ Start with `board`, which holds the data; `details` reads more about one Compone
 import asyncio
 import os
 from argparse import ArgumentParser, Namespace
-from collections.abc import Awaitable, Callable
-from functools import partial
 
 from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.server import run_in_background, serve_dashboard
+from hooks.cli.dashboard.server import serve_dashboard
 from hooks.cli.shared.cluster import add_kubeconfig, open_client
 from hooks.cli.shared.formatting import print_stderr
-from hooks.common.clock import Clock, SystemClock
-from hooks.common.http import AsyncClient, InvalidURL
+from hooks.common.clock import SystemClock
+from hooks.common.http import InvalidURL
 from hooks.kube import KubeconfigError
 from hooks.server import CannotListen, stop_signal
 
@@ -23,8 +21,6 @@ EXAMPLES = """
 aruba-hooks dashboard
 aruba-hooks dashboard --context production -n shop --port 8090
 """
-TOKEN_CHECK_INTERVAL = 10.0
-"""Seconds between two checks for a rejected token."""
 
 
 def add_arguments(parser: ArgumentParser) -> None:
@@ -51,27 +47,6 @@ async def _serve_until_stopped(args: Namespace) -> None:
     kube, _ = open_client(args)
     async with kube, stop_signal() as stop:
         board = Board(kube, SystemClock(), args.namespace)
-        connect = partial(asyncio.to_thread, open_client, args)
-        async with (
-            serve_dashboard(board, args.simulator, args.port) as url,
-            run_in_background(renew_token(board, kube, connect, SystemClock())),
-        ):
+        async with serve_dashboard(board, args.simulator, args.port) as url:
             print(f"The live page for {board.source} is at {url}\nPress Ctrl-C to stop.", flush=True)
             await stop.wait()
-
-
-async def renew_token(
-    board: Board, kube: AsyncClient, connect: Callable[[], Awaitable[tuple[AsyncClient, str]]], clock: Clock
-) -> None:
-    """Replaces the token whenever it is rejected, because tokens of credential plugins expire within minutes."""
-    while True:
-        await clock.sleep(TOKEN_CHECK_INTERVAL)
-        if not board.is_unauthorized():
-            continue
-        try:
-            async with (await connect())[0] as new_kube:
-                # The current context may be another one by now.
-                if new_kube.auth and new_kube.base_url == kube.base_url:
-                    kube.auth = new_kube.auth
-        except KubeconfigError as error:
-            print_stderr("dashboard", str(error))

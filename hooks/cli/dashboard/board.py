@@ -93,9 +93,6 @@ class Board:
                 self._without_crd.append(self._schedule_informer)
             await self._clock.sleep(REFUSED_RETRY_DELAY)
 
-    def is_unauthorized(self) -> bool:
-        return any(informer.status == 401 for informer in self._informers)
-
     def _invalidate_rows(self) -> None:
         self._rows = None
         self._cached_views.clear()  # the Events of a Component depend on its objects

@@ -7,8 +7,8 @@ from typing import Generic, TypeVar
 from hooks.cli.shared.cluster import PAGE_SIZE
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient, HTTPError, Response
+from hooks.common.http.errors import describe_connection_error
 from hooks.common.kube_types.objects import Raw
-from hooks.kube import KubeconfigError
 from hooks.kube.responses import to_failure
 
 WATCH_TIMEOUT = 300
@@ -53,9 +53,9 @@ class Informer(Generic[T]):
             try:
                 if self._resource_version or await self._list():
                     await self._watch()
-            except (HTTPError, OSError, KubeconfigError, ValueError, KeyError) as error:
+            except (HTTPError, OSError, ValueError, KeyError) as error:
                 self.status, self._resource_version = 0, ""
-                self.problem = f"the request to the Kubernetes API failed: {str(error) or type(error).__name__}"
+                self.problem = f"the request to the Kubernetes API failed: {describe_connection_error(error)}"
             await clock.sleep(REFUSED_RETRY_DELAY if self.status in (403, 404) else RETRY_DELAY)
 
     async def _list(self) -> bool:

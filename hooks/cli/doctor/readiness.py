@@ -5,6 +5,7 @@ from typing import Any
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, skip, warn
 from hooks.common.http import AsyncClient, HTTPError, InvalidURL, Response
+from hooks.common.http.errors import describe_connection_error
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.responses import json_body, to_failure
 
@@ -14,7 +15,7 @@ async def fetch_url(http: AsyncClient, url: str) -> Response | KubeFailure:
     try:
         return await http.get(url)
     except (HTTPError, InvalidURL, OSError, ValueError) as error:
-        return KubeFailure(f"no response from {url} ({type(error).__name__}{f': {error}' if str(error) else ''})")
+        return KubeFailure(f"no response from {url} ({describe_connection_error(error)})")
 
 
 def check_readyz(address: str, response: Response | KubeFailure, fix: str) -> tuple[list[Finding], dict[str, str]]:

@@ -16,7 +16,9 @@ from hooks.kube import KubeconfigError
 
 
 def _has_cluster(args: Namespace) -> bool:
-    return not args.no_cluster and bool(args.context or find_kubeconfigs(args.kubeconfig, os.environ))
+    return not args.no_cluster and bool(
+        args.context or os.environ.get("KUBECONFIG") or find_kubeconfigs(args.kubeconfig, os.environ)
+    )
 
 
 async def read_namespaces(names: Iterable[str], args: Namespace) -> dict[str, Raw | None]:

@@ -17,7 +17,7 @@ from hooks.cli.install.api_key import read_offered_key
 from hooks.cli.install.charts import CHARTS, COMPONENT, OperatorChart
 from hooks.cli.install.values import Choices, choose_values, describe_permissions, split_choices
 from hooks.cli.shared.arguments import report_errors
-from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, with_cluster
+from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, cluster_access, with_cluster
 from hooks.cli.shared.formatting import print_message, print_stderr
 from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.object_client import CommandError
@@ -102,7 +102,7 @@ def _install(args: Namespace, choices: Choices) -> int:
     request = Request(requested_charts(args), choices, args.namespace or "", key, args.timeout.total_seconds())
 
     async def install(cluster: ApiClient) -> int:
-        targets = await Installer(cluster, Helm(args.kubeconfig, args.context), request, print_message).run()
+        targets = await Installer(cluster, Helm(cluster_access(args)), request, print_message).run()
         charts = [target.installation.chart for target in targets]
         print_message("Checking the installation")
         if not await doctor.print_problems(cluster, [name for name, chart in CHARTS.items() if chart in charts]):

@@ -17,7 +17,7 @@ from hooks.common.http.clients import outbound_client
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file
-from hooks.common.parsing.text import decode_text
+from hooks.common.parsing.text import read_token
 
 SOURCES = "pass --client-id-file and --client-secret-file, or set ARUBA_CLIENT_ID and ARUBA_CLIENT_SECRET"
 
@@ -34,7 +34,11 @@ def read_offered_key(id_file: str | None, secret_file: str | None, environ: Mapp
 
 
 def from_secret(data: Mapping[str, bytes] | None) -> Credential | None:
-    parts = [decode_text((data or {}).get(key, b"")).strip() for key in ("client-id", "client-secret")]
+    """Returns the stored key as the operator reads it. Raises `CommandError`: an unreadable key is not replaced."""
+    try:
+        parts = [read_token(key, (data or {}).get(key, b"")) for key in ("client-id", "client-secret")]
+    except InvalidFileError as error:
+        raise CommandError(f"the stored API key cannot be read: {error}. See docs/operate/rotate.md") from None
     return Credential(*parts) if all(parts) else None
 
 
@@ -87,9 +91,9 @@ def _ask_for_key() -> Credential:
             "Create an API key in Aruba Cloud's console, and paste its two parts. They are not shown.", file=sys.stderr
         )
         try:
-            parts = getpass("Client ID: ").strip(), getpass("Client secret: ").strip()
+            parts = [read_token(name, getpass(f"{name}: ")) for name in ("Client ID", "Client secret")]
         except EOFError:
-            parts = "", ""
+            parts = ["", ""]
         if all(parts):
             return Credential(*parts)
     raise CommandError(
@@ -98,13 +102,12 @@ def _ask_for_key() -> Credential:
 
 
 def _read_part(option: str, file: str | None, default: str) -> str:
-    if file is None:
-        return default.strip()
     try:
-        text = decode_text(read_file(file)).strip()
+        content = default if file is None else read_file(file)
     except InvalidFileError:
         # The name is not quoted, because somebody may have passed the secret itself.
         raise InvalidFileError(f"{option}: cannot read that file. Pass the path of a file, not its content") from None
-    if not text or not text.isprintable():
+    text = read_token("the API key in the environment" if file is None else option, content)
+    if file is not None and not (text and text.isprintable()):
         raise InvalidFileError(f"{option}: the file must have exactly one line of text")
     return text

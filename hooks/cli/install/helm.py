@@ -13,9 +13,11 @@ from typing import NamedTuple
 from helm_python import Chart, Config, HelmError, HelmNotFoundError
 
 from hooks.cli.install.charts import OperatorChart
+from hooks.cli.install.helm_access import lend_access
 from hooks.cli.install.helm_process import HelmAction
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.installation import PACKAGE
+from hooks.cli.shared.kubeconfigs import ClusterAccess
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import merge_values, read_objects
@@ -69,8 +71,8 @@ def metacontroller_crds(chart: OperatorChart) -> list[Raw]:
 class Helm:
     """The releases of one cluster. A change that has begun finishes even after Ctrl-C, so no release stays locked."""
 
-    def __init__(self, kubeconfig: Path | None, context: str) -> None:
-        self._connection: Raw = {"kubeconfig_path": kubeconfig and str(kubeconfig), "kube_context": context or None}
+    def __init__(self, access: ClusterAccess) -> None:
+        self._access = access
 
     async def read(self, name: str, namespace: str) -> Release | None:
         try:
@@ -83,21 +85,18 @@ class Helm:
     async def install(self, chart: OperatorChart, name: str, namespace: str, values: Raw) -> None:
         """Installs a release. It may replace the history that `helm uninstall --keep-history` has left."""
         options = {"namespace": namespace, "replace": True}
-        await _run(HelmAction("install", name, self._in(namespace), options, str(chart.folder), values))
+        await _run(self._access, HelmAction("install", name, namespace, options, str(chart.folder), values))
 
     async def upgrade(self, chart: OperatorChart, name: str, namespace: str, values: Raw) -> None:
         options = {"namespace": namespace, "reset_values": True, "max_history": MAX_HISTORY}
-        await _run(HelmAction("upgrade", name, self._in(namespace), options, str(chart.folder), values))
+        await _run(self._access, HelmAction("upgrade", name, namespace, options, str(chart.folder), values))
 
     async def uninstall(self, name: str, namespace: str) -> None:
         """Uninstalls without the chart's hook, which would refuse while Components exist."""
-        await _run(HelmAction("uninstall", name, self._in(namespace), {"disable_hooks": True}))
-
-    def _in(self, namespace: str) -> Raw:
-        return self._connection | {"namespace": namespace}
+        await _run(self._access, HelmAction("uninstall", name, namespace, {"disable_hooks": True}))
 
     def _read(self, name: str, namespace: str) -> Release:
-        with Config(**self._in(namespace)) as config:
+        with lend_access(self._access) as connection, Config(**connection, namespace=namespace) as config:
             last, metadata = config.status(name), config.get_metadata(name)
             succeeded = [item["revision"] for item in config.history(name) if item["status"] == "deployed"]
             values = config.get_values(name, revision=max(succeeded, default=None)) or {}
@@ -105,14 +104,14 @@ class Helm:
         return Release(metadata["chart"], metadata["version"], last["revision"], last["status"], values, objects)
 
 
-async def _run(action: HelmAction) -> None:
+async def _run(access: ClusterAccess, action: HelmAction) -> None:
     """Runs the action in a session of its own, which Ctrl-C does not reach. The thread keeps this process waiting."""
 
     def run_process() -> CompletedProcess[str]:
-        with TemporaryDirectory() as folder:
+        with TemporaryDirectory() as folder, lend_access(access) as connection:
             (program := Path(folder, "helm")).symlink_to(sys.executable)
             command = [str(program), "-I", "-X", "utf8", "-c", _BOOTSTRAP, *filter(None, sys.path), str(PACKAGE.parent)]
-            text = json.dumps(action)
+            text = json.dumps([connection, action])
             return run(command, input=text, capture_output=True, encoding="utf-8", start_new_session=True, check=False)  # noqa: S603
 
     done = await asyncio.to_thread(run_process)

@@ -1,4 +1,4 @@
-"""The process that changes a Helm release. It reads one `HelmAction` from stdin, and writes any error to stdout.
+"""The process that changes a Helm release. It reads a connection and a `HelmAction`, and prints any error.
 
 Helm's library names its field manager after the program. Under any name but `helm`, its server-side applies would
 conflict with those of the real Helm, so `helm.py` starts this process through a link with that name.
@@ -16,17 +16,18 @@ class HelmAction(NamedTuple):
 
     verb: str
     release: str
-    connection: dict[str, Any]
+    namespace: str
     options: dict[str, Any]
     chart: str = ""
     values: dict[str, Any] | None = None
 
 
 def main() -> None:
-    action = HelmAction(*json.load(sys.stdin))
+    connection, fields = json.load(sys.stdin)
+    action = HelmAction(*fields)
     options = json.dumps({"wait": "hookOnly", **action.options})
     try:
-        with Config(**action.connection) as config:
+        with Config(**connection, namespace=action.namespace) as config:
             if action.verb == "uninstall":
                 arguments: tuple[object, ...] = (action.release, options)
             else:

@@ -18,6 +18,7 @@ from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession, rejection_of
 from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork
 from hooks.common.http import AsyncClient, HTTPError
+from hooks.common.http.errors import describe_connection_error
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
 from hooks.kube.config import client_for
@@ -57,7 +58,8 @@ async def probe_cluster(
                 database_address = str(private_address(dbaas.found.live) or "")
                 provisioned = await _probe_from_inside(session, kube, database_address)
         except (HTTPError, KubeconfigError, ValueError) as error:
-            session.log(f"skipping the remaining checks inside the cluster: {str(error) or type(error).__name__}")
+            cause = describe_connection_error(error) if isinstance(error, HTTPError) else str(error)
+            session.log(f"skipping the remaining checks inside the cluster: {cause}")
     await _probe_pools(session, kaas)
     await _probe_access(session, kaas)
     await _probe_scheduled_upgrade(session, kaas, later_version)

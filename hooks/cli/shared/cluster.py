@@ -21,7 +21,7 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.shared.formatting import print_stderr
-from hooks.cli.shared.kubeconfigs import find_kubeconfigs, read_context
+from hooks.cli.shared.kubeconfigs import ClusterAccess, resolve_access
 from hooks.cli.shared.progress import ProgressLine
 from hooks.common.clock import Clock, SystemClock
 from hooks.common.deadline import Deadline
@@ -29,7 +29,7 @@ from hooks.common.http import AsyncClient, InvalidURL, Response
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
-from hooks.kube.config import SERVICE_ACCOUNT_DIR, KubeconfigError, client_for, connect
+from hooks.kube.config import KubeconfigError
 from hooks.kube.discovery import Discovery
 from hooks.kube.responses import is_precondition_failed, json_body, to_failure, to_stale
 from hooks.kube.transport import JSON, MERGE_PATCH, KubeTransport, path_of
@@ -180,21 +180,18 @@ def add_kubeconfig(parser: ArgumentParser) -> None:
     parser.add_argument("--local", action="store_true", help="use the cluster of a running `aruba-hooks local`")
 
 
+def cluster_access(args: Namespace) -> ClusterAccess:
+    """Resolves the arguments of `add_kubeconfig`, once for each command. Raises `KubeconfigError`."""
+    if "access" not in args:
+        args.access = resolve_access(args.kubeconfig, args.context, os.environ, SystemClock())
+    access: ClusterAccess = args.access
+    return access
+
+
 def open_client(args: Namespace, user_agent: str = NAME, *, lean: bool = False) -> tuple[AsyncClient, str]:
     """Returns a client and the default namespace for the arguments of `add_kubeconfig`. Raises `KubeconfigError`."""
-    if files := find_kubeconfigs(args.kubeconfig, os.environ):
-        access, namespace = read_context(files, args.context, os.environ)
-        return client_for(access, user_agent, lean=lean), namespace
-    if args.context:
-        raise KubeconfigError(f"--context {args.context} needs a kubeconfig, but there is none: pass --kubeconfig FILE")
-    if not os.environ.get("KUBERNETES_SERVICE_HOST"):
-        raise KubeconfigError(
-            "there is no kubeconfig: pass --kubeconfig FILE, or start a cluster with: aruba-hooks local"
-        )
-    namespace_file = SERVICE_ACCOUNT_DIR / "namespace"
-    return connect(None, user_agent, lean=lean), namespace_file.read_text(
-        "utf-8"
-    ).strip() if namespace_file.is_file() else "default"
+    access = cluster_access(args)
+    return access.client(user_agent, lean=lean), access.namespace
 
 
 def with_cluster(command: str, args: Namespace, action: Callable[[ApiClient], Awaitable[int]]) -> int:

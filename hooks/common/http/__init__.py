@@ -1,9 +1,10 @@
 """HTTP for all other packages. Only this module imports the HTTP library, so that it can be replaced in one place.
 
 `pool` is a cheaper transport for frequent requests, `clients` connects it to the library, and `proxies` applies the
-proxy variables (docs/design.md#http).
+proxy variables. `tls` makes all TLS contexts, and `errors` describes all failed connections (docs/design.md#http).
 """
 
+from httpcore2 import AnyIOBackend, AsyncConnectionPool, AsyncNetworkStream
 from httpx2 import (
     URL,
     AsyncBaseTransport,
@@ -13,10 +14,13 @@ from httpx2 import (
     ByteStream,
     ConnectError,
     ConnectTimeout,
+    Headers,
     HTTPError,
     InvalidURL,
     Limits,
+    LocalProtocolError,
     PoolTimeout,
+    Proxy,
     ProxyError,
     ReadError,
     ReadTimeout,
@@ -33,17 +37,23 @@ from httpx2 import (
 
 __all__ = [
     "URL",
+    "AnyIOBackend",
     "AsyncBaseTransport",
     "AsyncByteStream",
     "AsyncClient",
+    "AsyncConnectionPool",
     "AsyncHTTPTransport",
+    "AsyncNetworkStream",
     "ByteStream",
     "ConnectError",
     "ConnectTimeout",
     "HTTPError",
+    "Headers",
     "InvalidURL",
     "Limits",
+    "LocalProtocolError",
     "PoolTimeout",
+    "Proxy",
     "ProxyError",
     "ReadError",
     "ReadTimeout",

@@ -15,10 +15,11 @@ from hooks.common.http import (
     ReadError,
     Request,
     Response,
-    create_ssl_context,
 )
-from hooks.common.http.pool import BROKEN_RESPONSE, ConnectionPool, MemoryAllowance, RequestLimits
+from hooks.common.http.errors import BROKEN_RESPONSE
+from hooks.common.http.pool import ConnectionPool, MemoryAllowance, RequestLimits
 from hooks.common.http.proxies import ProxyTransport, proxy_variable
+from hooks.common.http.tls import system_context
 
 _FRAMING_HEADERS = ("host", "content-length")
 """The pool adds these headers."""
@@ -33,18 +34,22 @@ class ApiServerClient(AsyncClient):
     """
 
     def __init__(
-        self, server: str, tls: ssl.SSLContext | None, headers: Callable[[], Mapping[str, str]], max_bytes: float = inf
+        self,
+        server: str,
+        tls: ssl.SSLContext | None,
+        headers: Callable[[], Mapping[str, str]],
+        max_bytes: float = inf,
+        server_name: str = "",
     ) -> None:
-        self.cluster = _ClusterTransport(URL(server), tls, headers, max_bytes)
+        # The API server keeps a connection for 90 s.
+        pool = ConnectionPool(URL(server), tls, idle=30.0, connections=50, server_name=server_name)
+        self.cluster = _ClusterTransport(pool, headers, max_bytes)
         super().__init__(base_url=server, transport=self.cluster, trust_env=False)
 
 
 class _ClusterTransport(AsyncBaseTransport):
-    def __init__(
-        self, server: URL, tls: ssl.SSLContext | None, headers: Callable[[], Mapping[str, str]], max_bytes: float
-    ) -> None:
-        # The API server keeps a connection for 90 s.
-        self._pool = ConnectionPool(server, tls, idle=30.0, connections=50)
+    def __init__(self, pool: ConnectionPool, headers: Callable[[], Mapping[str, str]], max_bytes: float) -> None:
+        self._pool = pool
         self._headers = headers
         self._max_bytes = max_bytes
 
@@ -92,7 +97,7 @@ class OutboundClient(AsyncClient):
         super().__init__(transport=transport, timeout=timeout, follow_redirects=False)
         self._needs_no_proxy = direct
         self._pools: dict[str, ConnectionPool | None] = {}
-        self._tls = cache(create_ssl_context)
+        self._tls = cache(system_context)
 
     def pool_for(self, origin: str) -> ConnectionPool | None:
         """Returns the pool for a server that the settings name, or None if only the library can reach it."""

@@ -22,11 +22,11 @@ from aiohappyeyeballs import start_connection
 from httptools import HttpParserError, HttpParserUpgrade, HttpResponseParser
 
 from hooks.common.http import URL, ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, WriteError
+from hooks.common.http.errors import BROKEN_RESPONSE
 
 MAX_HEADERS = 200
 """The most headers that are read of a response. Further ones are ignored."""
 COMPRESSIONS = ("gzip", "x-gzip", "deflate")
-BROKEN_RESPONSE = "the connection ended without a complete and valid response"
 _PLAIN_TARGET = re.compile(r"(?:/[\w~%-][\w.~%:-]*)+(?:\?[\w.~%=&+-]+)?", re.ASCII)
 
 
@@ -74,7 +74,11 @@ class ConnectionPool:
     After ConnectError, ConnectTimeout or PoolTimeout the server has not got the request. Nothing is sent twice.
     """
 
-    def __init__(self, root: URL, tls: ssl.SSLContext | None, idle: float, connections: int) -> None:
+    def __init__(
+        self, root: URL, tls: ssl.SSLContext | None, idle: float, connections: int, server_name: str = ""
+    ) -> None:
+        """`server_name` is the name in the server's certificate, if that is not the host."""
+        self._server_name = server_name
         self._root = root
         self._host = f"host: {root.netloc.decode()}"
         self._tls = tls
@@ -135,7 +139,7 @@ class ConnectionPool:
                     _Connection,
                     sock=await _dial(host, port),
                     ssl=self._tls,
-                    server_hostname=host if self._tls else None,
+                    server_hostname=(self._server_name or host) if self._tls else None,
                 )
                 return (await opening)[1]
         except TimeoutError:
@@ -200,13 +204,14 @@ class _Connection(asyncio.Protocol):
             if timer is not None:
                 timer.cancel()
 
-    def close(self, timed_out: bool = False) -> None:
+    def close(self, timed_out: bool = False, cause: Exception | None = None) -> None:
         """Ends the connection, and a running request with what it has got so far."""
         self._socket.abort()
         if self._status:
             self._finish_response(complete=False)
         elif self._response is not None and not self._response.done():
             failure = ReadTimeout("no response in time") if timed_out else ReadError(BROKEN_RESPONSE)
+            failure.__cause__ = cause
             self._response.set_exception(failure)
         self._idle_since = -inf
 
@@ -216,7 +221,7 @@ class _Connection(asyncio.Protocol):
     def connection_lost(self, exc: Exception | None) -> None:
         if exc is None and self._headers.keys().isdisjoint(("content-length", "transfer-encoding")):
             self._finish_response(complete=True)  # such a body ends with the connection
-        self.close()
+        self.close(cause=exc)
 
     def data_received(self, data: bytes) -> None:
         self._bytes_left -= len(data)

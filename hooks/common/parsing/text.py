@@ -62,7 +62,7 @@ def strip_invisible(text: str) -> str:
     return text.replace(BOM, "").strip()
 
 
-def read_pem(content: bytes) -> str:
+def read_pem(content: bytes | str) -> str:
     """Returns keys or certificates as ASCII, which the module ssl needs. Only comments can have other characters."""
     return normalize_text(content).encode("ascii", "ignore").decode()
 

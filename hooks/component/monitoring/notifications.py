@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
+from hooks.common.http.errors import describe_connection_error
 from hooks.common.kube_types.objects import Raw
 from hooks.common.telemetry.log import Log
 from hooks.component.monitoring.counters import Counters
@@ -73,8 +74,8 @@ class FluxNotifier:
             async with asyncio.timeout(TIMEOUT), self._http.stream("POST", address, json=payload) as response:
                 accepted = response.is_success or response.status_code == DUPLICATE_STATUS
                 return "" if accepted else f"answered {response.status_code}", response.is_server_error
-        except REQUEST_ERRORS:
-            return "did not answer", True
+        except REQUEST_ERRORS as error:
+            return f"did not answer ({describe_connection_error(error)})", True
 
 
 def _flux_metadata(component: Raw) -> dict[str, str]:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from urllib.parse import unquote
 
 from hooks.common.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, Timeout
+from hooks.common.http.errors import describe_connection_error
 
 MAX_REDIRECTS = 10
 REQUEST_ERRORS = (HTTPError, InvalidURL, UnicodeError, TimeoutError)
@@ -85,8 +86,6 @@ def read_throttle(response: Response) -> Throttled | None:
 
 
 def describe_error(failure: Exception) -> str:
-    return (
-        "the response did not complete in time"
-        if isinstance(failure, TimeoutError)
-        else str(failure) or type(failure).__name__
-    )
+    if isinstance(failure, TimeoutError):  # the caller's limit for the whole download
+        return "the response did not complete in time"
+    return describe_connection_error(failure)

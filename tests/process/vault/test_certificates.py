@@ -57,8 +57,7 @@ def test_the_configured_ca_is_accepted(safe: Safe) -> None:
 def test_another_ca_is_rejected(safe: Safe, ca: str) -> None:
     found = look(safe, ca)
     assert found.outcome is LookupOutcome.DOWN
-    assert "its certificate is not accepted (vault-ca-file): " in found.text
-    assert "CERTIFICATE_VERIFY_FAILED" in found.text
+    assert "certificate is not signed by a trusted CA (vault-ca-file, vault-address)" in found.text
 
 
 def test_environment_variables_do_not_set_the_ca(safe: Safe, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -71,7 +71,8 @@ def test_case_75_vault_returns_with_an_empty_storage(own: Bao, tmp_path: Path) -
     own.process.kill()
     own.process.wait()
     look = held.look_up("t-100")
-    assert (look.outcome, look.text) == (LookupOutcome.DOWN, f"Vault at {own.url} cannot be used: no connection")
+    assert look.outcome is LookupOutcome.DOWN
+    assert look.text == f"Vault at {own.url} cannot be used: the connection was refused"
     own.process = own.restart(tmp_path).process
     place = furnished(own)
     way = replace(place.access())

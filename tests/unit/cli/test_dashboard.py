@@ -11,7 +11,6 @@ from starlette.responses import JSONResponse, PlainTextResponse
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.dashboard import TOKEN_CHECK_INTERVAL, renew_token
 from hooks.cli.dashboard.board import MAX_EVENTS, NO_CRDS_MESSAGE, Board
 from hooks.cli.dashboard.call_log import CallLogReader
 from hooks.cli.dashboard.informer import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
@@ -178,21 +177,6 @@ def test_an_invalid_option_is_named(words, tmp_path, capsys):
     (tmp_path / "config").write_text(kubeconfig("http://127.0.0.1:1"))
     assert main(["dashboard", "--kubeconfig", str(tmp_path / "config"), *words]) == 2
     assert capsys.readouterr().err.startswith(f"dashboard: {words[0]} ")
-
-
-@pytest.mark.parametrize("server", ["k8s", "other"])
-async def test_refused_credentials_are_renewed_but_not_with_those_of_another_cluster(server):
-    async def api(scope, *rest):
-        await JSONResponse({}, 404 if b"authorization" in dict(scope["headers"]) else 401)(scope, *rest)
-
-    async def connect():
-        return AsyncClient(transport=Loopback({}), base_url=f"http://{server}", auth=("me", "example")), ""
-
-    kube = AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s")
-    board = Board(kube, LoopClock())
-    async with run_in_background(board.run()), run_in_background(renew_token(board, kube, connect, LoopClock())):
-        await asyncio.sleep(2 * TOKEN_CHECK_INTERVAL)
-    assert board.is_unauthorized() == (server == "other")
 
 
 async def test_missing_rights_for_a_group_without_crds_are_not_reported():

@@ -246,7 +246,8 @@ async def test_nothing_is_sent_after_the_deadline():
 async def test_an_unreachable_server_is_a_failure():
     world = World()
     world.net.cut("kube")
-    assert await annotate(world, {"a": "1"}) == KubeFailure("the Kubernetes API could not be reached: ConnectError")
+    failure = KubeFailure("the Kubernetes API could not be reached: nobody listens at kube")
+    assert await annotate(world, {"a": "1"}) == failure
 
 
 @pytest.mark.parametrize("name", ["..", "a/../../secrets", "a%2Fb", "a?x=1", "a#", "", "A B"])

@@ -1,18 +1,14 @@
 from __future__ import annotations
 
-import asyncio
 import base64
 import os
-import shutil
-import ssl
-import subprocess
 
 import pytest
+import trustme
 import yaml
 
-from hooks.common.http import ConnectError
 from hooks.kube import KubeconfigError, connect
-from hooks.kube.config import _BearerAuth
+from hooks.kube.connection import BearerToken
 from hooks.kube.kubeconfig import read_kubeconfig
 
 
@@ -59,7 +55,7 @@ def test_paths_are_relative_to_the_file_and_inline_data_has_priority(tmp_path):
 
 
 def test_a_token_file_is_read_again_after_a_change_and_kept_if_it_vanishes(tmp_path):
-    file, bearer = tmp_path / "token", _BearerAuth(tmp_path / "token")
+    file, bearer = tmp_path / "token", BearerToken(tmp_path / "token")
     file.write_text("one\n")
     assert bearer.current() == "one"
     file.write_text("two\n")
@@ -112,70 +108,10 @@ def test_outside_a_cluster_a_kubeconfig_is_required(tmp_path, monkeypatch):
         connect(None, "test", {"KUBERNETES_SERVICE_HOST": "10.0.0.1"}, tmp_path / "nowhere")
 
 
-async def test_inside_a_cluster_the_service_account_is_used(pki, tmp_path, httpx2_mock):
+async def test_inside_a_cluster_the_service_account_is_used(tmp_path, httpx2_mock):
     (tmp_path / "token").write_text("sa-token")
-    (tmp_path / "ca.crt").write_bytes(pki["server.pem"].read_bytes())
+    (tmp_path / "ca.crt").write_bytes(trustme.CA().cert_pem.bytes())
     environ = {"KUBERNETES_SERVICE_HOST": "fd00::1", "KUBERNETES_SERVICE_PORT": "6443"}
     client = connect(None, "test", environ, tmp_path)
     assert str(client.base_url) == "https://[fd00::1]:6443"
     assert await authorization(client, httpx2_mock) == "Bearer sa-token"
-
-
-@pytest.fixture(scope="module")
-def pki(tmp_path_factory):
-    """Creates two self-signed certificates."""
-    if not shutil.which("openssl"):
-        pytest.skip("openssl is not installed")
-    folder = tmp_path_factory.mktemp("pki")
-    for name in ("server", "client"):
-        subject = ["-subj", f"/CN={name}", "-addext", "subjectAltName=IP:127.0.0.1"]
-        files = ["-keyout", f"{name}.key", "-out", f"{name}.pem"]
-        make = [
-            "openssl",
-            "req",
-            "-x509",
-            "-newkey",
-            "ec",
-            "-pkeyopt",
-            "ec_paramgen_curve:P-256",
-            "-nodes",
-            "-days",
-            "2",
-        ]
-        subprocess.run([*make, *subject, *files], cwd=folder, check=True, capture_output=True)
-    return {path.name: path for path in folder.iterdir()}
-
-
-async def _tls_server(pki, seen):
-    """Responds to every request, and records the name in the client's certificate."""
-    context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile=pki["client.pem"])
-    context.load_cert_chain(pki["server.pem"], pki["server.key"])
-    context.verify_mode = ssl.CERT_REQUIRED
-
-    async def answer(reader, writer):
-        await reader.readuntil(b"\r\n\r\n")
-        seen.append(dict(part[0] for part in writer.get_extra_info("peercert")["subject"])["commonName"])
-        writer.write(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\nConnection: close\r\n\r\n{}")
-        await writer.drain()
-        writer.close()
-
-    return await asyncio.start_server(answer, "127.0.0.1", 0, ssl=context)
-
-
-@pytest.mark.real_time
-async def test_client_and_server_check_each_others_certificate(pki, tmp_path):
-    seen = []
-    server = await _tls_server(pki, seen)
-    url = f"https://127.0.0.1:{server.sockets[0].getsockname()[1]}"
-    user = {"client-certificate": str(pki["client.pem"]), "client-key": str(pki["client.key"])}
-    trusting = {"server": url, "certificate-authority": str(pki["server.pem"])}
-    async with connect(write(tmp_path, trusting, user), "test") as client:
-        assert (await client.get("/")).status_code == 200
-    async with connect(write(tmp_path, {"server": url, "insecure-skip-tls-verify": True}, user), "test") as client:
-        assert (await client.get("/")).status_code == 200
-    async with connect(write(tmp_path, {"server": url}, user), "test") as client:
-        with pytest.raises(ConnectError):
-            await client.get("/")
-    assert seen == ["client", "client"]
-    server.close()
-    await server.wait_closed()

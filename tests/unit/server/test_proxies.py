@@ -6,7 +6,8 @@ import pytest
 
 from hooks.common.http import URL, AsyncClient, ConnectError
 from hooks.common.http.clients import outbound_client
-from hooks.common.http.proxies import ProxyTransport, proxy_variable
+from hooks.common.http.errors import describe_connection_error
+from hooks.common.http.proxies import ProxyTransport, go_proxy_variable, proxy_variable
 
 
 @pytest.mark.parametrize(
@@ -33,6 +34,24 @@ def test_which_proxy_a_request_uses(url, no_proxy, variable):
     assert proxy_variable(URL(url), {"HTTPS_PROXY": "one", "all_proxy": "two", "NO_PROXY": no_proxy}) == variable
 
 
+@pytest.mark.parametrize(
+    ("url", "no_proxy", "variable"),
+    [
+        ("https://api.example", "", "HTTPS_PROXY"),
+        ("http://api.example", "", ""),
+        ("https://localhost:6443", "", ""),
+        ("https://api.example", ".example", ""),
+        ("https://api.example", "api.example", ""),
+        ("https://api.example", ".api.example,*.api.example", "HTTPS_PROXY"),
+        ("https://[fd00::1]:6443", "[fd00::1]:6443", ""),
+        ("https://[fd00::1]:6443", "[fd00::1]:443", "HTTPS_PROXY"),
+    ],
+)
+def test_which_proxy_a_command_uses_for_kubernetes(url, no_proxy, variable):
+    environ = {"HTTPS_PROXY": "one", "https_proxy": "two", "ALL_PROXY": "three", "NO_PROXY": no_proxy}
+    assert go_proxy_variable(URL(url), environ) == variable
+
+
 @pytest.mark.real_time
 async def test_a_refused_tunnel_counts_as_not_sent_and_names_the_proxy_without_its_password(monkeypatch):
     heard = []
@@ -49,13 +68,14 @@ async def test_a_refused_tunnel_counts_as_not_sent_and_names_the_proxy_without_i
         async with outbound_client(90) as http:
             with pytest.raises(ConnectError) as caught:
                 await http.post("https://api.example/projects")
-    assert str(caught.value) == f"403 Forbidden (through the proxy {address} of https_proxy)"
+    cause = f"the proxy refused the connection: 403 Forbidden (through the proxy {address} of https_proxy)"
+    assert describe_connection_error(caught.value) == cause
     assert heard[0].startswith(b"CONNECT api.example:443 ")
     assert b"Proxy-Authorization: Basic " in heard[0]
 
 
-@pytest.mark.parametrize("value", ["socks5://proxy:1080", "http://proxy:port", "http://", "proxy:99999"])
+@pytest.mark.parametrize("value", ["socks4://proxy:1080", "http://proxy:port", "http://", "proxy:99999"])
 async def test_an_invalid_proxy_is_named(value):
     async with AsyncClient(transport=ProxyTransport({"HTTPS_PROXY": value})) as http:
-        with pytest.raises(ConnectError, match="HTTPS_PROXY is not the address of an HTTP proxy"):
+        with pytest.raises(ConnectError, match="HTTPS_PROXY is not the address of a proxy"):
             await http.get("https://api.example")

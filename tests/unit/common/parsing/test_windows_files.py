@@ -9,15 +9,17 @@ import pytest
 import trustme
 
 from hooks.__main__ import main
+from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
+from hooks.cli.install.api_key import from_secret, read_offered_key
 from hooks.cli.probe.journal import ProbeJournal
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.common.parsing.text import decode_text
 from hooks.common.settings import SettingsWatcher
 from hooks.fakes.aruba_cloud import load_timings
-from hooks.kube.config import _BearerAuth
+from hooks.kube.connection import BearerToken
 from hooks.kube.kubeconfig import parse_untrusted, read_kubeconfig
 from tests.support.rendering import chart, objects_of, showing
 from tests.support.time import EPOCH
@@ -46,6 +48,14 @@ def test_settings_and_keys(file):
     assert (settings.client_id, settings.client_secret) == ("me", "example")
 
 
+def test_the_api_key_of_install(file, saved):
+    key = Credential("me", "example")
+    assert from_secret({"client-id": saved("me\n"), "client-secret": saved("example")}) == key
+    assert read_offered_key(str(file("id", "me\n")), None, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}) == key
+    with pytest.raises(CommandError, match="stored API key cannot be read"):
+        from_secret({"client-id": b"me", "client-secret": b"\xe8"})
+
+
 def test_a_kubeconfig_and_the_files_that_it_names(file, saved):
     def text(cluster, user):
         named = {"contexts": {"context": {"cluster": "a", "user": "a"}}, "users": {"user": user}}
@@ -55,7 +65,7 @@ def test_a_kubeconfig_and_the_files_that_it_names(file, saved):
 
     file("ca.pem", CA), file("token", "example\n")
     access = read_kubeconfig(file("config", text({"certificate-authority": "ca.pem"}, {"tokenFile": "token"})))
-    assert (access.authority, _BearerAuth(access.token).current()) == (CA, "example")
+    assert (access.authority, BearerToken(access.token).current()) == (CA, "example")
     inline = text({"certificate-authority-data": b64encode(saved(CA)).decode()}, {})
     assert parse_untrusted(decode_text(saved(inline))).authority == CA
 

@@ -1,0 +1,143 @@
+"""An API server that records who has called it, and proxies that lead only to that server. All are on loopback."""
+
+from __future__ import annotations
+
+import json
+import socket
+import ssl
+from base64 import b64encode
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from http.server import BaseHTTPRequestHandler
+from pathlib import Path
+from select import select
+from socketserver import BaseRequestHandler, ThreadingTCPServer
+from threading import Thread
+from typing import NamedTuple
+
+from tests.process.connections.certificates import CLIENT_CA, SERVER, Issued
+
+PROXY_LOGIN = "me:sesame"
+VERSION = {"major": "1", "minor": "37", "gitVersion": "v1.37.0"}
+
+
+class Caller(NamedTuple):
+    """What the server saw of a request. `prefix` is the path before that of the API."""
+
+    authorization: str = ""
+    certificate: str = ""
+    impersonation: tuple[str, ...] = ()
+    prefix: str = ""
+    proxy: str = ""
+
+
+class RecordingServer(ThreadingTCPServer):
+    """`accepts` decides between a response and 401. `tunnels` has the proxy of each connection, by its port."""
+
+    daemon_threads = True
+
+    def __init__(self, handler: type[BaseRequestHandler], tls: ssl.SSLContext | None) -> None:
+        super().__init__(("127.0.0.1", 0), handler)
+        self.port = self.server_address[1]
+        self.tls = tls
+        self.target = self
+        self.callers: list[Caller] = []
+        self.tunnels: dict[int, str] = {}
+        self.accepts: Callable[[Caller], bool] = lambda _: True
+
+    def finish_request(self, request, client_address) -> None:
+        with suppress(OSError), self.tls.wrap_socket(request, server_side=True) if self.tls else request as connection:
+            super().finish_request(connection, client_address)
+
+
+class Api(BaseHTTPRequestHandler):
+    """Answers /version, and any other path with an empty list."""
+
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
+
+    def do_GET(self) -> None:
+        path, peer = self.path.partition("?")[0], self.server.tls and self.connection.getpeercert()
+        headers = (f"{name.lower()}: {value}" for name, value in self.headers.items())
+        caller = Caller(
+            self.headers.get("Authorization", ""),
+            peer["subject"][0][0][1] if peer else "",
+            tuple(sorted(line.removeprefix("impersonate-") for line in headers if line.startswith("impersonate-"))),
+            path.partition("/api")[0].removesuffix("/version"),
+            self.server.tunnels.get(self.client_address[1], ""),
+        )
+        self.server.callers.append(caller)
+        accepted = self.server.accepts(caller)
+        body = json.dumps((VERSION if path.endswith("/version") else {"items": []}) if accepted else {}).encode()
+        self.send_response(200 if accepted else 401)
+        self.send_header("Content-Type", "application/json")
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, *_) -> None:
+        pass
+
+
+class HttpProxy(Api):
+    def do_CONNECT(self) -> None:
+        allowed = self.headers.get("Proxy-Authorization") == f"Basic {b64encode(PROXY_LOGIN.encode()).decode()}"
+        self.send_response(200 if allowed else 407)
+        self.end_headers()
+        self.close_connection = True
+        if allowed:
+            _relay(self.connection, self.server.target, f"http to {self.path.partition(':')[0]}")
+
+
+class SocksProxy(BaseRequestHandler):
+    def handle(self) -> None:
+        def read(length: int) -> bytes:
+            return self.request.recv(length, socket.MSG_WAITALL)
+
+        def read_field() -> bytes:
+            return read(int.from_bytes(read(1)))
+
+        read(1)
+        if 2 in read_field():
+            self.request.sendall(b"\5\2")
+            read(1)
+            allowed = (read_field() + b":" + read_field()).decode() == PROXY_LOGIN
+            self.request.sendall(b"\1\0" if allowed else b"\1\1")
+            if not allowed:
+                return
+        else:
+            self.request.sendall(b"\5\0")
+        host = read_field().decode() if read(4)[3:] == b"\3" else socket.inet_ntoa(read(4))
+        read(2)
+        self.request.sendall(b"\5\0\0\1" + bytes(6))
+        _relay(self.request, self.server.target, f"socks to {host}")
+
+
+def _relay(client: socket.socket, target: RecordingServer, name: str) -> None:
+    with socket.create_connection(target.server_address) as server:
+        target.tunnels[server.getsockname()[1]] = name
+        while data := (source := select([client, server], [], [])[0][0]).recv(2**16):
+            (server if source is client else client).sendall(data)
+
+
+def presenting(folder: Path, certificate: Issued = SERVER, *chain: Issued) -> ssl.SSLContext:
+    file = folder / "server.pem"
+    file.write_text("".join(item.pem for item in (certificate, *chain)) + certificate.key())
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(file)
+    context.load_verify_locations(cadata=CLIENT_CA.pem)
+    context.verify_mode = ssl.CERT_OPTIONAL
+    return context
+
+
+@contextmanager
+def serving(
+    handler: type[BaseRequestHandler], tls: ssl.SSLContext | None = None, target: RecordingServer | None = None
+) -> Iterator[RecordingServer]:
+    with RecordingServer(handler, tls) as server:
+        server.target = target or server
+        Thread(target=server.serve_forever, args=(0.005,), daemon=True).start()
+        try:
+            yield server
+        finally:
+            server.shutdown()

@@ -1,0 +1,104 @@
+"""A folder with kubeconfigs and credential plugins, and the three clients that read them."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+from base64 import b64encode
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.kubeconfigs import ClusterAccess, resolve_access
+from hooks.common.clock import Clock, SystemClock
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube import KubeconfigError
+from tests.fakes.kubernetes.real_kubectl import KUBECTL
+from tests.process.connections.certificates import CA, SERVER, Issued
+from tests.process.connections.servers import Api, HttpProxy, RecordingServer, SocksProxy, presenting, serving
+
+V1 = "client.authentication.k8s.io/v1"
+CA_DATA = "certificate-authority-data"
+PROXIES = {"$HTTP": (HttpProxy, False), "$TLS_PROXY": (HttpProxy, True), "$SOCKS": (SocksProxy, False)}
+
+
+def encoded(text: str) -> str:
+    return b64encode(text.encode()).decode()
+
+
+def kubeconfig(cluster: Any = (), user: Any = None, name: str = "a", **whole: Any) -> str:
+    """Returns a kubeconfig that works, with these changes. A field with the value None is left out."""
+    cluster = {"server": "https://127.0.0.1:$PORT", CA_DATA: encoded(CA.pem), **dict(cluster)}
+    document = {
+        "apiVersion": "v1",
+        "kind": "Config",
+        "current-context": name,
+        "contexts": [{"name": name, "context": {"cluster": name, "user": name}}],
+        "clusters": [{"name": name, "cluster": {key: value for key, value in cluster.items() if value is not None}}],
+        "users": [{"name": name, "user": {"token": "t"} if user is None else user}],
+    }
+    return json.dumps(document | whole)
+
+
+def plugin(**fields: Any) -> dict[str, Any]:
+    """Returns a user whose plugin is the file `login` beside the kubeconfig."""
+    return {"exec": {"apiVersion": V1, "command": "./login", "interactiveMode": "Never", **fields}}
+
+
+def printing(version: str = V1, before: str = "", **status: str) -> str:
+    """Returns a plugin that runs `before` and prints this status. The shell expands the variables in it."""
+    credential = json.dumps({"apiVersion": version, "kind": "ExecCredential", "status": status})
+    return f"#!/bin/sh\n{before}\ncat <<END\n{credential}\nEND\n"
+
+
+class Workstation(NamedTuple):
+    folder: Path
+    environ: dict[str, str]
+    api: RecordingServer
+
+    def access(self, clock: Clock | None = None) -> ClusterAccess:
+        return resolve_access(None, "", self.environ, clock or SystemClock())
+
+    async def call(self, *, lean: bool = False) -> str:
+        """Sends one request as a command does. Returns the error, or an empty text."""
+        try:
+            async with self.access().client("test", lean=lean) as client:
+                result = await ApiClient(client, SystemClock()).get("/version")
+        except KubeconfigError as error:
+            return str(error)
+        return result.text if isinstance(result, KubeFailure) else ""
+
+    def call_with_kubectl(self) -> str:
+        """Sends one request with kubectl. Returns the error, or an empty text."""
+        words = [KUBECTL, "version"]
+        done = subprocess.run(words, env=self.environ, input="", capture_output=True, text=True, check=False)
+        return done.stderr if done.returncode else ""
+
+
+@contextmanager
+def workstation(
+    folder: Path, files: dict[str, str], environ: Any = (), chain: tuple[Issued, ...] = (SERVER,)
+) -> Iterator[Workstation]:
+    """Writes the files, and starts the server and the proxies that they name. Without a chain, there is no TLS."""
+    environ = {"HOME": "$DIR", "PATH": os.environ["PATH"], "KUBECONFIG": "$DIR/config", **dict(environ)}
+    with ExitStack() as stack:
+        api = stack.enter_context(serving(Api, presenting(folder, *chain) if chain else None))
+        values = {"$PORT": str(api.port), "$DIR": str(folder)}
+        for name, (handler, has_tls) in PROXIES.items():
+            if name in f"{files} {environ}":
+                proxy = stack.enter_context(serving(handler, presenting(folder) if has_tls else None, api))
+                values[name] = f"127.0.0.1:{proxy.port}"
+
+        def expand(text: str) -> str:
+            for name, value in values.items():
+                text = text.replace(name, value)
+            return text
+
+        for name, text in files.items():
+            (folder / name).parent.mkdir(exist_ok=True)
+            (folder / name).write_text(expand(text), "utf-8")
+            (folder / name).chmod(0o700)
+        yield Workstation(folder, {name: expand(value) for name, value in environ.items()}, api)
