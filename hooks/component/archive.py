@@ -1,14 +1,18 @@
 """Unpacks an untrusted gzipped tar archive in memory, within size limits.
 
 `tarfile` is used only to decode single headers. Its own reader loads extended headers of any size before the caller
-sees them, and it mistakes a damaged header for the end of the archive.
+sees them, and it mistakes a damaged header for the end of the archive. The folder of a chart may also have what Helm
+accepts there: links, the separators of Windows, and a path that is repeated with other content.
 """
 
 import io
+import re
 import tarfile
 import zlib
 from collections.abc import Container, Generator, Iterable
+from dataclasses import dataclass
 from itertools import pairwise
+from typing import NamedTuple
 
 MIB = 1 << 20
 MAX_PACKED_BYTES = 100 * MIB
@@ -18,28 +22,60 @@ MAX_ENTRIES = 50_000
 MAX_PATH_LENGTH = 1024
 MAX_HEADER_BYTES = 64 << 10
 CHUNK_BYTES = 16 << 10
+CHART_FILE = "Chart.yaml"
 
 Files = dict[str, bytes]
 _EXTENDED_HEADERS = (tarfile.XHDTYPE, tarfile.XGLTYPE, tarfile.GNUTYPE_LONGNAME, tarfile.GNUTYPE_LONGLINK)
+_SUPPORTED_TYPES = (
+    tarfile.REGTYPE,
+    tarfile.AREGTYPE,
+    tarfile.CONTTYPE,
+    tarfile.DIRTYPE,
+    tarfile.SYMTYPE,
+    tarfile.LNKTYPE,
+)
 _DAMAGED = "the archive is damaged, or is not a gzipped tar archive: pack it again with tar czf"
+_MUST_HAVE_CONTENT = re.compile(r"(^|/)((templates|crds)(/|$)|charts(/[^/]+)?$)|\.(ya?ml|json)$")
+"""Helm reads a link as an empty file. At these paths, objects or values would be missing, and objects be pruned."""
+_NOT_REPLACED_BY_REPEAT = re.compile(r"(^|/)(crds/|charts/[^/]+\.tgz$|requirements\.yaml$)")
+"""Of a repeated path, Helm uses the last entry. At these paths it uses both, the first, or a mixture."""
+_TOP_LEVEL_SCALAR = re.compile(rb"(?m)^(\w+: )[\w\"'].*")
+
+
+@dataclass
+class Budget:
+    """How much may be unpacked, and how much is used. Several archives can share a budget."""
+
+    max_size: int
+    size: int = 0
+    entries: int = 0
+
+    @property
+    def is_exceeded(self) -> bool:
+        return self.size > self.max_size or self.entries > MAX_ENTRIES
+
+
+class _Entry(NamedTuple):
+    path: str
+    content: bytes | None
+    """None for a folder."""
+    is_link: bool
 
 
 class _ArchiveError(Exception):
     """Ends the reading. The message says what is wrong."""
 
 
-def unpack(data: bytes, limit: int | None = None) -> Files | str:
-    """Returns the content of each file by its path, or what is wrong with the archive.
-
-    `limit` replaces `MAX_UNPACKED_BYTES`.
-    """
-    return next(result for result in unpack_in_steps(data, limit) if result is not None)
+def unpack(data: bytes, budget: Budget | None = None) -> Files | str:
+    """Returns the content of each file by its path, or what is wrong with the archive."""
+    return next(result for result in unpack_in_steps(data, budget or Budget(MAX_UNPACKED_BYTES)) if result is not None)
 
 
-def unpack_in_steps(data: bytes, limit: int | None = None) -> Generator[Files | str | None, None, None]:
+def unpack_in_steps(data: bytes, budget: Budget) -> Generator[Files | str | None, None, None]:
     """Yields None after each short step, so that the caller can do other work, and then the result of `unpack`."""
     try:
-        yield (yield from _read_files(_GzipReader(data, limit or MAX_UNPACKED_BYTES)))
+        entries = yield from _read_entries(_GzipReader(data, budget), budget)
+        yield (yield from _collect_files(entries))
     except _ArchiveError as fault:
         yield str(fault)
     except (zlib.error, tarfile.HeaderError, ValueError):
@@ -49,20 +85,20 @@ def unpack_in_steps(data: bytes, limit: int | None = None) -> Generator[Files | 
 class _GzipReader:
     """Decompresses only as much as the caller reads."""
 
-    def __init__(self, data: bytes, limit: int) -> None:
+    def __init__(self, data: bytes, budget: Budget) -> None:
         if len(data) > MAX_PACKED_BYTES:
             raise _ArchiveError(f"the archive is larger than {MAX_PACKED_BYTES // MIB} MiB: leave files out")
         self._compressed = io.BytesIO(data)
         self._unread_input = b""
         self._gzip = zlib.decompressobj(wbits=31)
-        self._limit = self._remaining = limit
+        self._budget = budget
 
     def read(self, size: int) -> Generator[None, None, bytes]:
         if size < 0:
             raise _ArchiveError(_DAMAGED)
-        self._remaining -= size
-        if self._remaining < 0:
-            message = f"the archive is larger than {self._limit // MIB} MiB when it is unpacked: leave files out"
+        self._budget.size += size
+        if self._budget.size > (limit := self._budget.max_size):
+            message = f"the archive is larger than {limit // MIB} MiB when it is unpacked: leave files out"
             raise _ArchiveError(message)
         content = io.BytesIO()
         while content.tell() < size:
@@ -97,22 +133,53 @@ class _GzipReader:
         return plain
 
 
-def _read_files(stream: _GzipReader) -> Generator[None, None, Files]:
-    files: Files = {}
-    paths: list[str] = []
-    while entry := (yield from _read_entry(stream)):
-        if len(paths) == MAX_ENTRIES:
+def _read_entries(stream: _GzipReader, budget: Budget) -> Generator[None, None, list[_Entry]]:
+    entries: list[_Entry] = []
+    while header := (yield from _read_header(stream)):
+        budget.entries += 1
+        if budget.entries > MAX_ENTRIES:
             raise _ArchiveError(f"the archive has more than {MAX_ENTRIES} entries: leave files out")
-        path = _validate_path(entry)
-        paths.append(path)
-        if not entry.isdir():
-            files[path] = yield from stream.read_content(entry.size)
-    if not paths:
+        path, is_link = _validate_path(header), header.issym() or header.islnk()
+        content = None if header.isdir() else (yield from stream.read_content(0 if is_link else header.size))
+        entries.append(_Entry(path, content, is_link))
+    if not entries:
         raise _ArchiveError("the archive has no entries: pack the files again with tar czf")
     yield from stream.finish()
-    if conflict := find_path_conflict(paths, files):
-        raise _ArchiveError(f"{conflict[0]!r} is in the archive twice, or as a file and a folder: remove one of them")
+    return entries
+
+
+def _collect_files(entries: list[_Entry]) -> Generator[None, None, Files]:
+    chart_files = (re.fullmatch(r"(?:([^/\\]+)[/\\])?Chart\.yaml", path) for path, *_ in entries if CHART_FILE in path)
+    charts = {match[1] or "" for match in chart_files if match}
+    files: Files = {}
+    folders: set[str] = set()
+    for name, content, is_link in entries:
+        is_from_windows = "\\" in name and name[0] != "\\" and name.partition("\\")[0] in charts
+        path = _normalize(name.replace("\\", "/")) if is_from_windows else name
+        top, _, inner = path.partition("/")
+        in_chart = inner if top in charts else path if "" in charts else None
+        if is_link and (in_chart is None or _MUST_HAVE_CONTENT.search(in_chart)):
+            raise _ArchiveError(f"{path!r} in the archive is a link: replace it with a copy, or leave it out")
+        if content is None:
+            folders.add(path)
+        elif files.get(path, content) == content or (in_chart and _replaces(in_chart, files[path], content)):
+            files[path] = content
+        else:
+            raise _ArchiveError(
+                f"{path!r} is in the archive twice, with different content: remove one of them. If it is part of a "
+                "subchart, run `helm dependency update`, and package the chart again"
+            )
+        yield
+    if conflict := find_path_conflict([*files, *folders], files):
+        raise _ArchiveError(f"{conflict[0]!r} is in the archive as a file and a folder: remove one of them")
     return files
+
+
+def _replaces(path: str, earlier: bytes, later: bytes) -> bool:
+    """Returns whether Helm would use only the later of two entries with this path in a chart."""
+    if f"/{path}".endswith(f"/{CHART_FILE}"):  # the mixture is the later file if both have the same fields
+        return _TOP_LEVEL_SCALAR.sub(rb"\1", earlier) == _TOP_LEVEL_SCALAR.sub(rb"\1", later)
+    return not _NOT_REPLACED_BY_REPEAT.search(path)
 
 
 def find_path_conflict(paths: Iterable[str], files: Container[str]) -> tuple[str, str] | None:
@@ -123,7 +190,7 @@ def find_path_conflict(paths: Iterable[str], files: Container[str]) -> tuple[str
     return None
 
 
-def _read_entry(stream: _GzipReader) -> Generator[None, None, tarfile.TarInfo | None]:
+def _read_header(stream: _GzipReader) -> Generator[None, None, tarfile.TarInfo | None]:
     """Reads the headers of the next entry. Returns None at the end of the archive."""
     fields: dict[str, str] = {}
     for _ in range(len(_EXTENDED_HEADERS) + 1):
@@ -163,17 +230,19 @@ def _read_pax_fields(content: bytes) -> Generator[None, None, dict[str, str]]:
 
 
 def _validate_path(entry: tarfile.TarInfo) -> str:
-    """Returns the path of a plain file or a folder, without the `./` that tar puts in front."""
+    """Returns the path of a plain file, a folder or a link, without the `./` that tar puts in front."""
     name = entry.name
     if len(name) > MAX_PATH_LENGTH:
         message = f"the path {name[:60]!r}... in the archive has more than {MAX_PATH_LENGTH} characters: shorten it"
         raise _ArchiveError(message)
-    if entry.issym() or entry.islnk():
-        raise _ArchiveError(f"{name!r} in the archive is a link: replace it with a copy, or leave it out")
-    if entry.type not in (tarfile.REGTYPE, tarfile.AREGTYPE, tarfile.DIRTYPE):
+    if entry.type not in _SUPPORTED_TYPES:
         message = f"{name!r} in the archive is a device, a pipe or a sparse file: pack only plain files and folders"
         raise _ArchiveError(message)
+    return _normalize(name, entry.isdir())
+
+
+def _normalize(name: str, may_be_empty: bool = False) -> str:
     parts = [part for part in name.split("/") if part not in ("", ".")]
-    if name.startswith("/") or ".." in parts or "\0" in name or not (parts or entry.isdir()):
+    if name.startswith("/") or ".." in parts or "\0" in name or not (parts or may_be_empty):
         raise _ArchiveError(f"{name!r} in the archive is not a valid path: use a relative path without '..'")
     return "/".join(parts)

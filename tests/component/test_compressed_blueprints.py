@@ -2,22 +2,27 @@
 
 from __future__ import annotations
 
+import asyncio
 from base64 import b64encode
 from datetime import timedelta
 
 import pytest
+import yaml
 
 from hooks.cli.deploy.apply import apply_bundle
 from hooks.cli.deploy.bundle import PackedFiles, build_bundle
 from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.shared.cluster import ApiClient
+from hooks.common.deadline import Deadline
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources import blueprints
-from hooks.component.sources.blueprint_archive import GUARD_PATH
+from hooks.component.sources.blueprint_archive import GUARD_PATH, STILL_UNPACKING
+from hooks.component.sources.unpacker import Unpacker
 from tests.support.artifacts import pack
 from tests.support.component.commands import Commands
 from tests.support.component.running import running_user
 from tests.support.component.user import config_map
+from tests.support.time import LoopClock
 
 LARGE = {"large.txt": b"<" * 250_000}
 """Takes six times its size in etcd."""
@@ -37,6 +42,10 @@ async def deploy(user, made):
     return (await user.live("ConfigMap", "a"))["data"]["text"]
 
 
+async def read(spec):
+    return await blueprints.read_all_files("default", "app", spec, "default", None, Unpacker(LoopClock()), Deadline(0))
+
+
 @pytest.mark.quick
 async def test_files_change_between_both_forms_and_can_be_rolled_back():
     async with running_user() as user:
@@ -51,10 +60,34 @@ async def test_files_change_between_both_forms_and_can_be_rolled_back():
         assert (await user.live("ConfigMap", "a"))["data"]["text"] == "large"
 
 
+async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeypatch):
+    """The unpacking outlasts the first passes, which neither wait for it nor cancel it."""
+    unpacked, run_steps = [], Unpacker._run_steps
+
+    async def slowly(self, data, *arguments):
+        unpacked.append(data)
+        await asyncio.sleep(10)
+        return await run_steps(self, data, *arguments)
+
+    monkeypatch.setattr(Unpacker, "_run_steps", slowly)
+    files = {"a.yaml": b"{apiVersion: v1, kind: ConfigMap, metadata: {name: {{ name }} } }", **LARGE}
+    made = build_bundle("app", PackedFiles("templates", files), {})
+    assert await read(BlueprintSpec(**made.blueprint)) is STILL_UNPACKING
+    unpacked.clear()
+    async with running_user() as user:
+        blueprint, component = made.objects("default")
+        components = [component | {"metadata": {"name": name}} for name in "abc"]
+        await user.apply(yaml.safe_dump_all([blueprint, *components]))
+        await asyncio.sleep(700)
+        for name in "abc":
+            assert await user.get("ConfigMap", name)
+    assert len(unpacked) == 1
+
+
 async def test_a_secret_file_is_not_in_the_archive():
     made = bundle("from the Secret", secret_paths=["a.yaml"])
     public = BlueprintSpec(archive=made.blueprint["archive"], files={GUARD_PATH: ""})
-    assert blueprints.decode_files(public) == LARGE
+    assert (await read(public)).files == LARGE
     async with running_user() as user:
         assert await deploy(user, made) == "from the Secret"
 
@@ -88,5 +121,5 @@ def test_the_digest_depends_only_on_the_files():
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_a_wrong_archive_is_refused(archive, files, said):
-    assert said in blueprints.decode_files(BlueprintSpec(files=files, archive=b64encode(archive).decode()))
+async def test_a_wrong_archive_is_refused(archive, files, said):
+    assert said in (await read(BlueprintSpec(files=files, archive=b64encode(archive).decode()))).text

@@ -31,9 +31,9 @@ TEMPLATE = """
 """
 
 
-def chart(version: str, padding: bytes = b"") -> bytes:
-    files = {"Chart.yaml": f"{{apiVersion: v2, name: web, version: {version}}}", "templates/all.yaml": TEMPLATE}
-    return pack({f"web/{name}": content for name, content in {**files, "padding.txt": padding}.items()})
+def chart(version: str, padding: bytes = b"", name: str = "web") -> bytes:
+    files = {"Chart.yaml": f"{{apiVersion: v2, name: {name}, version: {version}}}", "templates/all.yaml": TEMPLATE}
+    return pack({f"{name}/{path}": content for path, content in {**files, "padding.txt": padding}.items()})
 
 
 def basic(password: str) -> str:
@@ -77,6 +77,7 @@ async def published(shell: Shell) -> AsyncIterator[None]:
     (charts := shell.folder / "charts").mkdir()
     (charts / "web-1.0.0.tgz").write_bytes(chart("1.0.0"))
     (charts / "web-2.0.0.tgz").write_bytes(chart("2.0.0", b"a line of text\n" * 200_000))
+    (charts / "My.web-1.0.0.tgz").write_bytes(chart("1.0.0", name="My.web"))
     await shell.helm("repo index charts")
     async with listening() as server:
         for file in charts.iterdir():
@@ -128,6 +129,7 @@ async def test_each_kind_of_address_works_or_says_why_not(shell: Shell) -> None:
 
         await check(f"web --repo {url}/public --version 1.0.0", "version: 1.0.0", 0)
         await check(f"{url}/private/web-1.0.0.tgz", "version: 1.0.0", 0)
+        await check("ours/My.web", "name: My.web", 0)
         await check(f"{oci}/web --version 9.0.0 --plain-http", "Check the chart's name and version")
         await check("ours/absent", "Check the chart's name and version")
         await check("theirs/web", "Helm has no repository theirs")

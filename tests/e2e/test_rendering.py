@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import os
 import subprocess
+import tarfile
 from base64 import b64decode
 from collections.abc import Iterator
 from pathlib import Path
@@ -16,6 +17,7 @@ from typing import Any
 
 import pytest
 
+from hooks.cli.deploy.packing import pack_files
 from hooks.common.parsing import parser as of_commands
 from hooks.common.parsing.documents import read_values
 from hooks.component.archive import unpack
@@ -29,6 +31,7 @@ from tests.e2e.programs import binary
 from tests.e2e.rendering.charts import CHARTS, hook
 from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, Operator, compare, started
 from tests.e2e.rendering.trees import TREES
+from tests.support.artifacts import entry, pack
 from tests.support.forms import BODIES
 from tests.support.offline import write
 from tests.support.rendering import chart, engine, inside, job_of, showing
@@ -113,21 +116,67 @@ def test_helmignore_leaves_out_what_helm_leaves_out(rules, operator, helm, tmp_p
     assert compare(operator, helm, write(tmp_path, WITH_FILES | {".helmignore": rules}), {}) == (EQUAL, "")
 
 
+def packaged(helm: Path, folder: Path, to: Path) -> Path:
+    subprocess.run([helm, "package", folder, "--destination", to], capture_output=True, check=True)
+    return next(to.glob("*.tgz"))
+
+
+def check_archive(operator: Operator, helm: Path, archive: Path, path: str, count: int) -> None:
+    """Compares the objects with Helm's, for the archive as a download and as the argument of `deploy`."""
+    output = subprocess.run([helm, "template", archive], capture_output=True, check=True).stdout.decode()
+    theirs = sorted(read_objects({"helm": output}), key=str)
+    source = {"httpRepository": {"url": "https://example.com/shop-1.0.0.tgz"}}
+    downloaded = operator.render(unpack(archive.read_bytes()), path=path, sourceRef=source)
+    for ours in (downloaded, operator.render(pack_files(archive, None).files)):
+        assert (ours.fault, sorted(ours.objects, key=str), len(theirs)) == ("", theirs, count)
+
+
 def test_a_packaged_chart_has_the_objects_of_helm_template(operator, helm, tmp_path):
     """`helm package` unpacks the archive of a subchart, whose files the parent's `.helmignore` has never seen."""
-
-    def packaged(folder: Path, to: Path) -> Path:
-        subprocess.run([helm, "package", folder, "--destination", to], capture_output=True, check=True)
-        return next(to.glob("*.tgz"))
-
     shop = write(tmp_path / "shop", chart(a=showing("1")) | {".helmignore": "secrets.yaml"})
-    packaged(write(tmp_path / "db", chart("db", secrets=showing("2", "db"))), shop / "charts")
-    archive = packaged(shop, tmp_path)
-    theirs = subprocess.run([helm, "template", archive], capture_output=True, check=True).stdout.decode()
-    source = {"httpRepository": {"url": "https://example.com/shop-1.0.0.tgz"}}
-    ours = operator.render(unpack(archive.read_bytes()), path="shop", sourceRef=source)
-    assert len(ours.objects) == 2, ours.fault
-    assert sorted(ours.objects, key=str) == sorted(read_objects({"helm": theirs}), key=str)
+    packaged(helm, write(tmp_path / "db", chart("db", secrets=showing("2", "db"))), shop / "charts")
+    check_archive(operator, helm, packaged(helm, shop, tmp_path), "shop", 2)
+
+
+@pytest.mark.parametrize("is_edited", [False, True], ids=["identical", "edited after the update"])
+def test_helm_packages_a_subchart_twice_if_its_folder_is_its_repository(is_edited, operator, helm, tmp_path):
+    def subchart(number: int) -> dict[str, str]:
+        shown = showing(f'list {number} .Values.a .Chart.Version (.Files.Get "file")', "db")
+        files = chart("my.db", {"version": f"1.0.{number}"}, a=shown)
+        return inside("charts/my.db", files | {"values.yaml": f"a: {number}", "file": str(number)})
+
+    meta = {"dependencies": [{"name": "my.db", "version": "1.x", "repository": "file://charts/my.db"}]}
+    shop = write(tmp_path / "shop", chart("My.shop", meta, a=showing("1")) | subchart(1))
+    subprocess.run(["env", f"HOME={tmp_path}", helm, "dependency", "update", shop], capture_output=True, check=True)
+    archive = packaged(helm, write(shop, subchart(1 + is_edited)), tmp_path)
+    with tarfile.open(archive) as entries:
+        assert entries.getnames().count("My.shop/charts/my.db/values.yaml") == 2
+    check_archive(operator, helm, archive, "My.shop", 2)
+
+
+SMALL = chart(a=showing('.Files.Glob "**" | toJson')) | {"d/file": "1"}
+SUBCHART = chart("db", a=showing("2", "db"))
+WITH_BOM = {name: f"\ufeff{text}" for name, text in (SMALL | {"values.yaml": "a: 1"}).items()}
+OTHER_PACKERS = {
+    "from inside the folder": (pack(inside(".", SMALL | {"charts/db.tgz": pack(inside(".", SUBCHART))})), "", 2),
+    "backslashes": (pack({name.replace("/", "\\"): text for name, text in inside("a", SMALL).items()}), "a", 1),
+    "byte order marks": (
+        pack(inside("a", WITH_BOM | {"templates/b.yaml": "\ufeff" + showing("len (randAlpha 3)", "b")})),
+        "a",
+        2,
+    ),
+    "links": (pack(inside("a", SMALL), entry("a/LICENSE", type=tarfile.SYMTYPE, linkname="../LICENSE")), "a", 1),
+    "global header": (pack(inside("a", SMALL), entry("pax_global_header", type=tarfile.XGLTYPE)), "a", 1),
+    "contiguous file": (pack(inside("a", SMALL), entry("a/b", type=tarfile.CONTTYPE)), "a", 1),
+    "bytes behind the gzip": (pack(inside("a", SMALL)) + b"\n", "a", 1),
+}
+
+
+@pytest.mark.parametrize("name", OTHER_PACKERS)
+def test_an_archive_of_another_tool_has_the_objects_of_helm_template(name, operator, helm, tmp_path):
+    data, path, count = OTHER_PACKERS[name]
+    (archive := tmp_path / "chart.tgz").write_bytes(data)
+    check_archive(operator, helm, archive, path, count)
 
 
 @pytest.mark.parametrize("name", TREES)

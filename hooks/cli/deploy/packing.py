@@ -11,17 +11,19 @@ from hooks.cli.deploy.bundle import PackedFiles
 from hooks.cli.deploy.folder import FolderReader
 from hooks.common.parsing.files import read_file
 from hooks.common.text import list_first
-from hooks.component.archive import unpack
+from hooks.component.archive import CHART_FILE, Budget
+from hooks.component.chart_archives import unpack_chart, unpack_subcharts
 from hooks.component.render import kustomize
 from hooks.component.render.documents import find_objects, read_map
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, as_bytes, as_text, files_below, is_inside, resolve_path
 from hooks.component.render.helm import ignore
-from hooks.component.render.helm.charts import CHART_FILE
 from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, OutsideSourceError, kustomization_in
 from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, find_manifests, find_resources, suggest_folder
 from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
 from hooks.component.sources.blueprint_archive import MAX_UNPACKED_BYTES
+
+_GZIP_START = b"\x1f\x8b"
 
 
 def pack_files(location: Path, templates: bool | None, values_files: Collection[Path] = ()) -> PackedFiles:
@@ -38,7 +40,7 @@ def pack_files(location: Path, templates: bool | None, values_files: Collection[
         rules = reader.read({ignore.HELMIGNORE} & set(names))
         chart_files = ignore.apply_helmignore(dict.fromkeys(unignored, b"") | rules).keys() & unignored
         notes += _note_omitted(f"by {ignore.HELMIGNORE}", unignored, chart_files)
-        source = PackedFiles("a chart", reader.read(sorted(chart_files | {CHART_FILE})))
+        source = _pack_chart(reader.read(sorted(chart_files | {CHART_FILE})), str(location))
     elif templates or (templates is None and CONFIG_FILE in names):
         value_paths = {os.path.realpath(file) for file in values_files}
         sources = [name for name in unignored if os.path.realpath(reader.path(name)) not in value_paths]
@@ -59,7 +61,7 @@ def pack_files(location: Path, templates: bool | None, values_files: Collection[
 
 def _pack_single_file(file: Path, templates: bool) -> PackedFiles:
     content = read_file(file)
-    if not content.startswith(b"\x1f\x8b"):
+    if not content.startswith(_GZIP_START):
         if file.name in (CHART_FILE, *KUSTOMIZATION_FILES):
             raise BadInput(f"{file} cannot be deployed on its own: specify its folder, {file.parent}")
         files = {"manifests.yaml": content}
@@ -69,17 +71,20 @@ def _pack_single_file(file: Path, templates: bool) -> PackedFiles:
 
 def pack_chart_archive(content: bytes, origin: str) -> PackedFiles:
     """Returns the files of a packaged chart. Raises BadInput."""
-    unpacked = unpack(content, MAX_UNPACKED_BYTES)
-    if isinstance(unpacked, str):
-        raise BadInput(f"{origin}: {unpacked}")
-    top_dirs = {name.partition("/")[0] for name in unpacked}
-    inner = files_below(unpacked, top_dirs.pop()) if len(top_dirs) == 1 else {}
-    if CHART_FILE not in inner:
-        raise BadInput(f"{origin} is not a chart archive: unpack it, and specify the folder with the manifests")
+    files = unpack_chart(content, Budget(MAX_UNPACKED_BYTES))
+    if isinstance(files, str):
+        raise BadInput(f"{origin}: {files}")
     # Helm does not apply .helmignore to an archive, but the operator would apply it to these files.
-    return PackedFiles(
-        "a chart", {name: inner[name] for name in inner if name != ignore.HELMIGNORE and ".git" not in name.split("/")}
-    )
+    names = (name for name in files if name != ignore.HELMIGNORE and ".git" not in name.split("/"))
+    return _pack_chart({name: files[name] for name in names}, origin)
+
+
+def _pack_chart(files: Mapping[str, bytes], origin: str) -> PackedFiles:
+    """Subcharts stay packed, but count with their unpacked size. Only the operator can read an encrypted subchart."""
+    readable = {name: data for name, data in files.items() if not name.endswith(".tgz") or data.startswith(_GZIP_START)}
+    if isinstance(error := unpack_subcharts(readable, MAX_UNPACKED_BYTES), str):
+        raise BadInput(f"{origin}: {error}")
+    return PackedFiles("a chart", files)
 
 
 def _filter_ignored(reader: FolderReader, names: Sequence[str]) -> list[str]:

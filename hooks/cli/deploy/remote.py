@@ -19,7 +19,8 @@ from hooks.component.render.fault import BadInput
 PULL_TIMEOUT = 120
 """Seconds, as in Helm."""
 _URL = re.compile(r"(?i)(https?|oci)://")
-_REPOSITORY_AND_CHART = re.compile(r"[\w-][\w.-]*/[\w-]+")
+_REPOSITORY_AND_CHART = re.compile(r"[\w-][\w.-]*/[\w-][\w.+-]*")
+_FILE_SUFFIXES = (".yaml", ".yml", ".json", ".tgz", ".gz")
 _LOGIN_IN_URL = re.compile(r"(?<=://)[^/\s]*@")
 _QUERY = re.compile(r"""\?[^\s"]+""")
 _REFUSED_LOGIN = re.compile(r"(?i)(: |code )40[13]\b|unauthorized|credential not found|authentication required")
@@ -63,8 +64,9 @@ def find_remote_chart(args: Namespace) -> RemoteChart | None:
     if args.version and source.lower().startswith(("http://", "https://")):
         raise BadInput("--version does not apply to the URL of an archive. For a Helm repository, use CHART --repo URL")
     is_named = _REPOSITORY_AND_CHART.fullmatch(source) and not os.path.lexists(source)
-    # Without --version, a missing path in an existing folder is more likely a typing error than a repository.
-    if repo or _URL.match(source) or (is_named and (args.version or not os.path.lexists(source.partition("/")[0]))):
+    # Without --version, a missing file, or a path in an existing folder, is more likely a typing error than a chart.
+    is_like_path = source.lower().endswith(_FILE_SUFFIXES) or os.path.lexists(source.partition("/")[0])
+    if repo or _URL.match(source) or (is_named and (args.version or not is_like_path)):
         return RemoteChart(source, repo, args.version, args.plain_http)
     if args.version or args.plain_http:
         raise BadInput(

@@ -9,6 +9,7 @@ from uuid import UUID
 
 from pydantic import ValidationError
 
+from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
@@ -34,9 +35,11 @@ from hooks.component.render.job import Answer, Query, health_check_job
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted
+from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.blueprints import BlueprintFiles, read_all_files
 from hooks.component.sources.secrets import ReferencedData, read_secrets
 from hooks.component.sources.source import source_status
+from hooks.component.sources.unpacker import Unpacker
 
 Files = Mapping[str, str | bytes]
 _OFFLINE_SOURCE = source_status(Artifact(url="offline", digest="offline", revision="offline"))
@@ -212,7 +215,9 @@ async def _blueprint_files(spec: ComponentSpec, namespace: str, cluster: Offline
     except ValidationError as error:
         field = ".".join(("spec", *map(str, error.errors()[0]["loc"][:1])))
         raise BadInput(f"{field} of {name} is not valid: each path must map to a string") from None
-    files = await read_all_files(ref.namespace or namespace, ref.name, content, namespace, cluster, Deadline(0))
+    arguments = ref.namespace or namespace, ref.name, content, namespace, cluster, Unpacker(SystemClock()), Deadline(0)
+    while (files := await read_all_files(*arguments)) is STILL_UNPACKING:
+        continue
     if not isinstance(files, BlueprintFiles):
         absent = isinstance(files, Fault) and files.cause is FaultCause.MISSING
         raise BadInput(files.text + " (this command reads Secrets only from -f)" * absent)

@@ -40,6 +40,7 @@ from hooks.component.render.job import RenderJob
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer, ResolveQuery
+from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.cache import STILL_DOWNLOADING
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.secrets import ObjectGetter
@@ -216,7 +217,7 @@ class PlannedClusters(ClusterResolver):
 
 
 class PlannedSources(SourceResolver):
-    """Waits for downloads. `files` count as a new version of any source."""
+    """Waits for downloads and archives. `files` count as a new version of any source."""
 
     files: Files | None = None
 
@@ -238,7 +239,8 @@ class PlannedSources(SourceResolver):
                 raise NoPlanError(
                     f"{found.text}. If the source is reachable only from the cluster, pass a local copy in --files"
                 )
-            if not isinstance(found, Fault) or not found.text.endswith(STILL_DOWNLOADING):
+            is_downloading = isinstance(found, Fault) and found.text.endswith(STILL_DOWNLOADING)
+            if not is_downloading and found is not STILL_UNPACKING:
                 return found
 
 

@@ -12,13 +12,14 @@ from typing import Any
 
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.errors import REQUIRED
+from hooks.component.archive import CHART_FILE
 from hooks.component.render import kustomize, sops
 from hooks.component.render.documents import read_values
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, files_below
 from hooks.component.render.flux_substitution import substitute_as_flux
 from hooks.component.render.framing import MAX_REPLY_BYTES
-from hooks.component.render.helm.charts import CHART_FILE, chart_files, render_chart
+from hooks.component.render.helm.charts import chart_files, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
 from hooks.component.render.manifest_files import suggest_folder

@@ -1,16 +1,22 @@
 """The compressed form of a Blueprint, `spec.archive`. `deploy` writes it if the files do not fit otherwise."""
 
+import asyncio
 import gzip
 import io
 import tarfile
 from base64 import b64decode, b64encode
 from collections.abc import Mapping
 
-from hooks.component.archive import MIB, Files, unpack
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.archive import MIB, Files
 from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.sources.unpacker import Unpacker
 
 MAX_UNPACKED_BYTES = 32 * MIB
-"""Limits the tar stream. It is lower than for other archives, because each pass unpacks a Blueprint again."""
+"""Limits the tar stream. It is lower than for downloads, because a Blueprint has only 1.4 MiB of compressed data."""
+UNPACK_WAIT = 1.0
+"""Seconds for which a pass waits. Passes that wait for longer would occupy all of Metacontroller's workers."""
+STILL_UNPACKING = KubeFailure("waiting for the Blueprint's archive to be unpacked", retry_after=2.0)
 GUARD_PATH = "/needs an operator that knows spec.archive"
 """An entry of `spec.files` that accompanies each archive.
 
@@ -37,15 +43,20 @@ def to_spec(tar: bytes) -> BlueprintSpec:
     return BlueprintSpec(files={GUARD_PATH: ""}, archive=b64encode(stream.getvalue()).decode())
 
 
-def read_archive(spec: BlueprintSpec) -> Files | str:
-    """Returns the files in the archive, if there is one, or what is wrong with it."""
+async def read_archive(spec: BlueprintSpec, unpacker: Unpacker, tenant: str) -> Files | str | KubeFailure:
+    """Returns the files in the archive, if there is one, or what is wrong with it. `tenant` gives its fair share."""
     has_guard = GUARD_PATH in (spec.files or {})
     if not spec.archive:
         return "spec.archive is missing: upgrade the operator's CRDs, and run deploy again" if has_guard else {}
     if not has_guard:
         return f"spec.archive needs the empty entry {GUARD_PATH!r} in spec.files: run the current deploy again"
     try:
-        files = unpack(b64decode("".join(spec.archive.split()), validate=True), MAX_UNPACKED_BYTES)
+        data = b64decode("".join(spec.archive.split()), validate=True)
     except ValueError:
         return "spec.archive is not base64: run deploy again"
-    return f"spec.archive: {files}" if isinstance(files, str) else files
+    try:
+        async with asyncio.timeout(UNPACK_WAIT):
+            result = await unpacker.unpack(data, tenant, MAX_UNPACKED_BYTES)
+    except TimeoutError:
+        return STILL_UNPACKING
+    return f"spec.archive: {result}" if isinstance(result, str) else result.files

@@ -3,7 +3,6 @@
 The Blueprint's controller (`hooks.component.controllers.blueprint`) deletes the versions that no Component uses.
 """
 
-import asyncio
 import re
 from base64 import b64decode
 from collections.abc import Mapping
@@ -11,7 +10,7 @@ from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, find_path_conflict
+from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, Files, find_path_conflict
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
@@ -22,6 +21,7 @@ from hooks.component.sources.blueprint_versions import BlueprintVersionId
 from hooks.component.sources.secret_files import GUARD_PATH, read_secret_files, sensitive_contents
 from hooks.component.sources.secrets import ObjectGetter
 from hooks.component.sources.source import FetchedSource, ResolveResult, check_pin, source_from_files
+from hooks.component.sources.unpacker import Unpacker
 from hooks.kube.dynamic import DynamicClient
 
 TOO_LARGE_ERROR = re.compile(r"too large|larger than max")
@@ -39,7 +39,14 @@ class BlueprintFiles(NamedTuple):
 
 
 async def read_current(
-    namespace: str, name: str, tenant: str, spec: ComponentSpec, client: DynamicClient, deadline: Deadline, store: bool
+    namespace: str,
+    name: str,
+    tenant: str,
+    spec: ComponentSpec,
+    client: DynamicClient,
+    unpacker: Unpacker,
+    deadline: Deadline,
+    store: bool,
 ) -> ResolveResult:
     """Returns the Blueprint's current files for a Component in the Namespace `tenant`. `store` saves their version."""
     live = await client.get(BLUEPRINT, namespace, name, deadline)
@@ -50,7 +57,7 @@ async def read_current(
     if live["metadata"].get("deletionTimestamp"):
         return missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
     content = BlueprintSpec.model_validate(live.get("spec") or {})
-    files = await read_all_files(namespace, name, content, tenant, client, deadline)
+    files = await read_all_files(namespace, name, content, tenant, client, unpacker, deadline)
     if not isinstance(files, BlueprintFiles):
         return files
     version = BlueprintVersionId.of(namespace, name, content)
@@ -67,7 +74,7 @@ def revision_of(generation: int) -> str:
 
 
 async def read_stored(
-    artifact: Artifact, tenant: str, client: DynamicClient, deadline: Deadline
+    artifact: Artifact, tenant: str, client: DynamicClient, unpacker: Unpacker, deadline: Deadline
 ) -> FetchedSource | KubeFailure | None:
     """Returns the files of a version that a Component's status names, also if the Blueprint has changed or is gone.
 
@@ -79,14 +86,20 @@ async def read_stored(
     content = await _read_version(version, client, deadline)
     if not isinstance(content, BlueprintSpec):
         return content
-    files = await read_all_files(version.namespace, version.blueprint, content, tenant, client, deadline)
+    files = await read_all_files(version.namespace, version.blueprint, content, tenant, client, unpacker, deadline)
     if isinstance(files, BlueprintFiles):
         return files.as_source(artifact)
     return files if isinstance(files, KubeFailure) else None
 
 
 async def read_all_files(
-    namespace: str, name: str, content: BlueprintSpec, tenant: str, client: ObjectGetter, deadline: Deadline
+    namespace: str,
+    name: str,
+    content: BlueprintSpec,
+    tenant: str,
+    client: ObjectGetter,
+    unpacker: Unpacker,
+    deadline: Deadline,
 ) -> BlueprintFiles | Fault | KubeFailure:
     """Returns all files of a Blueprint or none, because the objects of a missing file would be pruned."""
     encoded: dict[str, str] | Fault | KubeFailure = {}
@@ -97,7 +110,10 @@ async def read_all_files(
     if digest:
         texts = {path: text for path, text in (content.files or {}).items() if path != GUARD_PATH}
         content = content.model_copy(update={"files": texts, "binaryFiles": (content.binaryFiles or {}) | encoded})
-    files = await asyncio.to_thread(decode_files, content) if content.archive else decode_files(content)
+    archived = await blueprint_archive.read_archive(content, unpacker, tenant)
+    if isinstance(archived, KubeFailure):
+        return archived
+    files = archived if isinstance(archived, str) else decode_files(content, archived)
     if isinstance(files, str):
         return refused(f"Blueprint {namespace}/{name}: {files}")
     return BlueprintFiles(files, sensitive_contents(encoded))
@@ -144,17 +160,14 @@ async def _store_version(
     return result._replace(text=text) if isinstance(result, KubeFailure) else KubeFailure(text)
 
 
-def decode_files(spec: BlueprintSpec) -> dict[str, str | bytes] | str:
-    """Returns the content of each file by its path, or what is wrong with the spec."""
-    texts, encoded = spec.files or {}, spec.binaryFiles or {}
-    archived = blueprint_archive.read_archive(spec)
-    if isinstance(archived, str):
-        return archived
+def decode_files(spec: BlueprintSpec, archived: Files | None = None) -> dict[str, str | bytes] | str:
+    """Returns the files of the spec together with those from its archive, or what is wrong with them."""
+    texts, encoded, archived = spec.files or {}, spec.binaryFiles or {}, archived or {}
     texts = {path: text for path, text in texts.items() if path != blueprint_archive.GUARD_PATH}
     fields = dict.fromkeys(texts, "spec.files") | dict.fromkeys(encoded, "spec.binaryFiles")
     if twice := sorted(fields.keys() & archived.keys()):
         return f"{twice[0]!r} is in {fields[twice[0]]} and in spec.archive: remove one of them"
-    if fault := _check_paths(fields | dict.fromkeys(archived, "spec.archive")):
+    if fault := fields and (_check_paths(fields) or _check_together(fields | dict.fromkeys(archived, "spec.archive"))):
         return fault
     files: dict[str, str | bytes] = {**texts, **archived}
     for path, text in encoded.items():
@@ -169,13 +182,17 @@ def decode_files(spec: BlueprintSpec) -> dict[str, str | bytes] | str:
 
 def _check_paths(fields: Mapping[str, str]) -> str | None:
     """Finds a path that could not be the path of a file in a folder. `fields` says where each one stands."""
-    if len(fields) > MAX_ENTRIES:
-        return f"spec.files has more than {MAX_ENTRIES} files: use several Blueprints"
     for path, field in fields.items():
         if len(path) > MAX_PATH_LENGTH:
             return f"the path {path[:60]!r}... in {field} has more than {MAX_PATH_LENGTH} characters: shorten it"
         if not {"", ".", ".."}.isdisjoint(path.split("/")) or "\0" in path:
             return f"{path!r} in {field} is not a valid path: use a relative path without '.', '..' or empty parts"
+    return None
+
+
+def _check_together(fields: Mapping[str, str]) -> str | None:
+    if len(fields) > MAX_ENTRIES:
+        return f"spec.files has more than {MAX_ENTRIES} files: use several Blueprints"
     if found := find_path_conflict(fields, fields):
         return f"{found[0]!r} in {fields[found[0]]} is a file and the folder of {found[1]!r}: rename one of them"
     return None

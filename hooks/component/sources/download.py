@@ -4,14 +4,14 @@ import asyncio
 import hashlib
 import io
 from contextlib import AsyncExitStack
-from itertools import islice
 from typing import NamedTuple
 
 from hooks.common.http import AsyncClient, Response
 from hooks.component import archive
-from hooks.component.archive import MIB, Files
+from hooks.component.archive import MIB
 from hooks.component.fair_share import FairShareLimiter
 from hooks.component.model.faults import Fault, FaultCause, refused
+from hooks.component.sources.unpacker import Unpacked, Unpacker
 from hooks.component.sources.untrusted_http import (
     ANY_URL,
     REQUEST_ERRORS,
@@ -24,13 +24,10 @@ from hooks.component.sources.untrusted_http import (
 )
 
 DOWNLOAD_TIMEOUT = 120.0
-UNPACK_TIMEOUT = 20.0
 MAX_SMALL_BYTES = 4 * MIB
 """A download needs a slot only beyond this size, so a slow large download never delays a small one."""
 LARGE_SLOTS = 2
 """Larger downloads at the same time. A Namespace has at most one."""
-STEPS_PER_YIELD = 100
-"""Steps of unpacking, a few milliseconds in all, after which other tasks run."""
 ALGORITHMS = ("sha1", "sha256", "sha384", "sha512")
 
 
@@ -45,17 +42,13 @@ class ArchiveAddress(NamedTuple):
     """Where redirects may lead. Files that came from elsewhere must not be found in the cache."""
 
 
-DownloadResult = Files | Fault | Throttled
-
-
 class Downloader:
-    def __init__(self, client: AsyncClient) -> None:
+    def __init__(self, client: AsyncClient, unpacker: Unpacker) -> None:
         self._client = client
         self._large = FairShareLimiter(LARGE_SLOTS)
-        self._unpacking = FairShareLimiter(1)
-        """Even a small archive can need all the memory that one archive may have."""
+        self._unpacker = unpacker
 
-    async def download(self, address: ArchiveAddress, namespace: str = "") -> DownloadResult:
+    async def download(self, address: ArchiveAddress, namespace: str = "") -> Unpacked | Fault | Throttled:
         """Returns the files of an archive, within the fair share of this Namespace."""
         if not address.header and address.digest.partition(":")[0] not in ALGORITHMS:
             return refused(
@@ -72,7 +65,8 @@ class Downloader:
             except REQUEST_ERRORS as failure:
                 message = f"the download failed ({describe_error(failure)}): check the server and the network policies"
                 return Fault(FaultCause.SOURCE_UNREACHABLE, message)
-            return await self._unpack(data, namespace) if isinstance(data, bytes) else data
+            result = await self._unpacker.unpack(data, namespace) if isinstance(data, bytes) else data
+            return refused(result) if isinstance(result, str) else result
 
     async def _read_body(
         self, address: ArchiveAddress, response: Response, slots: AsyncExitStack, namespace: str
@@ -93,18 +87,6 @@ class Downloader:
                 f"the archive has the digest {found}, not {address.digest}: make Flux fetch the source again"
             )
         return data.getvalue()
-
-    async def _unpack(self, data: bytes, namespace: str) -> Files | Fault:
-        steps = archive.unpack_in_steps(data)
-        try:
-            async with self._unpacking.acquire(namespace), asyncio.timeout(UNPACK_TIMEOUT):
-                while True:
-                    for result in islice(steps, STEPS_PER_YIELD):
-                        if result is not None:
-                            return refused(result) if isinstance(result, str) else result
-                    await asyncio.sleep(0)
-        except TimeoutError:
-            return refused(f"the archive takes more than {UNPACK_TIMEOUT:.0f} s to unpack: leave files out")
 
 
 def _check_response(address: ArchiveAddress, responses: list[Response]) -> Fault | Throttled | None:

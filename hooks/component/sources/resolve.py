@@ -15,9 +15,10 @@ from hooks.component.model.status import SourceStatus
 from hooks.component.sources import blueprints, flux, http
 from hooks.component.sources.blueprint_versions import BlueprintVersionId
 from hooks.component.sources.cache import ArchiveCache
-from hooks.component.sources.download import ArchiveAddress, Downloader
+from hooks.component.sources.download import ArchiveAddress
 from hooks.component.sources.source import FailingSource, FetchedSource, ResolveResult, Staleness, check_pin
 from hooks.component.sources.throttles import SourceThrottles
+from hooks.component.sources.unpacker import Unpacker
 from hooks.component.sources.untrusted_http import ANY_URL, AllowedUrls, Throttled, is_allowed
 from hooks.kube.dynamic import DynamicClient
 
@@ -48,7 +49,8 @@ class SourceResolver:
         self.cross_namespace = cross_namespace
         self._may_store = stores
         self._http_sources = http_sources
-        self._cache = ArchiveCache(Downloader(http_client).download, clock)
+        self._unpacker = Unpacker(clock)
+        self._cache = ArchiveCache(http_client, self._unpacker, clock)
         self.throttles = SourceThrottles(clock)
 
     async def resolve(
@@ -97,15 +99,18 @@ class SourceResolver:
         return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=target[0], names=[target[1]])]
 
     async def aclose(self) -> None:
-        """Ends the running downloads."""
+        """Ends the running downloads and their unpacking."""
         await self._cache.aclose()
+        await self._unpacker.aclose()
 
     async def _resolve_current(
         self, namespace: str, spec: ComponentSpec, last: SourceStatus | None, deadline: Deadline
     ) -> ResolveResult:
         ref = spec.sourceRef
         if blueprint := blueprint_of(namespace, ref):
-            return await blueprints.read_current(*blueprint, namespace, spec, self._client, deadline, self._may_store())
+            return await blueprints.read_current(
+                *blueprint, namespace, spec, self._client, self._unpacker, deadline, self._may_store()
+            )
         version: SourceStatus | FailingSource | ResolveResult = refused(
             "spec.sourceRef specifies no source: set one of its fields"
         )
@@ -155,7 +160,7 @@ class SourceResolver:
         if not _is_url_of_source(artifact.url or "", namespace, spec.sourceRef):
             return None
         if spec.sourceRef.blueprint:
-            return await blueprints.read_stored(artifact, namespace, self._client, deadline)
+            return await blueprints.read_stored(artifact, namespace, self._client, self._unpacker, deadline)
         found = await self._load_archive(namespace, spec, previous, deadline)
         is_gone = isinstance(found, Fault) and found.cause in (FaultCause.VERSION_GONE, FaultCause.REFUSED)
         return None if is_gone else found

@@ -19,6 +19,7 @@ from tests.support.component.user import config_map
 from tests.support.helm_set import READ, REFUSED, VALUES
 
 CHART = {"app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "app/templates/a.yaml": config_map("a")}
+LARGE_SUBCHARTS = dict.fromkeys(["app/charts/a.tgz", "app/charts/b.tgz"], pack(CHART | {"app/big": bytes(17 << 20)}))
 
 
 @pytest.fixture
@@ -121,7 +122,7 @@ def test_printing_the_manifests_does_not_look_for_a_cluster(deploy, monkeypatch,
 
 
 def test_each_byte_of_a_chart_arrives(deploy):
-    odd = {"charts/sub.tgz": b"\x1f\x8b\0\xff", "è": "è".encode("latin-1"), "crlf": b"\xef\xbb\xbfa \r\n", "empty": b""}
+    odd = {"charts/sub.tgz": b"{\0\xff", "è": "è".encode("latin-1"), "crlf": b"\xef\xbb\xbfa \r\n", "empty": b""}
     packed, component, _ = deploy(CHART | {f"app/{name}": content for name, content in odd.items()})
     assert odd.items() <= packed.items()
     assert set(component) == {"sourceRef", "digest"}
@@ -202,6 +203,9 @@ def test_a_kustomization_brings_its_bases_and_nothing_else(deploy):
         (CHART, "app/Chart.yaml", "its folder, app"),
         ({"a.tgz": pack({"a.yaml": ""})}, "a.tgz", "is not a chart archive"),
         ({"a.tgz": pack(CHART)[:-9]}, "a.tgz", "the archive is damaged"),
+        ({"a.tgz": pack(CHART | {"db/Chart.yaml": ""})}, "a.tgz", "is not a chart archive"),
+        (CHART | LARGE_SUBCHARTS, "app", "app: charts/b.tgz: together with its packed subcharts"),
+        ({"a.tgz": pack(CHART | LARGE_SUBCHARTS)}, "a.tgz", "the chart has more than 32 MiB"),
         ({"app/a.yaml": "name: {{ .x }}"}, "app", "add --templates"),
         ({"app/kustomization.yaml": "resources: [/a.yaml]"}, "app", '"/a.yaml" in resources is an absolute path'),
         ({"app/kustomization.yaml": "resources: [../b]"}, "app", "is neither a file nor a folder"),

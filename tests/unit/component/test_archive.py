@@ -11,10 +11,12 @@ import pytest
 from hooks.common.clock import seeded_random
 from hooks.component import archive
 from hooks.component.archive import MIB, unpack
+from hooks.component.chart_archives import MAX_SUBCHART_DEPTH, unpack_subcharts
 from tests.support.artifacts import entry, pack
 
 GOOD = pack({"a": "1", "b": "2"})
 PLAIN = gzip.decompress(GOOD)
+CHART = {"c/Chart.yaml": "name: c"}
 ZEROS = gzip.compress(bytes(MIB)) * 400
 
 
@@ -36,7 +38,16 @@ HOSTILE = {
     "null in a path": (pack({}, entry("a", pax_headers={"path": "a\0b"})), "not a valid path"),
     "no name": (pack({".": ""}), "not a valid path"),
     "long path": (pack({"a" * 1025: ""}), "more than 1024 characters"),
-    "twice": (pack({"a": "", "./a": ""}), "'a' is in the archive twice"),
+    "twice": (pack({"a": "1", "./a": "2"}), "'a' is in the archive twice, with different content"),
+    "CRD twice": (pack(CHART | {"c/crds/a": "1", "./c/crds/a": "2"}), "twice"),
+    "subchart twice": (pack(CHART | {"c/charts/a.tgz": "1", "./c/charts/a.tgz": "2"}), "twice"),
+    "other fields in Chart.yaml": (pack(CHART | {"./c/Chart.yaml": "version: 1"}), "twice"),
+    "link as a template": (pack(CHART, entry("c/templates/a.tpl", type=tarfile.SYMTYPE)), "is a link"),
+    "link as a subchart": (pack(CHART, entry("c/charts/db", type=tarfile.SYMTYPE)), "is a link"),
+    "link as values": (pack(CHART, entry("c/prod.yaml", type=tarfile.LNKTYPE)), "is a link"),
+    "link beside a chart": (pack(CHART, entry("d/a", type=tarfile.SYMTYPE)), "is a link"),
+    "dotted on Windows": (pack(CHART | {"c\\..\\a": ""}), "not a valid path"),
+    "no end": (gzip.compress(PLAIN[:1024]), "damaged"),
     "file and folder": (pack({"a/b/c": "", "a.b": "", "a": ""}), "a file and a folder"),
     "bomb": (header(size=399 * MIB) + ZEROS, "larger than 300 MiB"),
     "huge pax header": (header(type=tarfile.XHDTYPE, size=200 * MIB) + ZEROS, "has a header of"),
@@ -64,6 +75,26 @@ def test_all_formats(form):
 def test_the_global_header_of_git_and_several_gzip_members():
     data = header(b"13 comment=a\n", type=tarfile.XGLTYPE) + gzip.compress(PLAIN[:700]) + gzip.compress(PLAIN[700:])
     assert unpack(data) == {"a": b"1", "b": b"2"}
+
+
+def test_identical_repeats_are_accepted_and_backslashes_are_kept_outside_a_chart():
+    assert unpack(pack({"a": "1", "./a": "1", "b\\c": ""})) == {"a": b"1", "b\\c": b""}
+
+
+def test_packed_subcharts_share_one_limit_which_ends_the_work():
+    def chart(**subcharts):
+        return pack(CHART | {"c/big": bytes(MIB)} | {f"c/charts/{name}.tgz": data for name, data in subcharts.items()})
+
+    files = {"big": bytes(MIB), "charts/a.tgz": chart(b=chart()), "charts/_ignored.tgz": b""}
+    assert "charts/a.tgz/charts/b.tgz/big" in unpack_subcharts(files, 4 * MIB)
+    refusal = unpack_subcharts(files | {"charts/z.tgz": b"never read"}, 3 * MIB)
+    assert refusal.startswith(
+        "charts/a.tgz/charts/b.tgz: together with its packed subcharts, the chart has more than 3"
+    )
+    nested = pack(CHART)
+    for _ in range(MAX_SUBCHART_DEPTH):
+        nested = pack(CHART | {"c/charts/c.tgz": nested})
+    assert "nested too deeply" in unpack_subcharts({"charts/c.tgz": nested}, MIB)
 
 
 @pytest.mark.parametrize("name", HOSTILE)

@@ -10,21 +10,18 @@ from string import whitespace
 from typing import Any
 
 from hooks.common.parsing.text import as_utf8, decode_text, normalize_bytes, normalize_text
-from hooks.component.archive import unpack
+from hooks.component.archive import CHART_FILE
+from hooks.component.chart_archives import MAX_SUBCHART_DEPTH, unpack_subcharts
 from hooks.component.model import names
 from hooks.component.model.helm import EVENTS, ROLLBACK_EVENTS, TEST_EVENTS, annotation_values
 from hooks.component.render.documents import is_blank, read_map, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes, as_text, files_below
+from hooks.component.render.files import MAX_FOLDER_BYTES, as_bytes, as_text, files_below
 from hooks.component.render.helm.dialect import SERVED_PREFIX, Dialect
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.helm.functions import api_versions
 from hooks.component.render.helm.ignore import apply_helmignore
 from hooks.component.render.job import RenderContext, RenderJob
-
-CHART_FILE = "Chart.yaml"
-MAX_SUBCHART_DEPTH = 20
-"""Limits the nesting of subcharts, because an archive can contain itself."""
 
 _VERSION_CHECK_PATH = "templates/~operator"
 """Helm's commands check `kubeVersion`, but its engine does not. The engine renders files in reverse name order."""
@@ -69,8 +66,11 @@ def render_chart(
     def origin(path: str) -> str | None:
         return None if path == _VERSION_CHECK_PATH else posixpath.join(job.folder, path)
 
+    unpacked = unpack_subcharts(chart, MAX_FOLDER_BYTES)
+    if isinstance(unpacked, str):
+        raise BadInput(posixpath.join(job.folder, unpacked))
     dialect = Dialect(job, context)
-    files = _prepare_chart(chart, job.folder, (), dialect)
+    files = _prepare_chart(unpacked, job.folder, (), dialect)
     context.blank = all(is_blank(decode_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
     if job.service:
         files[_FIRST_TEMPLATE_PATH] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
@@ -107,7 +107,7 @@ def _trim_documents(text: str) -> str:
 def _prepare_chart(
     files: Mapping[str, bytes], folder: str, parents: tuple[str, ...], dialect: Dialect
 ) -> dict[str, bytes]:
-    """Returns the files of a chart with rewritten templates, and with all subcharts as folders."""
+    """Returns the files of a chart with rewritten templates, and with its subcharts in numbered folders."""
     if CHART_FILE not in files or len(parents) > MAX_SUBCHART_DEPTH:
         raise BadInput(f"{folder} has no {CHART_FILE}, or is nested too deeply: remove it from the folder charts")
     meta = _read_yaml(files, folder, CHART_FILE) | _read_yaml(files, folder, "requirements.yaml")
@@ -141,20 +141,12 @@ def _read_yaml(files: Mapping[str, bytes], folder: str, name: str) -> dict[str, 
 
 
 def _find_subcharts(files: Mapping[str, bytes], folder: str) -> dict[str, dict[str, bytes]]:
-    """Returns the files of each folder and each archive in `charts`, by its path in the source."""
+    """Returns the files of each folder in `charts`, by its path in the source."""
     found: dict[str, dict[str, bytes]] = {}
     for path, content in files_below(files, "charts").items():
         entry, _, inner = path.partition("/")
-        location = posixpath.join(folder, "charts", entry)
-        if entry.startswith(("_", ".")):
-            continue
-        if inner:
-            found.setdefault(location, {})[inner] = content
-        elif entry.endswith(".tgz"):
-            unpacked = unpack(content)
-            if isinstance(unpacked, str):
-                raise BadInput(f"{location}: {unpacked}")
-            found[location] = {name.partition("/")[2]: data for name, data in unpacked.items() if "/" in name}
+        if inner and not entry.startswith(("_", ".")):
+            found.setdefault(posixpath.join(folder, "charts", entry), {})[inner] = content
     return found
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.artifacts import pack
 from tests.support.rendering import Files, chart, fault_of, inside, job_of, objects_of, run, showing
 
 CONFIG = ".component-config.yaml"
@@ -89,3 +90,9 @@ def test_the_notes_can_refuse_values_but_not_an_upgrade():
     }
     assert [obj["data"]["text"] for obj in run(job_of(files)._replace(release=2)).objects] == ["true", "true"]
     assert "NOTES.txt, line 1: give the password" in fault_of(files, values={"bad": True})
+
+
+def test_packed_subcharts_count_towards_the_limit_of_a_folder():
+    subchart = pack(inside("db", chart("db") | {"big": bytes(33 << 20)}))
+    fault = fault_of(inside("shop", chart() | {"charts/a.tgz": subchart, "charts/b.tgz": subchart}), path="shop")
+    assert fault.startswith("shop/charts/b.tgz: together with its packed subcharts, the chart has more than 64 MiB")

@@ -12,9 +12,10 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient, clients
 from hooks.component import archive
 from hooks.component.model.faults import FaultCause
-from hooks.component.sources import download
-from hooks.component.sources.cache import IDLE_TTL, REFUSAL_TTL, ArchiveCache
+from hooks.component.sources import download, unpacker
+from hooks.component.sources.cache import ArchiveCache
 from hooks.component.sources.download import ArchiveAddress, Downloader
+from hooks.component.sources.unpacker import IDLE_TTL, REFUSAL_TTL, Unpacker
 from tests.support.artifacts import Artifacts, digest_of, listening, pack
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
@@ -28,7 +29,7 @@ class Server(Artifacts):
     def __init__(self, size=archive.MAX_UNPACKED_BYTES):
         net = Loopback({})
         super().__init__(net)
-        self.cache = ArchiveCache(Downloader(AsyncClient(transport=net)).download, LoopClock(), size)
+        self.cache = ArchiveCache(AsyncClient(transport=net), Unpacker(LoopClock(), size), LoopClock())
 
     async def files(self, path="/a", digest=DIGEST, header="", namespace="red"):
         return await self.cache.get(ArchiveAddress(self.url + path, digest, header), Deadline(math.inf), namespace)
@@ -46,7 +47,7 @@ class Server(Artifacts):
 async def test_a_real_socket_and_a_server_that_calls_the_gzip_an_encoding():
     async with listening() as artifacts, clients.outbound_client() as client:
         url = artifacts.put("/a", DATA, **{"content-encoding": "gzip", "set-cookie": "a=b"})
-        assert await Downloader(client).download(ArchiveAddress(url, DIGEST)) == FILES
+        assert (await Downloader(client, Unpacker(LoopClock())).download(ArchiveAddress(url, DIGEST))).files == FILES
         assert not client.cookies
 
 
@@ -94,7 +95,7 @@ async def test_a_download_ends_at_its_limit(monkeypatch):
 
 
 async def test_unpacking_lets_other_tasks_run_and_has_a_time_limit(monkeypatch):
-    monkeypatch.setattr(download, "UNPACK_TIMEOUT", 0)
+    monkeypatch.setattr(unpacker, "UNPACK_TIMEOUT", 0)
     server, data = Server(), pack({"a": bytes(8 << 20)})
     server.put("/a", data)
     assert "to unpack" in (await server.files(digest=digest_of(data))).text
@@ -132,12 +133,23 @@ async def test_bad_redirects(target):
 
 async def test_the_cache_drops_the_least_recently_used_and_the_unused():
     server = Server(size=25_000)
+
+    async def get(name):
+        server.put(f"/{name}", data := pack({name: FILES["a"]}))
+        assert await server.files(f"/{name}", digest_of(data)) == {name: FILES["a"]}
+
     for name in "abacab":
-        server.put(f"/{name}", DATA)
-        assert await server.files(f"/{name}") == FILES
+        await get(name)
     assert server.downloads == ["/a", "/b", "/c", "/b"]
     for _ in range(2):
         await asyncio.sleep(IDLE_TTL - 1)
-        await server.files("/a")
-    await server.files("/b")
+        await get("a")
+    await get("b")
     assert server.downloads[4:] == ["/b"]
+
+
+async def test_the_same_archive_at_two_addresses_is_unpacked_once():
+    server = Server()
+    server.put("/a", DATA)
+    server.put("/b", DATA)
+    assert await server.files("/a") is await server.files("/b")
