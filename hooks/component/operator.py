@@ -18,9 +18,11 @@ from hooks.component.controllers import build_controllers
 from hooks.component.controllers.dependencies import DependencyChecker
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.helm_hooks import HookStore
 from hooks.component.controllers.stores.revisions import HistoryStore
+from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.decide.dependencies import dependency_summary
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.monitoring.collectors import RemoteMonitor, RenderMonitor, StateCollector, sandbox_warning
@@ -114,7 +116,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         await renderer.pool.aclose()
 
     clusters = ClusterResolver(client, kube_client, remotes, current)
-    dependencies = DependencyChecker(kube_client, current)
+    search = ComponentSearch(client, kube_client, current)
     controllers = build_controllers(
         Ports(
             client,
@@ -123,7 +125,9 @@ def assemble(  # noqa: PLR0913 - tests replace each part
             sources,
             current().namespace,
             clusters,
-            dependencies,
+            search,
+            LabelWriter(client, kube_client, telemetry.log),
+            DependencyChecker(search),
             current,
             recorder,
             CascadeDetector(client),

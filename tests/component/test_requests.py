@@ -9,7 +9,7 @@ import pytest
 import yaml
 from starlette.responses import Response
 
-from hooks.component.controllers import dependencies
+from hooks.component.controllers import search
 from hooks.component.controllers.dependencies import DELETION_LISTING_TTL
 from hooks.component.engine.decide.dependencies import DependencyGraph
 from hooks.component.engine.decide.records import mark_unneeded
@@ -44,6 +44,15 @@ async def test_a_new_component_needs_two_passes_and_no_list() -> None:
         found = counted(cluster)
         assert (found["GET components"], found["GET configmaps"], found["PATCH configmaps"]) == (2, 2, 2)
         assert (found["LIST configmaps"], found["GET leases"], found["POST events"]) == (0, 0, 1)
+
+
+async def test_an_idle_pass_checks_all_its_leases_with_one_request() -> None:
+    async with running_components() as cluster:
+        await cluster.user().deploy(deployment("a", ready_after="0s"), deployment("b", ready_after="0s"))
+        await asyncio.sleep(100)
+        counted(cluster)
+        await asyncio.sleep(600)
+        assert {name: count for name, count in counted(cluster).items() if "leases" in name} == {"LIST leases": 1}
 
 
 async def test_after_a_lost_reply_the_objects_are_listed_and_not_written_again() -> None:
@@ -295,7 +304,7 @@ async def test_a_chain_at_rest_is_deleted_without_a_wait_and_with_one_listing(mo
         for number, name in enumerate(names):
             await user.apply(*depending(name, *names[:number][-1:]))
         await asyncio.sleep(60)
-        monkeypatch.setattr(dependencies, "DependencyGraph", noting)
+        monkeypatch.setattr(search, "DependencyGraph", noting)
         await asyncio.gather(*(user.delete("Component", name) for name in names))
         assert await cluster.until_gone(names[0]) < 1
         assert len(listed_at) == 1

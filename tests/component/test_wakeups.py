@@ -9,7 +9,7 @@ import yaml
 from starlette.responses import JSONResponse
 
 from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.model.names import DIGEST, HAS_DEPENDERS, OWNER_ID, WATCHES_DELETION, WOKEN
+from hooks.component.model.names import DIGEST, HAS_DEPENDERS, OWNER_ID, STORED_FOR, WATCHES_DELETION, WOKEN
 from hooks.manifests import all_controllers, composite_controllers
 from tests.support.artifacts import Artifacts, Flux
 from tests.support.component import scenarios_watching as scenarios
@@ -38,12 +38,12 @@ async def with_ready_workload(cluster: RunningCluster, **spec) -> None:
     await asyncio.sleep(REST)
 
 
-def refuse(cluster: RunningCluster, status: int, refused) -> None:
+def refuse(cluster: RunningCluster, status: int, refused, message: str = "refused") -> None:
     """Lets the API server refuse those requests of the webhooks for whose ASGI scope `refused` is true."""
     app = cluster.net.hosts[BEHIND]
 
     async def refusing(scope, receive, send) -> None:
-        answer = JSONResponse({"kind": "Status", "message": "refused"}, status)
+        answer = JSONResponse({"kind": "Status", "message": message}, status)
         await (answer if refused(scope) else app)(scope, receive, send)
 
     cluster.net.hosts[BEHIND] = refusing
@@ -359,9 +359,36 @@ async def test_a_lease_that_loses_its_component_is_replaced() -> None:
         await with_ready_workload(cluster)
         (meta,) = (lease["metadata"] for lease in await watch_leases(cluster))
         await user.patch("Lease", meta["name"], {"metadata": {"ownerReferences": meta["ownerReferences"][:1]}})
-        await user.until_gone("Lease", meta["name"])
-        await user.set_status("Deployment", "web", collisionCount=1)
-        await user.until_live("Lease", meta["name"], within=1)
+        await user.until_live("Lease", meta["name"], lambda live: live["metadata"]["uid"] != meta["uid"], within=REST)
+
+
+async def test_the_next_pass_replaces_a_deleted_lease() -> None:
+    async with running_components() as cluster:
+        await with_ready_workload(cluster, requeueInterval="100s")
+        (lease,) = await watch_leases(cluster)
+        await cluster.user().delete("Lease", lease["metadata"]["name"])
+        await cluster.user().until_live("Lease", lease["metadata"]["name"], within=100)
+
+
+async def test_the_leases_of_an_older_release_are_labelled_and_kept() -> None:
+    async with running_components() as cluster:
+        user, path = cluster.user(), "/apis/coordination.k8s.io/v1/namespaces/default/leases"
+        await with_ready_workload(cluster, requeueInterval="100s")
+        before = [lease["metadata"] for lease in (await cluster.client.get(path)).json()["items"]]
+        for meta in before:
+            await user.patch("Lease", meta["name"], {"metadata": {"labels": {STORED_FOR: None}}})
+        await asyncio.sleep(100)
+        after = (await cluster.client.get(path, params={"labelSelector": STORED_FOR})).json()["items"]
+        assert [lease["metadata"]["uid"] for lease in after] == [meta["uid"] for meta in before]
+
+
+async def test_a_workload_that_leaves_the_inventory_loses_its_lease() -> None:
+    async with running_components() as cluster:
+        await with_ready_workload(cluster, deletePolicy="Orphan")
+        await cluster.user().provide(config_map("a"))
+        await cluster.user().until_ready(revision=2)
+        assert await cluster.user().get("Deployment", "web")
+        assert await watch_leases(cluster) == []
 
 
 @pytest.mark.parametrize(("kind", "name"), [("Component", "app"), ("Deployment", "web")])
@@ -374,9 +401,7 @@ async def test_no_lease_is_created_during_a_deletion(kind: str, name: str) -> No
         finalizers = [*(await user.live(kind, name))["metadata"].get("finalizers", ()), "example.org/hold"]
         await user.patch(kind, name, {"metadata": {"finalizers": finalizers}})
         await user.delete(kind, name)
-        await asyncio.sleep(REST)
-        await user.restart_hooks()
-        await user.set_status("Deployment", "web", collisionCount=1)
+        await user.patch("Component", "app", {"metadata": {"labels": {"starts": "a-pass"}}})
         await asyncio.sleep(REST)
         assert await watch_leases(cluster) == []
 
@@ -391,25 +416,39 @@ async def test_a_workload_of_a_component_in_another_cluster_is_left_alone() -> N
         assert len(await watch_leases(cluster)) == 1
 
 
-async def test_a_refused_lease_is_reported_and_stops_nothing() -> None:
+@pytest.mark.parametrize(
+    ("refusal", "cause"),
+    [
+        ("exceeded quota: leases, requested: count/leases.coordination.k8s.io=1", "a ResourceQuota allows no further"),
+        ('User "hooks" cannot create resource "leases" in API group "coordination.k8s.io"', "has no permission"),
+        ("ValidatingAdmissionPolicy 'names' denied request", "a Lease was refused"),
+    ],
+)
+async def test_a_refused_lease_is_reported_and_tried_again(refusal: str, cause: str) -> None:
     async with running_components() as cluster:
-        refuse(cluster, 403, lambda scope: "/leases/component-watch" in scope["path"])
+        app = cluster.net.hosts[BEHIND]
+        refuse(cluster, 403, lambda scope: scope["method"] == "POST" and scope["path"].endswith("/leases"), refusal)
         await with_ready_workload(cluster)
         events = (await cluster.client.get("/api/v1/namespaces/default/events")).json()["items"]
-        (event,) = (event for event in events if event["reason"] == "NoLease")
-        assert "Deployment default/web" in event["message"]
+        messages = [event["message"] for event in events if event["reason"] == "NoLease"]
+        assert [cause in message for message in messages] == [True, True]
+        assert "Deployment default/web" in "".join(messages)
+        cluster.net.hosts[BEHIND] = app
+        await cluster.until(lambda: watch_leases(cluster), within=REST)
 
 
-async def test_a_renamed_component_watches_the_workload_that_it_adopts() -> None:
+@pytest.mark.parametrize("name", ["app", "renamed"])
+async def test_a_new_component_watches_the_workload_that_it_finds_in_place(name: str) -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await with_ready_workload(cluster, deletePolicy="Orphan")
         await user.delete("Component", "app")
         await user.until_gone("Component", "app")
-        await user.apply(component("renamed", sourceRef={"blueprint": {"name": "app"}}, adoptionPolicy="Always"))
+        await user.apply(component(name, sourceRef={"blueprint": {"name": "app"}}, adoptionPolicy="Always"))
         await asyncio.sleep(1)
-        await user.run_deployment("web")
-        await user.until_state("Ready", "renamed")
+        if name == "renamed":  # its adoption changes the Deployment
+            await user.run_deployment("web")
+        await user.until_state("Ready", name)
         await asyncio.sleep(REST)
         await user.delete("Deployment", "web")
         await user.until_live("Deployment", "web", within=0.2)

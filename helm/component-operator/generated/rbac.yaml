@@ -210,6 +210,7 @@ narrow:
         - secrets
       verbs:
         - get
+        - list
         - create
         - update
         - delete
@@ -239,5 +240,7 @@ narrow:
         - leases
       verbs:
         - get
+        - list
         - create
+        - patch
         - delete

@@ -46,7 +46,7 @@ def build_controllers(ports: Ports) -> Mapping[str, Controller]:
         stops_on_disconnect=True,
         allows_deep_json=True,
     )
-    blueprints = BlueprintController(ports.client, ports.kube, ports.sources.cross_namespace)
+    blueprints = BlueprintController(ports.client, ports.kube, ports.search, ports.labels)
     by_plural = {}
     for resource, controller in ((COMPONENT, component), (BLUEPRINT, blueprints.controller())):
         handle = SapTakeover(resource, ports).handle

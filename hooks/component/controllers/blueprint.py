@@ -4,10 +4,11 @@ A Component uses the version in its `status.sourceRef` and the Blueprint in its 
 being deleted uses neither: its deletion reads only the inventory.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import timedelta
 from itertools import chain
+from math import inf
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
@@ -18,8 +19,9 @@ from hooks.common.times import parse_time
 from hooks.common.webhook_api.controller import Controller, decorated_plurals
 from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
-from hooks.component.controllers.wakeups.labels import wake
-from hooks.component.controllers.wakeups.sources import SourceName, outdated_users, search_users, search_version_users
+from hooks.component.controllers.search import ComponentSearch, SourceName
+from hooks.component.controllers.wake_labels import LabelWriter, retry_delay
+from hooks.component.controllers.wakeups.sources import outdated_users
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.model.blueprint import BlueprintSpec
@@ -42,8 +44,8 @@ BLOCKED_INTERVAL = 10.0
 class BlueprintController:
     client: DynamicClient
     kube: KubeClient
-    cross_namespace: Callable[[], bool] = lambda: True
-    """Returns whether Components of other Namespaces may use a Blueprint. If not, they cannot block its deletion."""
+    search: ComponentSearch
+    labels: LabelWriter
 
     def controller(self) -> Controller:
         return Controller(
@@ -64,8 +66,9 @@ class BlueprintController:
         """
         meta = call.parent.metadata
         must_wake = BLUEPRINT.plural in decorated_plurals(call.controller)
-        if must_wake and (failure := await self._wake_users(call.parent, deadline)):
-            return self._retry(call.parent, failure)
+        wake_again_after = await self._wake_users(call.parent, deadline) if must_wake else inf
+        if isinstance(wake_again_after, KubeFailure):
+            return self._retry(call.parent, wake_again_after)
         # The versions are listed before the Components, so that a version in a new status is never seen as unused.
         versions = await self._list_versions(call.parent, deadline)
         if isinstance(versions, KubeFailure):
@@ -74,13 +77,15 @@ class BlueprintController:
         superseded = [version for version in versions if version["metadata"]["name"] != current.object_name]
         recent = [version for version in superseded if self._is_recent(version)]
         for version in (item for item in superseded if item not in recent):
-            users = await search_version_users(_url_of(version, call.parent), self.client, deadline)
+            users = await self.search.find_version_users(_id_of(version, call.parent), deadline)
             if isinstance(users, KubeFailure):
                 return self._retry(call.parent, users)
             if not users and (failure := await self._delete_versions([version], deadline)):
                 return self._retry(call.parent, failure)
         resync_after = GRACE_PERIOD if _is_edited(call.parent) or recent else CLEANUP_INTERVAL
-        return SyncReply(status={"observedGeneration": meta.generation}, resyncAfterSeconds=resync_after)
+        return SyncReply(
+            status={"observedGeneration": meta.generation}, resyncAfterSeconds=min(resync_after, wake_again_after)
+        )
 
     async def finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
         """Waits until no Component uses the Blueprint, then deletes its versions."""
@@ -94,7 +99,7 @@ class BlueprintController:
             return self._retry(parent, components)
         if users := sorted({str(ComponentName.of(raw)) for raw in components}):
             if BLUEPRINT.plural in decorated_plurals(call.controller) and "message" not in (parent.status or {}):
-                await wake(components, (parent.metadata.uid, "deleting"), self.kube.now(), self.client, deadline)
+                await self.labels.wake(components, (parent.metadata.uid, "deleting"), deadline)
             advice = f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
             message = f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. {advice}"
             self._warn(parent, "DeletionBlocked", message)
@@ -103,32 +108,31 @@ class BlueprintController:
         failure = await self._delete_versions(versions, deadline)
         return self._retry(parent, failure) if failure else FinalizeReply(status=status, finalized=True)
 
-    async def _wake_users(self, parent: Parent, deadline: Deadline) -> KubeFailure | None:
-        """Runs in every pass, because the search after an edit may miss a Component that is just as new."""
+    async def _wake_users(self, parent: Parent, deadline: Deadline) -> float | KubeFailure:
+        """Returns the seconds after which to try again, which are infinite unless a user could not be woken.
+
+        It runs in every pass, because the search after an edit may miss a Component that is just as new.
+        """
         meta = parent.metadata
-        users = await search_users(_source_name(parent), self.client, deadline)
+        users = await self.search.find_source_users(_source_name(parent), deadline)
         if isinstance(users, KubeFailure):
             return users
         outdated = outdated_users(
             users, ("artifact", "revision"), revision_of(meta.generation), just_changed=_is_edited(parent)
         )
-        return await wake(outdated, (meta.uid, meta.generation), self.kube.now(), self.client, deadline)
+        failure = await self.labels.wake(outdated, (meta.uid, meta.generation), deadline)
+        return retry_delay(failure) if failure else inf
 
     async def _find_all_users(self, parent: Parent, versions: list[Raw], deadline: Deadline) -> list[Raw] | KubeFailure:
         """Returns the users of the Blueprint, then those of its versions: a Component changes its spec first."""
-        users = await search_users(_source_name(parent), self.client, deadline, consistent=True)
+        users = await self.search.find_source_users(_source_name(parent), deadline, consistent=True)
         if isinstance(users, KubeFailure):
             return users
-        urls = (_url_of(version, parent) for version in versions)
-        others = await gather_or_fail(search_version_users(url, self.client, deadline) for url in urls)
+        ids = (_id_of(version, parent) for version in versions)
+        others = await gather_or_fail(self.search.find_version_users(version, deadline) for version in ids)
         if isinstance(others, KubeFailure):
             return others
-        by_name = {ComponentName.of(raw): raw for raw in chain(users, *others)}
-        return [
-            raw
-            for name, raw in by_name.items()
-            if self.cross_namespace() or name.namespace == parent.metadata.namespace
-        ]
+        return list({ComponentName.of(raw): raw for raw in chain(users, *others)}.values())
 
     async def _list_versions(self, parent: Parent, deadline: Deadline) -> list[Raw] | KubeFailure:
         """Returns the metadata of the Blueprint's versions."""
@@ -177,6 +181,6 @@ def _source_name(parent: Parent) -> SourceName:
     return SourceName("blueprint", parent.metadata.namespace or "", parent.metadata.name)
 
 
-def _url_of(version: Raw, parent: Parent) -> str:
+def _id_of(version: Raw, parent: Parent) -> BlueprintVersionId:
     digest = version["metadata"]["name"].rpartition("--")[2]
-    return BlueprintVersionId(parent.metadata.namespace or "", parent.metadata.name, digest).url
+    return BlueprintVersionId(parent.metadata.namespace or "", parent.metadata.name, digest)

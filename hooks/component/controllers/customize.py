@@ -13,7 +13,7 @@ from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.common.webhook_api.replies import CustomizeReply, RelatedRule
 from hooks.common.webhook_api.requests import CustomizeCall, SyncCall
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.wakeups.labels import woken_at
+from hooks.component.controllers.wake_labels import woken_at
 from hooks.component.engine.decide import drift
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
@@ -47,7 +47,7 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
         if COMPONENT.plural not in decorated:
             rules += _rules_by_name(COMPONENT, await ports.dependencies.list_dependers(component.raw, deadline))
     else:
-        if plural_of(spec.sourceRef) not in decorated:
+        if plural_of(spec.sourceRef) not in decorated and not ports.sources.check_allowed(component.namespace, spec):
             rules += await ports.sources.watch_rules(component.namespace, spec.sourceRef)
         if COMPONENT.plural not in decorated:
             rules += _rules_by_name(COMPONENT, ports.dependencies.allowed_names(component.raw))

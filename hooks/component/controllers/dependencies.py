@@ -1,15 +1,17 @@
 """Reads the Components that a Component depends on, and those that depend on it."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass, field
 from math import inf
 
-from cachetools import TTLCache
+from cachetools import LRUCache, TTLCache
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.component.controllers.search import ComponentSearch
 from hooks.component.engine.decide.dependencies import (
     ComponentName,
     DependencyGraph,
@@ -22,12 +24,9 @@ from hooks.component.engine.decide.dependencies import (
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome, deletion_pending, failed, join_messages, retrying
-from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
-from hooks.component.model.options import Options
+from hooks.component.model.names import HAS_DEPENDERS
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Artifact
-from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
 
 MAX_DEPENDENCIES = 100
 MAX_SINGLE_READS = 30
@@ -39,19 +38,30 @@ DELETION_LISTING_TTL = 30.0
 ACYCLIC_TTL = 300.0
 """Seconds for which a replica remembers that a spec is in no cycle."""
 CACHE_SIZE = 20_000
+MAX_LISTINGS = 100
 
 LiveDependencies = dict[ComponentName, Raw | None]
 Subscribe = Callable[[LiveDependencies], Awaitable[None]]
 """Makes sure that the next change of these dependencies starts a pass."""
 
 
+@dataclass
+class GraphListing:
+    """The last listing of the Components that may depend on each other."""
+
+    scope: str
+    graph: DependencyGraph = field(default_factory=lambda: DependencyGraph([], False))
+    listed_at: float = -inf
+    lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+
+
 class DependencyChecker:
-    def __init__(self, kube: KubeClient, options: Callable[[], Options]) -> None:
-        self._kube = kube
-        self._options = options
-        self._last_graph, self._listed_at = DependencyGraph([], False), -inf
-        self._acyclic: TTLCache[tuple[str, int], None] = TTLCache(CACHE_SIZE, ACYCLIC_TTL, kube.monotonic)
-        self._listing = asyncio.Lock()
+    def __init__(self, search: ComponentSearch) -> None:
+        self._search = search
+        self._kube = search.kube
+        self._options = search.options
+        self._listings: LRUCache[str, GraphListing] = LRUCache(MAX_LISTINGS)
+        self._acyclic: TTLCache[tuple[str, int], None] = TTLCache(CACHE_SIZE, ACYCLIC_TTL, self._kube.monotonic)
 
     def allowed_names(self, component: Raw) -> list[ComponentName]:
         """Returns the dependencies that are valid and allowed."""
@@ -85,16 +95,17 @@ class DependencyChecker:
         self._acyclic[spec_key] = None
         return found
 
-    async def check_deletion(
-        self, component: Component, client: DynamicClient, deadline: Deadline
-    ) -> Outcome | KubeFailure | None:
+    async def check_deletion(self, component: Component, deadline: Deadline) -> Outcome | KubeFailure | None:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
-        name = ComponentName.of(component.raw)
+        name, listing = ComponentName.of(component.raw), self._listing_for(component.raw)
         listed = None
         if component.is_newly_deleted and not self._is_listed_as_deleting(component.raw):
-            async with self._listing:  # the listing of the pass before may show this deletion too
-                listed = None if self._is_listed_as_deleting(component.raw) else await self._read_graph(deadline)
-        graph = listed or await self._update_last_graph(component, client, deadline) or await self._read_graph(deadline)
+            async with listing.lock:  # the listing of the pass before may show this deletion too
+                is_listed = self._is_listed_as_deleting(component.raw)
+                listed = None if is_listed else await self._read_graph(listing, deadline)
+        graph = (
+            listed or await self._update_last_graph(component, deadline) or await self._read_graph(listing, deadline)
+        )
         if isinstance(graph, KubeFailure):
             return graph
         blockers = graph.blockers(name)
@@ -107,17 +118,17 @@ class DependencyChecker:
         return deletion_pending(text, component.retry_after)._replace(blockers=tuple(map(str, blockers)))
 
     async def _update_last_graph(
-        self, component: Component, client: DynamicClient, deadline: Deadline
+        self, component: Component, deadline: Deadline
     ) -> DependencyGraph | KubeFailure | None:
         """Checks the dependers of a recent listing until one still exists. Returns None if a new listing is needed."""
-        graph, name = self._last_graph, ComponentName.of(component.raw)
+        graph, name = self._listing_for(component.raw).graph, ComponentName.of(component.raw)
         if not self._is_listed_as_deleting(component.raw) or find_cycle(name, graph.dependencies):
             return None
         dependers = list(graph.dependers.get(name, ()))
         # A Component that added this dependency after the listing was never applied with it. It waits and says why.
         if component.is_newly_deleted and not dependers:
             return graph
-        if not await _are_all_dependers(dependers, component.raw, client, deadline):
+        if not await self._are_all_dependers(dependers, component.raw, deadline):
             return None
         for depender in dependers[:MAX_SINGLE_READS]:
             live = await self._kube.get_shared(COMPONENT.plural, *depender, deadline)
@@ -128,16 +139,29 @@ class DependencyChecker:
             graph.remove_dependency(depender, name)
         return None if graph.dependers.get(name) else graph
 
+    async def _are_all_dependers(self, known: list[ComponentName], component: Raw, deadline: Deadline) -> bool:
+        """Says whether the labels show that there is no further depender. Older controllers lead to no labels."""
+        if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
+            return False
+        labelled = await self._search.find_dependers(component, deadline)
+        return not isinstance(labelled, KubeFailure) and set(map(ComponentName.of, labelled)) <= set(known)
+
     async def list_dependers(self, component: Raw, deadline: Deadline) -> list[ComponentName]:
         """Returns the Components that depend on this one. The result may be stale, so use it only for watches."""
-        if self._kube.monotonic() > self._listed_at + LISTING_TTL and not self._is_listed_as_deleting(component):
-            await self._read_graph(deadline)
-        return self._last_graph.dependers.get(ComponentName.of(component), [])[:MAX_DEPENDENCIES]
+        listing = self._listing_for(component)
+        if self._kube.monotonic() > listing.listed_at + LISTING_TTL and not self._is_listed_as_deleting(component):
+            await self._read_graph(listing, deadline)
+        return listing.graph.dependers.get(ComponentName.of(component), [])[:MAX_DEPENDENCIES]
+
+    def _listing_for(self, component: Raw) -> GraphListing:
+        scope = self._search.dependency_scope(component["metadata"]["namespace"])
+        return self._listings.setdefault(scope, GraphListing(scope))
 
     def _is_listed_as_deleting(self, component: Raw) -> bool:
         """Says whether a recent listing shows this Component as being deleted. That saves a listing per deletion."""
-        recent = self._kube.monotonic() < self._listed_at + DELETION_LISTING_TTL
-        return recent and self._last_graph.deleting.get(ComponentName.of(component)) == component["metadata"]["uid"]
+        listing = self._listing_for(component)
+        recent = self._kube.monotonic() < listing.listed_at + DELETION_LISTING_TTL
+        return recent and listing.graph.deleting.get(ComponentName.of(component)) == component["metadata"]["uid"]
 
     def _validate(self, component: Component) -> str | None:
         names = dependency_names(component.raw)
@@ -159,7 +183,7 @@ class DependencyChecker:
             edges |= {name: self.allowed_names(raw) if raw else [] for name, raw in level.items()}
             unread = list({other for name in level for other in edges[name]} - edges.keys())
             if unread and len(edges) + len(unread) > MAX_SINGLE_READS + len(edges[start]):
-                graph = await self._read_graph(deadline)
+                graph = await self._read_graph(self._listing_for(component.raw), deadline)
                 return graph if isinstance(graph, KubeFailure) else find_cycle(start, graph.dependencies)
             found = await self._get_all(unread, deadline)
             if isinstance(found, KubeFailure):
@@ -171,32 +195,14 @@ class DependencyChecker:
         found = await gather_or_fail(self._kube.get_shared(COMPONENT.plural, *name, deadline) for name in names)
         return found if isinstance(found, KubeFailure) else dict(zip(names, found, strict=True))
 
-    async def _read_graph(self, deadline: Deadline) -> DependencyGraph | KubeFailure:
-        components = await self._kube.list_objects(COMPONENT.plural, "", deadline)
-        self._listed_at = self._kube.monotonic()
-        if isinstance(components, KubeFailure):
-            self._last_graph.deleting.clear()  # it must not seem as recent as this attempt
-            return components
-        self._last_graph = DependencyGraph(components, self._options().cross_namespace_dependencies)
-        return self._last_graph
-
-
-async def search_components(
-    selector: str, since: Raw, client: DynamicClient, deadline: Deadline
-) -> Sequence[Raw] | KubeFailure:
-    """Returns the metadata of the Components with these labels, in a state that is not older than `since`."""
-    return await client.search(COMPONENT, deadline, selector=selector, since=since["metadata"]["resourceVersion"])
-
-
-async def _are_all_dependers(
-    known: list[ComponentName], component: Raw, client: DynamicClient, deadline: Deadline
-) -> bool:
-    """Says whether the labels show that there is no further depender. Older controllers lead to no labels."""
-    if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
-        return False
-    label = DEPENDS_ON_PREFIX + ComponentName.of(component).short_id
-    labelled = await search_components(label, component, client, deadline)
-    return not isinstance(labelled, KubeFailure) and set(map(ComponentName.of, labelled)) <= set(known)
+    async def _read_graph(self, listing: GraphListing, deadline: Deadline) -> DependencyGraph | KubeFailure:
+        graph = await self._search.read_graph(listing.scope, deadline)
+        listing.listed_at = self._kube.monotonic()
+        if isinstance(graph, KubeFailure):
+            listing.graph.deleting.clear()  # it must not seem as recent as this attempt
+        else:
+            listing.graph = graph
+        return graph
 
 
 def check_dependencies(component: Component, live: LiveDependencies, artifact: Artifact | None) -> Outcome | None:

@@ -8,9 +8,11 @@ from cachetools import LRUCache
 from hooks.component.clusters.target import ClusterResolver
 from hooks.component.controllers.dependencies import DependencyChecker
 from hooks.component.controllers.health_checks import HealthChecker
+from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.helm_hooks import HookStore
 from hooks.component.controllers.stores.revisions import HistoryStore
+from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.model.options import Options
 from hooks.component.model.status import Key
@@ -31,6 +33,8 @@ class Ports(NamedTuple):
     namespace: str
     """The operator's own Namespace."""
     clusters: ClusterResolver
+    search: ComponentSearch
+    labels: LabelWriter
     dependencies: DependencyChecker
     options: Callable[[], Options]
     recorder: Recorder

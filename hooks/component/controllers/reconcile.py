@@ -37,8 +37,13 @@ from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.history import record_revision, trim_history
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.rollback.roll_back import FetchResult, roll_back, wants_rollback
+from hooks.component.controllers.stores.leases import LeaseStore
 from hooks.component.controllers.wakeups.dependers import DependencyWatch
-from hooks.component.controllers.wakeups.workloads import delete_watch_leases
+from hooks.component.controllers.wakeups.watch_leases import (
+    MISSING_LEASE_POLL,
+    delete_watch_leases,
+    ensure_watch_leases,
+)
 from hooks.component.engine.decide.history import pending_rollback
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.digest import component_digest
@@ -70,43 +75,57 @@ async def reconcile_component(call: SyncCall, ports: Ports, backoff: BackoffTrac
         return component
     if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
-    watch = None
     if isinstance(component, UnreadableComponent):
-        result: Result = failed(component.text)
-    else:
-        if warning := await ports.cascade.ensure_orphan_markers(component, deadline):
-            ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
-        ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
-        if COMPONENT.plural in decorated_plurals(call.controller):
-            watch = DependencyWatch(component, ports, deadline)
-            await delete_watch_leases(component, ports.client, deadline)
-        result = await _apply_or_delete(call, component, ports, deadline, watch.subscribe if watch else None)
-    ports.recorder.counters.count_error(result)
-    outcome = backoff.to_outcome(call.parent, result)
+        outcome = _to_outcome(call.parent, failed(component.text), ports, backoff)
+        assert isinstance(outcome, Outcome), "only a failed request is retried"
+        return _record_reply(call, component, outcome, build_reply(component, outcome, ports.clock.now()), ports)
+    return await _run_pass(call, component, ports, backoff, deadline)
+
+
+async def _run_pass(
+    call: SyncCall, component: Component, ports: Ports, backoff: BackoffTracker, deadline: Deadline
+) -> Reply:
+    """Runs the pass, and keeps the Leases and labels up to date that start the next one."""
+    leases, watch = LeaseStore(component, ports.client), None
+    if warning := await ports.cascade.ensure_orphan_markers(component, leases, deadline):
+        ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
+    ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
+    if COMPONENT.plural in decorated_plurals(call.controller):
+        watch = DependencyWatch(component, ports, deadline)
+        await delete_watch_leases(leases, deadline)
+    result = await _apply_or_delete(call, component, ports, deadline, watch.subscribe if watch else None)
+    outcome = _to_outcome(call.parent, result, ports, backoff)
     if isinstance(outcome, RetryLater):
         return outcome
-    if isinstance(component, UnreadableComponent):
-        reply = build_reply(component, outcome, ports.clock.now())
-    else:
-        reply = _build_reply_with_polls(call, component, outcome, ports, bool(watch and watch.must_poll))
-        if watch:
-            await (watch.unsubscribe() if outcome is DELETED else watch.announce(reply.status))
+    polls = [RETRY_DELAY] if watch and watch.must_poll else []
+    if watch and not await ensure_watch_leases(outcome, leases, ports, deadline):
+        polls.append(MISSING_LEASE_POLL)
+    reply = _build_reply_with_polls(call, component, outcome, ports, polls)
+    if watch:
+        await (watch.unsubscribe() if outcome is DELETED else watch.announce(reply.status))
+    return _record_reply(call, component, outcome, reply, ports)
+
+
+def _to_outcome(parent: Parent, result: Result, ports: Ports, backoff: BackoffTracker) -> Outcome | RetryLater:
+    ports.recorder.counters.count_error(result)
+    return backoff.to_outcome(parent, result)
+
+
+def _record_reply(
+    call: SyncCall, component: Component | UnreadableComponent, outcome: Outcome, reply: SyncReply, ports: Ports
+) -> Reply:
     ports.recorder.components.record(component.raw, reply.status)
     return FinalizeReply(**dict(reply), finalized=outcome is DELETED) if call.finalizing else reply
 
 
 def _build_reply_with_polls(
-    call: SyncCall, component: Component, outcome: Outcome, ports: Ports, polls_dependencies: bool
+    call: SyncCall, component: Component, outcome: Outcome, ports: Ports, polls: list[float]
 ) -> SyncReply:
     """Returns the reply, with a next pass that is early enough for all that is not watched."""
     now = ports.clock.now()
     reply = build_reply(component, outcome, now, is_wait_watched(component, outcome, call))
     reply = _with_source_throttle(reply, component, ports)
-    delays = [
-        reply.resyncAfterSeconds,
-        *poll_delays(component, outcome, call, now),
-        *[RETRY_DELAY] * polls_dependencies,
-    ]
+    delays = [reply.resyncAfterSeconds, *poll_delays(component, outcome, call, now), *polls]
     return SyncReply(status=reply.status, resyncAfterSeconds=min(delays))
 
 

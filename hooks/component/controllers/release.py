@@ -51,6 +51,7 @@ async def roll_out(
     readiness = ports.wrap_readiness(assess_readiness)
     rollout = Rollout(target.client, ports.kube, deadline, attempt_id, listener, readiness, evaluate_readiness)
     rollout = rollout._replace(absent_cache=ports.absent_cache.setdefault(component.uid, set()))
+    rollout = rollout._replace(sees_other_namespaces=ports.options().cross_namespace_dependencies)
     admitted = await _admit_new_objects(component, desired, rollout)
     if isinstance(admitted, Outcome | KubeFailure):
         return admitted
@@ -96,6 +97,7 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
         return outcome
     component, operation = stages.component, stages.operation
     outcome = outcome._replace(inventory=component.status.inventory, hooks=component.hooks, operation=operation)
+    outcome = outcome._replace(workloads=stages.workloads)
     if operation.stage is not OperationStage.DONE:
         return outcome
     settled = (item for item in component.hooks if is_settled(item) and (item.kind, item.name) in desired.hook_names)
@@ -179,11 +181,12 @@ def pending_hooks(component: Component, desired: Desired) -> list[str]:
 
 
 class _StageRunner:
-    """Runs the stages until a plan waits or must be stored. It keeps `component` and `operation` up to date."""
+    """Runs the stages until a plan waits or must be stored. It keeps its public attributes up to date."""
 
     def __init__(self, component: Component, desired: Desired, operation: Operation, rollout: Rollout) -> None:
         self.component = component
         self.operation = operation
+        self.workloads: Mapping[Key, str] | None = None
         self._desired = desired
         self._rollout = rollout
         self._pre, self._post = (self._hook_event(operation.hook_event(moment)) for moment in ("pre", "post"))
@@ -247,6 +250,7 @@ class _StageRunner:
         plan = await self._rollout.apply_waves(self.component, self._desired.objects, until)
         if isinstance(plan, Plan):
             self.component = self.component.with_inventory(plan.inventory)
+            self.workloads = plan.workloads
         return plan
 
     async def _run_hooks(self, event: HookEvent) -> Result | None:

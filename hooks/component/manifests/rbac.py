@@ -48,14 +48,13 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
         "key": [rule("", ["secrets"], ["get"]) | {"resourceNames": [KEY_SECRET]}, rule("", ["secrets"], ["create"])],
         "components": [
             rule("", ["serviceaccounts"], ["impersonate"]),
-            rule(
-                "", ["secrets"], ["get", "create", "update", "delete"]
-            ),  # it writes only those with hooks and revisions
+            # It lists and writes only those with hooks and revisions.
+            rule("", ["secrets"], ["get", "list", "create", "update", "delete"]),
             rule("", ["configmaps"], ["get"]),
             # For the finalizer of a hook, when the deletion of the Namespace has removed the account's permissions.
             rule("batch", ["jobs"], ["get", "patch"]),
             rule("", ["pods"], ["get", "patch"]),
-            rule(LEASES.group, [LEASES.plural], ["get", "create", "delete"]),
+            rule(LEASES.group, [LEASES.plural], ["get", "list", "create", "patch", "delete"]),
         ],
     }
 

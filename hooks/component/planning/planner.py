@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequenc
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import partial
+from io import StringIO
 
 from cachetools import LRUCache
 
@@ -12,13 +13,16 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.telemetry.log import create_logger
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import Connect, RemoteClusterCache
 from hooks.component.controllers.dependencies import DependencyChecker, LiveDependencies, Subscribe
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
+from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
+from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names, qualified_source
 from hooks.component.engine.observe.ownership import is_foreign, owner_id
 from hooks.component.engine.read.component import Component, read_component
@@ -120,6 +124,7 @@ class ComponentPlanner:
         )
         self._remotes = RemoteClusterCache(lambda access: dry_run_client(connect(access)), clock)
         self._cluster_id = ""
+        search = ComponentSearch(self._client, self._kube, lambda: managing)
         self._ports = Ports(
             client=self._client,
             kube=self._kube,
@@ -127,7 +132,9 @@ class ComponentPlanner:
             sources=self._sources,
             namespace=settings.namespace,
             clusters=PlannedClusters(self._client, self._kube, self._remotes, lambda: managing),
-            dependencies=PlannedDependencies(self._kube, lambda: managing, self._client.state),
+            search=search,
+            labels=LabelWriter(self._client, self._kube, create_logger(StringIO(), "error", clock.now)),
+            dependencies=PlannedDependencies(search, self._client.state),
             options=lambda: managing,
             recorder=NullRecorder(),
             has_random_key=lambda: not self._client.has_fake_key,
@@ -164,7 +171,7 @@ class ComponentPlanner:
             ):
                 raise NoPlanError("--files replaces a single source: all Components in -f must have the same sourceRef")
             self._sources.files = files
-            synced = _AlwaysSyncedDependencies(self._kube, self._ports.options, self._client.state)
+            synced = _AlwaysSyncedDependencies(self._ports.search, self._client.state)
             self._ports = self._ports._replace(dependencies=synced)
         elif len(components) < len(objects):
             live = await self._client.list(COMPONENT, self._deadline())
@@ -256,7 +263,7 @@ class ComponentPlanner:
                 self._client.state.objects[Key.of(raw)] = raw
             if outcome.reason is Reason.RETRYING and dependency_names(raw) and not planned.obstacles:
                 planned.obstacles.append(f"Would not start yet: {outcome.message}")
-                ports = ports._replace(dependencies=_NoDependencies(self._kube, ports.options))
+                ports = ports._replace(dependencies=_NoDependencies(self._ports.search))
             elif outcome.takeover_token and outcome.takeover_token not in confirmed_tokens(component):
                 planned.obstacles.append(f"Would stop before the changes above: {outcome.message}")
                 raw = _with_consent(component, raw, outcome.takeover_token)

@@ -2,7 +2,7 @@
 
 from base64 import b64encode
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from hashlib import sha256
@@ -14,8 +14,9 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
-from hooks.component.controllers.dependencies import DependencyChecker
+from hooks.component.controllers.dependencies import DependencyChecker, GraphListing
 from hooks.component.controllers.desired.random_seed import KEY_BYTES
+from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.helm_hooks import HookStore, pack_hooks
 from hooks.component.controllers.stores.revisions import HistoryStore, next_secret_name
 from hooks.component.engine.decide.dependencies import DependencyGraph
@@ -27,7 +28,6 @@ from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
-from hooks.component.model.options import Options
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
@@ -129,22 +129,28 @@ class PlannedKube(KubeClient):
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
         return await self._own.list(COMPONENT, deadline, selector=selector)
 
+    async def list_in_namespace(
+        self, plural: str, namespace: str, selector: str, deadline: Deadline
+    ) -> list[Raw] | KubeFailure:
+        return await self._own.list(COMPONENT, deadline, selector=selector, namespace=namespace)
+
 
 class PlannedDependencies(DependencyChecker):
     """Searches for cycles in one list of the Components, until the plan writes a Component as an object of another."""
 
-    def __init__(self, kube: KubeClient, options: Callable[[], Options], state: ShadowState) -> None:
-        super().__init__(kube, options)
+    def __init__(self, search: ComponentSearch, state: ShadowState) -> None:
+        super().__init__(search)
         self._writes = state.writes
         self._seen_writes = 0
-        self._graph: DependencyGraph | KubeFailure | None = None
+        self._graphs: dict[str, DependencyGraph | KubeFailure] = {}
 
-    async def _read_graph(self, deadline: Deadline) -> DependencyGraph | KubeFailure:
+    async def _read_graph(self, listing: GraphListing, deadline: Deadline) -> DependencyGraph | KubeFailure:
         new, self._seen_writes = self._writes[self._seen_writes :], len(self._writes)
-        wrote_component = any(write.key[:2] == (COMPONENT.group, COMPONENT.kind) for write in new)
-        if not isinstance(self._graph, DependencyGraph) or wrote_component:
-            self._graph = await super()._read_graph(deadline)
-        return self._graph
+        if any(write.key[:2] == (COMPONENT.group, COMPONENT.kind) for write in new):
+            self._graphs.clear()
+        if not isinstance(self._graphs.get(listing.scope), DependencyGraph):
+            self._graphs[listing.scope] = await super()._read_graph(listing, deadline)
+        return self._graphs[listing.scope]
 
 
 class PlannedHookStore(HookStore):

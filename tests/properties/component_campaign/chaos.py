@@ -38,7 +38,7 @@ THIEF = "somebody-else"
 """Value of the owner label on objects that a person has given to another owner."""
 _NO_DEPENDENT = re.compile(
     r"^/(apis?|version)$|/core\.cs\.sap\.com/|/events|/kube-system$|/secrets/far$|/namespaces/default/leases"
-    r"|/v1/leases$"
+    r"|/leases$|/leases/component-watch-"
     rf"|/secrets/{KEY_SECRET}$|/secrets/component-history-"
 )
 

@@ -7,8 +7,10 @@ from functools import partial
 import yaml
 
 from hooks.common.deadline import Deadline
-from hooks.component.controllers.wakeups.sources import SourceName, search_users
-from hooks.component.model.names import DRIFT, WATCHES_DELETION
+from hooks.component.controllers.search import ComponentSearch, SourceName
+from hooks.component.model.names import DRIFT, GROUP, VERSION, WATCHES_DELETION
+from hooks.component.settings import Settings
+from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.user import Object, User, blueprint, component, config_map
@@ -126,7 +128,8 @@ async def only_the_users_of_a_source_are_read(user: AppUser) -> None:
             return found
 
     client, deadline = Recording(user.client, user.clock, "test"), Deadline(user.clock.monotonic() + 60)
-    users = await search_users(SourceName("blueprint", "default", "shared"), client, deadline)
+    search = ComponentSearch(client, KubeClient(user.client, user.clock, GROUP, VERSION, "test"), Settings)
+    users = await search.find_source_users(SourceName("blueprint", "default", "shared"), deadline)
     assert sorted(raw["metadata"]["name"] for raw in users) == sorted(read) == sorted(places)
     for name, (namespace, _) in (places | others).items():
         await user.delete("Component", name, namespace)

@@ -11,8 +11,11 @@ from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.component.controllers.blueprint import BlueprintController
+from hooks.component.controllers.search import ComponentSearch
+from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
+from hooks.component.settings import Settings
 from hooks.fakes.metacontroller import Metacontroller
 from hooks.kube import KubeClient
 from hooks.server import InFlightLimiter, ServerLimits, build_webhook_app
@@ -41,7 +44,8 @@ async def running():
     cluster = await Cluster().prepare()
     kube = KubeClient(cluster.client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     telemetry = Telemetry(create_logger(io.StringIO(), "error", cluster.clock.now), Metrics("component"))
-    controller = BlueprintController(cluster.objects, kube).controller()
+    search, labels = ComponentSearch(cluster.objects, kube, Settings), LabelWriter(cluster.objects, kube, telemetry.log)
+    controller = BlueprintController(cluster.objects, kube, search, labels).controller()
     gate = InFlightLimiter(ServerLimits())
     cluster.net.hosts[HOOKS] = build_webhook_app(
         {"blueprints": controller}, limiter=gate, clock=cluster.clock, telemetry=telemetry

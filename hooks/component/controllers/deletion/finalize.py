@@ -11,6 +11,7 @@ from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run, 
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
+from hooks.component.controllers.stores.leftovers import delete_leftovers
 from hooks.component.engine.act.rollout import Rollout, find_foreign_instance
 from hooks.component.engine.decide.hook_steps import is_settled
 from hooks.component.engine.decide.operation import NO_OPERATION
@@ -63,6 +64,8 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
     failure = await ports.hook_store.clear(component, deadline) if operation and operation.storedHooks else None
     if failure is None or failure.permanent:
         failure = await ports.history.clear(component, deadline)
+    if failure is None or failure.permanent:
+        failure = await delete_leftovers(component, ports.client, deadline)
     if failure and not failure.permanent:
         return failure
     if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner
@@ -78,7 +81,7 @@ async def _delete_inventory(component: Component, propagation: Propagation, port
     operation = component.status.operation
     started = any(condition.reason == Reason.DELETION_PROCESSING for condition in component.status.conditions)
     started |= operation is not None and operation.type is OperationType.DELETE
-    if not started and (wait_result := await ports.dependencies.check_deletion(component, ports.client, deadline)):
+    if not started and (wait_result := await ports.dependencies.check_deletion(component, deadline)):
         if isinstance(wait_result, KubeFailure):
             return wait_result
         # Marked now, so that `SETTLE_TIME` passes during this wait, not once for each Component of a chain.

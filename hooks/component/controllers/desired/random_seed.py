@@ -74,11 +74,12 @@ class RandomSeed:
     async def _create_key(self) -> Raw | KubeFailure:
         """Creates the key. The first replica that needs it wins."""
         client, namespace = self._ports.client, self._ports.namespace
-        # Webhooks outside the cluster have no Namespace yet. If this fails, the next request says why.
-        await client.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self._deadline)
         content = {"immutable": True, "data": {"key": b64encode(token_bytes(KEY_BYTES)).decode()}}
         secret = _manifest(SECRET, name=KEY_SECRET, namespace=namespace) | content
         result = await client.create(SECRET, secret, self._deadline)
+        if isinstance(result, KubeFailure):  # webhooks outside the cluster have no Namespace yet
+            await client.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self._deadline)
+            result = await client.create(SECRET, secret, self._deadline)
         return KubeFailure(result.text) if isinstance(result, Stale) else result
 
 

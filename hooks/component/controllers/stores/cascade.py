@@ -16,6 +16,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import parse_time
+from hooks.component.controllers.stores.leases import LeaseStore, describe_refusal
 from hooks.component.engine.read.component import Component
 from hooks.component.model.kinds import may_hold_data
 from hooks.component.model.names import PREFIX
@@ -39,7 +40,7 @@ class CascadeDetector:
     def __init__(self, client: DynamicClient) -> None:
         self._client = client
 
-    async def ensure_orphan_markers(self, component: Component, deadline: Deadline) -> str | None:
+    async def ensure_orphan_markers(self, component: Component, leases: LeaseStore, deadline: Deadline) -> str | None:
         """Creates the Lease and the `managedFields` entry if missing. Returns a warning if the Lease is refused."""
         if component.deleting:
             return None
@@ -47,16 +48,12 @@ class CascadeDetector:
             await self._add_marker_entry(component, deadline)
         if component.status.state is State.PROCESSING:  # these passes are frequent, and another one follows
             return None
-        has_status = component.status.observedGeneration > 0
-        name = _lease_name(component)
-        found = await self._client.get(LEASES, component.namespace, name, deadline) if has_status else None
-        result = found or await self._client.create(LEASES, _lease_manifest(component), deadline)
+        result = await leases.ensure(
+            _lease_manifest(component), deadline, is_new=component.status.observedGeneration <= 0
+        )
         if isinstance(result, KubeFailure) and result.permanent:
-            advice = (
-                "the operator cannot create a Lease, so objects that hold no data may be deleted despite "
-                "--cascade=orphan"
-            )
-            return f"{advice}: {result.text}"
+            effect = "Objects that hold no data may be deleted despite --cascade=orphan"
+            return describe_refusal(effect, component.namespace, result)
         return None
 
     async def _add_marker_entry(self, component: Component, deadline: Deadline) -> None:

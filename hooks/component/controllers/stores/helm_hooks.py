@@ -15,6 +15,7 @@ from hashlib import sha256
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.component.controllers.stores.leftovers import with_stored_for
 from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.names import SAP_OPERATOR_NAME
@@ -93,8 +94,10 @@ class HookStore:
 
     async def _put(self, component: Component, found: Raw | None, data: Raw, deadline: Deadline) -> WriteResult:
         if found:
-            return await self._client.replace(SECRET, found | {"data": data}, deadline)
+            return await self._client.replace(
+                SECRET, found | {"metadata": with_stored_for(found["metadata"], component), "data": data}, deadline
+            )
         meta = {"name": hooks_secret_name(component), "namespace": component.namespace}
-        secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
+        secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": with_stored_for(meta, component)}
         secret |= {"type": SECRET_TYPE, "data": data}
         return await self._client.create(SECRET, secret, deadline)

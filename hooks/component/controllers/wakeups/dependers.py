@@ -5,29 +5,29 @@ those that have not seen the present state, and writing that state into the labe
 label `has-dependers` are reported, so that the others cost no calls.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.controllers.dependencies import LiveDependencies, search_components
+from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.wakeups.labels import labels_of, set_labels, wake
+from hooks.component.controllers.search import depends_on_label
+from hooks.component.controllers.wake_labels import labels_of
 from hooks.component.engine.decide.dependencies import ComponentName, has_failed, is_ready
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
-from hooks.kube.dynamic import DynamicClient
 
 
-async def wake_dependers(dependency: Raw, client: DynamicClient, deadline: Deadline) -> KubeFailure | None:
-    label, state = _label_for(ComponentName.of(dependency)), _state_of(dependency)
-    outdated = await search_components(f"{label},{label}!={state}", dependency, client, deadline)
+async def wake_dependers(dependency: Raw, ports: Ports, deadline: Deadline) -> KubeFailure | None:
+    label, state = depends_on_label(ComponentName.of(dependency)), _state_of(dependency)
+    outdated = await ports.search.find_dependers(dependency, deadline, unseen=state)
     if isinstance(outdated, KubeFailure):
         return outdated
-    return await set_labels((raw for raw in outdated if not is_deleting(raw)), {label: state}, client, deadline)
+    return await ports.labels.set_labels((raw for raw in outdated if not is_deleting(raw)), {label: state}, deadline)
 
 
 class DependencyWatch:
@@ -43,53 +43,45 @@ class DependencyWatch:
     async def subscribe(self, found: LiveDependencies) -> None:
         """Writes the labels. That starts another pass, which sees what has changed since `found` was read."""
         stored = {name: state for name, state in labels_of(self._raw).items() if name.startswith(DEPENDS_ON_PREFIX)}
-        wanted = {_label_for(name): _state_of(raw) for name, raw in found.items()}
+        wanted = {depends_on_label(name): _state_of(raw) for name, raw in found.items()}
         failures = await run_concurrently(self._label_dependency(raw) for raw in found.values() if raw)
         if stored != wanted:
             changes = dict.fromkeys(stored) | wanted
-            failures.append(await set_labels([self._raw], changes, self._ports.client, self._deadline))
+            failures.append(await self._ports.labels.set_labels([self._raw], changes, self._deadline))
         self.must_poll = any(failures)
-        await self._wake_deleting(label.removeprefix(DEPENDS_ON_PREFIX) for label in stored.keys() - wanted.keys())
+        await self._wake_deleting({label.removeprefix(DEPENDS_ON_PREFIX) for label in stored.keys() - wanted.keys()})
 
     async def announce(self, status: Raw) -> None:
         """Labels this Component if others depend on it, when it is new or becomes ready with `status`.
 
         They could not do that if it was created after them, and replacing the Component removes its labels.
         """
-        after, client = self._raw | {"status": status}, self._ports.client
+        after = self._raw | {"status": status}
         is_new = "state" not in (self._raw.get("status") or {})
         if _is_labelled(after) or not (is_new or (is_ready(after) and _state_of(after) != _state_of(self._raw))):
             return
-        selector = _label_for(ComponentName.of(after))
         # Also after a failure, because a needless label does no harm.
-        if await search_components(selector, after, client, self._deadline):
+        if await self._ports.search.find_dependers(after, self._deadline):
             await self._label_dependency(after)
 
     async def unsubscribe(self) -> None:
         """Wakes the dependencies whose deletion may wait for this Component, which is about to be gone."""
-        await self._wake_deleting(name.short_id for name in self._ports.dependencies.allowed_names(self._raw))
+        await self._wake_deleting({name.short_id for name in self._ports.dependencies.allowed_names(self._raw)})
 
     async def _label_dependency(self, raw: Raw) -> KubeFailure | None:
         labels = {HAS_DEPENDERS: ComponentName.of(raw).short_id}
-        return None if _is_labelled(raw) else await set_labels([raw], labels, self._ports.client, self._deadline)
+        return None if _is_labelled(raw) else await self._ports.labels.set_labels([raw], labels, self._deadline)
 
-    async def _wake_deleting(self, short_ids: Iterable[str]) -> None:
+    async def _wake_deleting(self, short_ids: Collection[str]) -> None:
         """Wakes those of these Components that are being deleted. A failure is ignored, because they also poll."""
-        if not (values := ",".join(sorted(short_ids))):
-            return
-        client, selector, meta = self._ports.client, f"{HAS_DEPENDERS} in ({values})", self._raw["metadata"]
-        found = await search_components(selector, self._raw, client, self._deadline)
+        ports, meta = self._ports, self._raw["metadata"]
+        found = await ports.search.find_dependencies(self._raw, short_ids, self._deadline) if short_ids else []
         if not isinstance(found, KubeFailure):
-            cause = meta["uid"], meta.get("generation")
-            await wake(filter(is_deleting, found), cause, self._ports.clock.now(), client, self._deadline)
+            await ports.labels.wake(filter(is_deleting, found), (meta["uid"], meta.get("generation")), self._deadline)
 
 
 def _is_labelled(component: Raw) -> bool:
     return labels_of(component).get(HAS_DEPENDERS) == ComponentName.of(component).short_id
-
-
-def _label_for(dependency: ComponentName) -> str:
-    return DEPENDS_ON_PREFIX + dependency.short_id
 
 
 def _state_of(dependency: Raw | None) -> str:

@@ -9,22 +9,20 @@ from hooks.common.reconcile.requeue import MAX_RETRY_AFTER
 from hooks.common.webhook_api.replies import DecoratorReply, RetryLater
 from hooks.common.webhook_api.requests import DecoratorCall
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.wake_labels import retry_delay
 from hooks.component.controllers.wakeups.dependers import wake_dependers
 from hooks.component.controllers.wakeups.sources import wake_flux_users
-from hooks.component.controllers.wakeups.workloads import WorkloadWatcher
+from hooks.component.controllers.wakeups.workloads import on_lease, on_workload
 from hooks.component.model.resources import COMPONENT, LEASES, WORKLOAD_KINDS
 from hooks.component.model.status import Key
 from hooks.component.sources import flux
 
-RETRY_DELAY = 2.0
-"""Seconds until Metacontroller repeats a call that has failed for a temporary reason."""
 _FLUX_KINDS = {(flux.GROUP, kind.name): kind for kind in flux.KINDS}
 
 
 class WakeWebhook:
     def __init__(self, ports: Ports) -> None:
         self._ports = ports
-        self._workloads = WorkloadWatcher(ports)
 
     async def handle(self, call: DecoratorCall, deadline: Deadline) -> DecoratorReply | RetryLater:
         """Returns a 429 after any failure. After other errors, Metacontroller writes an Event on the user's object."""
@@ -33,17 +31,16 @@ class WakeWebhook:
         result = await self._dispatch(call.object, deadline)
         if not isinstance(result, KubeFailure):
             return DecoratorReply(resyncAfterSeconds=result or 0)
-        delay = MAX_RETRY_AFTER if result.permanent else min(result.retry_after or RETRY_DELAY, MAX_RETRY_AFTER)
-        return RetryLater(ceil(delay), result.text)
+        return RetryLater(ceil(retry_delay(result)), result.text)
 
     async def _dispatch(self, live: Raw, deadline: Deadline) -> float | KubeFailure | None:
         ports, kind = self._ports, Key.of(live)[:2]
         if kind in WORKLOAD_KINDS:
-            return await self._workloads.on_workload(live, deadline)
+            return await on_workload(live, ports, deadline)
         if kind == (LEASES.group, LEASES.kind):
-            return await self._workloads.on_lease(live, deadline)
+            return await on_lease(live, ports, deadline)
         if kind == (COMPONENT.group, COMPONENT.kind):
-            return await wake_dependers(live, ports.client, deadline)
+            return await wake_dependers(live, ports, deadline)
         if kind in _FLUX_KINDS:
-            return await wake_flux_users(live, _FLUX_KINDS[kind], ports.clock.now(), ports.client, deadline)
+            return await wake_flux_users(live, _FLUX_KINDS[kind], ports, deadline)
         return None

@@ -21,7 +21,15 @@ from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.live import find_instance, read_live_objects
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
-from hooks.component.engine.observe.ownership import NO_PVCS, OwnerId, is_foreign, is_owned_by, owner_id, owner_of
+from hooks.component.engine.observe.ownership import (
+    NO_PVCS,
+    OwnerId,
+    is_deleting,
+    is_foreign,
+    is_owned_by,
+    owner_id,
+    owner_of,
+)
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
@@ -29,7 +37,7 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.kinds import DATA_KINDS, RUN_KINDS, STATEFUL_SET, may_hold_data
 from hooks.component.model.names import GROUP, OBJECT_NAME, OWNER_ID
 from hooks.component.model.policies import MissingNamespacesPolicy
-from hooks.component.model.resources import COMPONENT
+from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
 from hooks.component.model.status import Item, Key
 from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
@@ -68,6 +76,8 @@ class Rollout(NamedTuple):
     """Overrides `readiness`, except for Helm hooks."""
     absent_cache: set[Key] | None = None
     """The objects that the previous pass recorded but did not find. It saves listings, and is cleared when used."""
+    sees_other_namespaces: bool = False
+    """Whether a message may say that a Component of another Namespace does not exist."""
 
     async def apply_waves(
         self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None
@@ -138,12 +148,12 @@ class Rollout(NamedTuple):
             if not isinstance(planned, Plan):
                 return Plan(tuple(inventory), faults=(planned.text,)) if isinstance(planned, Fault) else planned
             if planned.faults:
-                remarks = await _describe_deleted_owner(snapshot, kube, deadline)
-                return planned._replace(faults=(*remarks, *planned.faults))
+                remarks = await _describe_deleted_owner(snapshot, self)
+                return _with_workloads(planned._replace(faults=(*remarks, *planned.faults)), snapshot)
             if not planned.steps:
                 cache.update(dependents.keys() - snapshot.live.keys() - {item.key for item in inventory})
                 owned = find_owned(planned.inventory, snapshot.live, owner)
-                return planned._replace(existing=note_existing(existing, owned, kube.now()))
+                return _with_workloads(planned._replace(existing=note_existing(existing, owned, kube.now())), snapshot)
             applied = await writer.apply(planned.steps, self.listener)
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
             related.note_writes(applied.live)
@@ -152,8 +162,8 @@ class Rollout(NamedTuple):
             faults = (*applied.faults, *_describe_reverted(write_counts))
             if faults or applied.waits:
                 waits, throttled = (*planned.waits, *applied.waits), writer.throttled
-                items = tuple(inventory)
-                return Plan(items, waits=waits, faults=faults, throttled=throttled, waves_ready=planned.waves_ready)
+                plan = Plan(tuple(inventory), waits=waits, faults=faults, throttled=throttled)
+                return _with_workloads(plan._replace(waves_ready=planned.waves_ready), snapshot)
 
     async def _next_plan(
         self,
@@ -212,6 +222,12 @@ class Rollout(NamedTuple):
         return failure or [key for key in map(Key.of, deleted) if loses_data(live[key], finder.found.get(key, NO_PVCS))]
 
 
+def _with_workloads(plan: Plan, snapshot: Snapshot) -> Plan:
+    needed = (item for item in plan.inventory if item.is_needed and item.key[:2] in WORKLOAD_KINDS)
+    owned = find_owned(needed, snapshot.live, snapshot.owner)
+    return plan._replace(workloads={key: uid for key, uid in owned.items() if not is_deleting(snapshot.live[key])})
+
+
 def _describe_reverted(write_counts: Mapping[tuple[Key, WriteAction], int]) -> list[str]:
     return [f"{key} {REVERTED_MESSAGE}" for (key, _), count in write_counts.items() if count > MAX_REPEATED_WRITES]
 
@@ -232,14 +248,16 @@ def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
     ]
 
 
-async def _describe_deleted_owner(snapshot: Snapshot, kube: KubeClient, deadline: Deadline) -> tuple[str, ...]:
+async def _describe_deleted_owner(snapshot: Snapshot, rollout: Rollout) -> tuple[str, ...]:
     """Returns a message if the owner of the first conflicting object no longer exists, and so cannot give it up."""
     owner, found = snapshot.owner, (snapshot.live[key] for key in snapshot.dependents if key in snapshot.live)
     live = next((obj for obj in found if is_foreign(obj, owner) and not is_shared_with(obj, owner)), None)
     parts = owner_of(live).split("/") if live else []
     if len(parts) != 3 or parts[0] != owner.text.split("/")[0] or not all(map(OBJECT_NAME.fullmatch, parts[1:])):
         return ()
-    if await kube.get_shared(COMPONENT.plural, parts[1], parts[2], deadline) is not None:
+    if parts[1] != owner.namespace and not rollout.sees_other_namespaces:
+        return ()
+    if await rollout.kube.get_shared(COMPONENT.plural, parts[1], parts[2], rollout.deadline) is not None:
         return ()
     return (f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind",)
 

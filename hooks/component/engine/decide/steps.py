@@ -120,6 +120,8 @@ class Plan(NamedTuple):
     """The objects of earlier passes that must become ready, if the waits are about nothing else."""
     existing: ExistingObjects | None = None
     """The new `status.existingObjects`."""
+    workloads: Mapping[Key, str] | None = None
+    """The UID of each needed workload that exists; None if they are not known."""
 
     @property
     def done(self) -> bool:

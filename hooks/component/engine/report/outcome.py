@@ -1,5 +1,6 @@
 """The outcome of a pass, and constructors for the usual outcomes."""
 
+from collections.abc import Mapping
 from datetime import datetime
 from typing import NamedTuple
 
@@ -51,6 +52,8 @@ class Outcome(NamedTuple):
     """The new inventory; None if it is unchanged."""
     existing: ExistingObjects | None = None
     """The new `status.existingObjects`; None if it is unchanged."""
+    workloads: Mapping[Key, str] | None = None
+    """The UID of each needed workload that exists; None if the pass has not read them."""
     hooks: tuple[Item, ...] | None = None
     operation: Operation | None = None
     """The new records of hooks, and the new operation; None if they are unchanged."""

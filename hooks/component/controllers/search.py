@@ -1,0 +1,143 @@
+"""The one search for the Components that another object concerns. Deletion guards and wake-ups both use it.
+
+Anybody can write labels and annotations, so these only find candidates. A candidate counts if its spec or its status
+names the object. If the settings forbid references across Namespaces, no other Namespace is read at all.
+"""
+
+from collections.abc import Callable, Collection
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.decide.dependencies import ComponentName, DependencyGraph, dependency_names
+from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.engine.read.workloads import value_at
+from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS, OBJECT_NAME
+from hooks.component.model.options import Options
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.spec import SELECTABLE_NAMESPACES
+from hooks.component.model.status import Key
+from hooks.component.sources.blueprint_versions import BlueprintVersionId
+from hooks.kube import KubeClient
+from hooks.kube.dynamic import DynamicClient
+
+ALL_NAMESPACES = ""
+
+
+class SourceName(NamedTuple):
+    field: str
+    """Its field in `spec.sourceRef`."""
+    namespace: str
+    name: str
+
+
+def depends_on_label(dependency: ComponentName) -> str:
+    return DEPENDS_ON_PREFIX + dependency.short_id
+
+
+class ComponentSearch(NamedTuple):
+    """Returns summaries of Components. Most searches read the API server's cache, so they may miss a new Component."""
+
+    client: DynamicClient
+    kube: KubeClient
+    options: Callable[[], Options]
+
+    def dependency_scope(self, namespace: str) -> str:
+        """Returns the Namespace with the possible dependencies and dependers of the Components in this one."""
+        return ALL_NAMESPACES if self.options().cross_namespace_dependencies else namespace
+
+    def _source_scope(self, namespace: str) -> str:
+        """Returns the Namespace with the possible users of the sources in this one."""
+        return ALL_NAMESPACES if self.options().cross_namespace_sources else namespace
+
+    async def read_graph(self, scope: str, deadline: Deadline) -> DependencyGraph | KubeFailure:
+        """Returns the dependencies in a `dependency_scope`. It relies on no label and no cache."""
+        if scope == ALL_NAMESPACES:
+            found = await self.kube.list_objects(COMPONENT.plural, "", deadline)
+        else:
+            found = await self.kube.list_in_namespace(COMPONENT.plural, scope, "", deadline)
+        return found if isinstance(found, KubeFailure) else DependencyGraph(found, scope == ALL_NAMESPACES)
+
+    async def find_dependers(self, dependency: Raw, deadline: Deadline, unseen: str = "") -> list[Raw] | KubeFailure:
+        """Returns the labelled Components that depend on this one; with `unseen`, those without that label value."""
+        name = ComponentName.of(dependency)
+        label = depends_on_label(name)
+        found = await self._find_labelled(f"{label},{label}!={unseen}" if unseen else label, dependency, deadline)
+        return found if isinstance(found, KubeFailure) else [raw for raw in found if name in dependency_names(raw)]
+
+    async def find_dependencies(
+        self, depender: Raw, short_ids: Collection[str], deadline: Deadline
+    ) -> list[Raw] | KubeFailure:
+        """Returns the labelled Components with these IDs, as far as this Component may depend on them."""
+        found = await self._find_labelled(f"{HAS_DEPENDERS} in ({','.join(sorted(short_ids))})", depender, deadline)
+        if isinstance(found, KubeFailure):
+            return found
+        return [raw for raw in found if ComponentName.of(raw).short_id in short_ids]
+
+    async def _find_labelled(self, selector: str, origin: Raw, deadline: Deadline) -> list[Raw] | KubeFailure:
+        """Returns the candidates in the dependency scope of `origin`, in a state that is not older than `origin`."""
+        meta = origin["metadata"]
+        scope, since = self.dependency_scope(meta["namespace"]), meta["resourceVersion"]
+        found = await self.client.search(
+            COMPONENT, deadline, selector=selector, namespace=scope, since=since, summary=_summary
+        )
+        return found if isinstance(found, KubeFailure) else list(found)
+
+    async def find_source_users(
+        self, source: SourceName, deadline: Deadline, *, consistent: bool = False
+    ) -> list[Raw] | KubeFailure:
+        """Returns the Components whose spec names this source. A `consistent` search misses none."""
+
+        def names_source(raw: Raw) -> bool:
+            ref = value_at(raw, "spec", "sourceRef", source.field)
+            return (value_at(ref, "namespace") or raw["metadata"]["namespace"], value_at(ref, "name")) == source[1:]
+
+        read, path = self.client.list if consistent else self.client.search, f"spec.sourceRef.{source.field}"
+        scope, by_name = self._source_scope(source.namespace), {f"{path}.name": source.name}
+        queries = [(scope, by_name)]
+        # Many Namespaces can have a source of this name, so two narrow searches are cheaper. A consistent result needs
+        # one list, because both searches could miss a Component that is edited between them.
+        if scope == ALL_NAMESPACES and source.field in SELECTABLE_NAMESPACES and not consistent:
+            implicit, explicit = (by_name | {f"{path}.namespace": value} for value in ("", source.namespace))
+            queries = [(source.namespace, implicit), (scope, explicit)]
+        lists = await gather_or_fail(
+            read(COMPONENT, deadline, namespace=namespace, fields=fields, summary=_summary)
+            for namespace, fields in queries
+        )
+        if isinstance(lists, KubeFailure):
+            return lists
+        users = {ComponentName.of(raw): raw for found in lists for raw in found if names_source(raw)}
+        return [raw for raw in users.values() if not is_deleting(raw)]
+
+    async def find_version_users(self, version: BlueprintVersionId, deadline: Deadline) -> list[Raw] | KubeFailure:
+        """Returns the Components whose status names this version of a Blueprint."""
+        path, scope = ("status", "sourceRef", "artifact", "url"), self._source_scope(version.namespace)
+        fields = {".".join(path): version.url}
+        found = await self.client.search(COMPONENT, deadline, namespace=scope, fields=fields, summary=_summary)
+        if isinstance(found, KubeFailure):
+            return found
+        return [raw for raw in found if value_at(raw, *path) == version.url and not is_deleting(raw)]
+
+    async def find_owner(self, key: Key, claimed: ComponentName, deadline: Deadline) -> Component | KubeFailure | None:
+        """Returns the whole Component that an object claims as its owner, if its inventory has the object."""
+        if not all(map(OBJECT_NAME.fullmatch, claimed)):
+            return None
+        raw = await self.client.get_cached(COMPONENT, *claimed, deadline)
+        found = read_component(raw) if isinstance(raw, dict) else raw
+        if not isinstance(found, Component):
+            return found if isinstance(found, KubeFailure) else None
+        is_recorded = any(item.key == key and item.is_needed for item in found.status.inventory)
+        is_hook = any(item.key == key for item in found.hooks)
+        return found if (is_recorded or is_hook) and found.status.cluster in (None, LOCAL) else None
+
+
+def _summary(component: Raw) -> Raw:
+    """Leaves out the values and the inventory, which can take megabytes. Nothing else has to be valid."""
+    meta = {name: component["metadata"].get(name) for name in ("namespace", "name", "labels", "deletionTimestamp")}
+    spec = {name: value_at(component, "spec", name) for name in ("sourceRef", "dependencies")}
+    status = {name: value_at(component, "status", name) for name in ("state", "sourceRef")}
+    return {"metadata": meta, "spec": spec, "status": status}

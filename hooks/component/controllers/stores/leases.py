@@ -1,0 +1,65 @@
+"""Reads and creates the Leases of a Component: its own (see `cascade`), and those that watch its workloads.
+
+All have the label `stored-for`. So the one request with which a pass checks its own Lease also shows the others.
+"""
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.component.controllers.stores.leftovers import has_stored_for_label, stored_for_selector, with_stored_for
+from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.resources import LEASES, WORKLOAD_KINDS
+from hooks.kube.dynamic import DynamicClient
+
+
+class LeaseStore:
+    """The Leases of one Component during one pass. Each Namespace with workloads is listed at most once."""
+
+    def __init__(self, component: Component, client: DynamicClient) -> None:
+        self.component = component
+        self.client = client
+        inventory = component.status.inventory if component.status.cluster in (None, LOCAL) else ()
+        self._namespaces = {item.namespace for item in inventory if item.key[:2] in WORKLOAD_KINDS}
+        self._listed: dict[str, dict[str, Raw]] = {}
+
+    async def list_near_workloads(self, deadline: Deadline) -> list[Raw]:
+        """Returns the labelled Leases in the Namespaces of the recorded workloads, as far as they can be listed."""
+        listings = await run_concurrently(self._list(namespace, deadline) for namespace in sorted(self._namespaces))
+        return [lease for listing in listings for lease in listing.values()]
+
+    async def ensure(self, manifest: Raw, deadline: Deadline, *, is_new: bool = False) -> Raw | KubeFailure:
+        """Returns the Lease, which is created if it is missing. `is_new` says that it cannot exist yet."""
+        meta = with_stored_for(manifest["metadata"], self.component)
+        found = None if is_new else await self._find(meta["namespace"], meta["name"], deadline)
+        result = found or await self.client.create(LEASES, manifest | {"metadata": meta}, deadline)
+        if isinstance(result, dict) and not has_stored_for_label(result, self.component):  # from an older release
+            await self.client.patch(LEASES, result, {"metadata": {"labels": meta["labels"]}}, deadline)
+        return KubeFailure(result.text) if isinstance(result, Stale) else result
+
+    async def _find(self, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """A listing proves no absence: it can be refused or outdated, and a Lease can lack the label."""
+        listed = await self._list(namespace, deadline) if namespace in self._namespaces else {}
+        return listed.get(name) or await self.client.get(LEASES, namespace, name, deadline)
+
+    async def _list(self, namespace: str, deadline: Deadline) -> dict[str, Raw]:
+        if namespace not in self._listed:
+            selector = stored_for_selector(self.component)
+            found = await self.client.search(LEASES, deadline, namespace=namespace, selector=selector)
+            leases = () if isinstance(found, KubeFailure) else found
+            self._listed[namespace] = {lease["metadata"]["name"]: lease for lease in leases}
+        return self._listed[namespace]
+
+
+def describe_refusal(effect: str, namespace: str, refusal: KubeFailure) -> str:
+    """Returns the message of the Event `NoLease`. Only the API server's text tells its reasons for a 403 apart."""
+    if "exceeded quota" in refusal.text:
+        cause = "a ResourceQuota allows no further Lease"
+        advice = "Raise count/leases.coordination.k8s.io by one for each Component and each workload"
+    elif 'resource "leases"' in refusal.text:
+        cause = "the operator has no permission for Leases"
+        advice = "Allow it to get, list, create, patch and delete Leases there, as the chart's rbac.namespaces does"
+    else:
+        cause, advice = "a Lease was refused", "Exempt the operator's Leases from the rule that refuses them"
+    return f"{effect}, because {cause} in Namespace {namespace}. {advice}: {refusal.text}"

@@ -1,0 +1,70 @@
+"""Wakes Components by changing one of their labels. Unlike an annotation, a label starts no revision."""
+
+from collections.abc import Iterable
+from datetime import UTC, datetime
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import PassClock
+from hooks.common.reconcile.requeue import MAX_RETRY_AFTER
+from hooks.common.telemetry.log import Log
+from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.read.digest import short_digest
+from hooks.component.model.names import WOKEN
+from hooks.component.model.resources import COMPONENT
+from hooks.kube.dynamic import DynamicClient
+
+WRITE_TIMEOUT = 3.0
+"""Seconds for one label, so that a Component whose writes hang does not hold up the others."""
+RETRY_DELAY = 2.0
+"""Seconds until a wake-up is repeated that has failed for a temporary reason."""
+
+
+def labels_of(obj: Raw) -> dict[str, str]:
+    return obj["metadata"].get("labels") or {}
+
+
+def retry_delay(failure: KubeFailure) -> float:
+    """Returns the seconds until a failed wake-up is repeated."""
+    return MAX_RETRY_AFTER if failure.permanent else min(failure.retry_after or RETRY_DELAY, MAX_RETRY_AFTER)
+
+
+class LabelWriter(NamedTuple):
+    """Writes the labels of Components. A failure is logged and returned, and only means that the caller tries again."""
+
+    client: DynamicClient
+    clock: PassClock
+    log: Log
+
+    async def set_labels(self, components: Iterable[Raw], labels: Raw, deadline: Deadline) -> KubeFailure | None:
+        """Changes these labels of each Component that still exists. None removes a label.
+
+        The writes get half of the remaining time, so that the caller can still do its own work.
+        """
+        now = self.clock.monotonic()
+        share = deadline.within(now, deadline.remaining(now) / 2)
+        results = await gather_or_fail(self._patch(raw, labels, share) for raw in components)
+        return results if isinstance(results, KubeFailure) else None
+
+    async def wake(self, components: Iterable[Raw], cause: object, deadline: Deadline) -> KubeFailure | None:
+        """Starts a pass of each Component, unless its last wake-up had the same cause, which is any JSON value."""
+        suffix, millis = f"-{short_digest(cause)}", round(self.clock.now().timestamp() * 1000)
+        due = (raw for raw in components if not labels_of(raw).get(WOKEN, "").endswith(suffix))
+        return await self.set_labels(due, {WOKEN: f"{millis}{suffix}"}, deadline)
+
+    async def _patch(self, component: Raw, labels: Raw, deadline: Deadline) -> KubeFailure | None:
+        deadline = deadline.within(self.clock.monotonic(), WRITE_TIMEOUT)
+        result = await self.client.patch(COMPONENT, component, {"metadata": {"labels": labels}}, deadline)
+        if not isinstance(result, KubeFailure):
+            return None
+        self.log.warning("cannot label a Component", target=str(ComponentName.of(component)), error=result.text)
+        return result
+
+
+def woken_at(component: Raw) -> datetime | None:
+    """Returns the time of the last wake-up."""
+    millis = labels_of(component).get(WOKEN, "").partition("-")[0]
+    return datetime.fromtimestamp(int(millis) / 1000, UTC) if millis.isdecimal() and len(millis) <= 13 else None

@@ -1,0 +1,120 @@
+"""Keeps a watch Lease next to each workload of a Component, which shows when the workload is deleted.
+
+Metacontroller reports no deleted object, and a workload must not get a finalizer. So each workload owns an empty Lease
+that has a second owner. When the workload is gone, the garbage collector removes its reference from the Lease, and that
+update is reported.
+"""
+
+from collections.abc import Container, Mapping
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.leases import LeaseStore, describe_refusal
+from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import short_digest
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.names import WATCHES_DELETION
+from hooks.component.model.resources import COMPONENT, LEASES, NAMESPACES, WORKLOADS
+from hooks.component.model.status import Key, State
+
+MISSING_LEASE_POLL = 30.0
+"""Seconds between two passes while a workload has no Lease."""
+TIME_LIMIT = 5.0
+"""Seconds that one pass spends on these Leases. The next pass continues."""
+_WORKLOADS_BY_KIND = {kind.kind: kind for kind in WORKLOADS}
+
+
+class WatchedWorkload(NamedTuple):
+    """What the annotation of a watch Lease claims."""
+
+    component: ComponentName
+    workload: Key
+
+
+def read_watched(lease: Raw) -> WatchedWorkload | None:
+    meta = lease["metadata"]
+    match (meta.get("annotations") or {}).get(WATCHES_DELETION, "").split("/"):
+        case [namespace, name, kind, workload] if kind in _WORKLOADS_BY_KIND:
+            key = Key(_WORKLOADS_BY_KIND[kind].group, kind, meta["namespace"], workload)
+            return WatchedWorkload(ComponentName(namespace, name), key)
+        case _:
+            return None
+
+
+def has_both_owners(lease: Raw) -> bool:
+    return len(lease["metadata"].get("ownerReferences") or ()) > 1
+
+
+async def ensure_watch_leases(outcome: Outcome, leases: LeaseStore, ports: Ports, deadline: Deadline) -> bool:
+    """Gives the workloads that the pass has found their Leases. Returns False if the deletion of one may go unnoticed.
+
+    The frequent passes of a rollout do that only when the objects have changed, because another pass follows soon.
+    """
+    component, location = leases.component, outcome.location
+    if outcome.workloads is None or outcome.throttled or location is None or location.server != LOCAL:
+        return True
+    if outcome.state is State.PROCESSING and outcome.existing in (None, component.status.existingObjects):
+        return True
+    deadline = deadline.within(ports.clock.monotonic(), TIME_LIMIT)
+    needed = {item.key for item in outcome.inventory or () if item.is_needed}
+    await _delete_unneeded(leases, needed, deadline)
+    by_namespace: dict[str, dict[Key, Raw]] = {}
+    for key, uid in outcome.workloads.items():
+        by_namespace.setdefault(key.namespace, {})[key] = _lease_manifest(component, key, uid, location.cluster_id)
+    return all(await run_concurrently(_ensure_all(group, leases, ports, deadline) for group in by_namespace.values()))
+
+
+async def _ensure_all(manifests: Mapping[Key, Raw], leases: LeaseStore, ports: Ports, deadline: Deadline) -> bool:
+    """Ensures the Leases of one Namespace. It stops at a failure, because the other requests would fail too."""
+    is_complete = True
+    for key, manifest in manifests.items():
+        lease = await leases.ensure(manifest, deadline)
+        if isinstance(lease, KubeFailure):
+            if lease.permanent:
+                effect = f"The operator needs up to {MISSING_LEASE_POLL:.0f} s to notice a deletion of {key}"
+                message = describe_refusal(effect, key.namespace, lease)
+                ports.kube.record_event(leases.component.raw, COMPONENT.kind, True, "NoLease", message)
+            return False
+        is_complete &= has_both_owners(lease)  # otherwise the webhook `wake` is about to delete it
+    return is_complete
+
+
+async def delete_watch_leases(leases: LeaseStore, deadline: Deadline) -> None:
+    """Deletes the Leases of a Component whose deletion begins, because it repairs no workload from now on.
+
+    The garbage collector and the webhook `wake` would need several requests for each. They handle any that is missed.
+    """
+    if leases.component.is_newly_deleted:
+        await _delete_unneeded(leases, (), deadline)
+
+
+async def _delete_unneeded(leases: LeaseStore, needed: Container[Key], deadline: Deadline) -> None:
+    """Deletes the Component's watch Leases for all other workloads. One that is orphaned would keep its Lease."""
+    name = ComponentName.of(leases.component.raw)
+
+    def is_unneeded(lease: Raw) -> bool:
+        watched = read_watched(lease)
+        return watched is not None and watched.component == name and watched.workload not in needed
+
+    unneeded = filter(is_unneeded, await leases.list_near_workloads(deadline))
+    await run_concurrently(leases.client.delete(LEASES, lease, deadline) for lease in unneeded)
+
+
+def _lease_manifest(component: Component, key: Key, uid: str, cluster_id: str) -> Raw:
+    """The second owner is the Component. It cannot own objects in other Namespaces, so kube-system does that."""
+    workload = {"apiVersion": _WORKLOADS_BY_KIND[key.kind].api_version, "kind": key.kind, "name": key.name, "uid": uid}
+    system = {"apiVersion": NAMESPACES.api_version, "kind": NAMESPACES.kind, "name": "kube-system", "uid": cluster_id}
+    metadata = {
+        "name": f"component-watch-{short_digest(component.uid, uid)}",
+        "namespace": key.namespace,
+        "labels": {WATCHES_DELETION: short_digest(component.uid)},
+        "annotations": {WATCHES_DELETION: f"{component.namespace}/{component.name}/{key.kind}/{key.name}"},
+        "ownerReferences": [workload, component.owner_reference if key.namespace == component.namespace else system],
+    }
+    return {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": metadata}

@@ -1,0 +1,203 @@
+"""What another team's objects can do to a Component, and what the operator needs under the restricted role.
+
+The Component `app` of team B is in the Namespace `default`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+import pytest
+import yaml
+from starlette.responses import JSONResponse
+
+from hooks.component.controllers.search import depends_on_label
+from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.manifests.rbac import operator_rbac
+from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, WOKEN
+from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
+from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
+from tests.support.artifacts import Artifacts, Flux
+from tests.support.component.app import deployment
+from tests.support.component.running import BEHIND, RunningCluster, running_components, with_flux
+from tests.support.component.runs import hook_job
+from tests.support.component.scenarios_sources import deployed, until_applied, version
+from tests.support.component.scenarios_watching import depending
+from tests.support.component.user import Object, blueprint, component, config_map
+from tests.support.rendering import chart
+from tests.support.rights import binding, named, username
+
+SEPARATED = {"cross_namespace_dependencies": False, "cross_namespace_sources": False}
+DEPENDS_ON_APP = depends_on_label(ComponentName("default", "app"))
+THEIR_BLUEPRINT = {"blueprint": {"name": "app", "namespace": "default"}}
+REST = 70
+"""Seconds after which no poll and no repeated search is left."""
+
+
+@asynccontextmanager
+async def two_teams(**settings) -> AsyncIterator[RunningCluster]:
+    async with running_components(**settings) as cluster:
+        await cluster.user().apply(named("Namespace", "team-a"))
+        yield cluster
+
+
+def of_team_a(obj: Object, **metadata) -> Object:
+    return obj | {"metadata": obj["metadata"] | {"namespace": "team-a", **metadata}}
+
+
+async def labels(cluster: RunningCluster, name: str, namespace: str = "default") -> Object:
+    return (await cluster.user().live("Component", name, namespace))["metadata"].get("labels") or {}
+
+
+async def claiming(cluster: RunningCluster, manifest: str, owner: str) -> Object:
+    """Returns an object of team A with the owner label and annotation of a Component of team B."""
+    cluster_id = (await cluster.user().live("Namespace", "kube-system"))["metadata"]["uid"]
+    claimed = owner_id(cluster_id, "default", owner)
+    return of_team_a(yaml.safe_load(manifest), labels={OWNER_ID: claimed.label}, annotations={OWNER_ID: claimed.text})
+
+
+@pytest.mark.quick
+async def test_a_refused_reference_neither_learns_nor_changes_nor_blocks_anything() -> None:
+    async with two_teams(**SEPARATED) as cluster:
+        user, forged = cluster.user(), {DEPENDS_ON_APP: "unknown"}
+        references = {"sourceRef": THEIR_BLUEPRINT, "dependencies": [{"name": "app", "namespace": "default"}]}
+        await user.apply(of_team_a(component("listener", suspend=True, **references), labels=forged))
+        await asyncio.sleep(REST)
+        cluster.requests.clear()
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        assert HAS_DEPENDERS not in await labels(cluster, "app")
+        await user.apply(*depending("own", "app"))
+        await user.provide(config_map("b"))
+        await user.until_ready(revision=2)
+        await user.delete("Component", "own")
+        await user.remove()
+        assert await labels(cluster, "listener", "team-a") == forged
+        assert not [path for _, path in cluster.requests if path.endswith("v1alpha1/components")]
+
+
+async def test_a_refused_user_of_a_flux_source_is_not_woken() -> None:
+    async with two_teams(controllers=with_flux, **SEPARATED) as cluster:
+        flux = await Flux(cluster.user(), Artifacts(cluster.net)).install()
+        await deployed(flux, "app")
+        ref = {"fluxGitRepository": {"name": "app", "namespace": "default"}}
+        await flux.user.apply(of_team_a(component("listener", sourceRef=ref)))
+        await asyncio.sleep(REST)
+        await flux.publish("app", version("app", "v2"), "v2")
+        await until_applied(flux, "app", "v2", revision=2)
+        assert await labels(cluster, "listener", "team-a") == {}
+
+
+async def test_a_label_without_the_dependency_has_no_effect_with_any_settings() -> None:
+    async with two_teams() as cluster:
+        forged = {DEPENDS_ON_APP: "unknown"}
+        await cluster.user().apply(of_team_a(component("listener", suspend=True), labels=forged))
+        await cluster.user().deploy(config_map("a"))
+        await asyncio.sleep(REST)
+        assert (await labels(cluster, "app"), await labels(cluster, "listener", "team-a")) == ({}, forged)
+
+
+async def test_a_forged_label_does_not_wake_a_deletion_of_another_team() -> None:
+    async with two_teams(**SEPARATED) as cluster:
+        user = cluster.user()
+        await user.apply(*depending("app"), *depending("own", "app"))
+        await user.until_state("Ready", "own")
+        await user.delete("Component", "app")
+        await user.until_shown("DeletionPending")
+        await user.apply(of_team_a(component("listener"), labels={DEPENDS_ON_APP: "unknown"}))
+        await asyncio.sleep(REST)
+        assert WOKEN not in await labels(cluster, "app")
+
+
+@pytest.mark.parametrize("hangs", [False, True])
+async def test_a_user_that_cannot_be_labelled_stalls_no_pass_of_the_blueprint(hangs: bool) -> None:
+    """A Component at the API server's size limit has no room for the label."""
+    async with two_teams() as cluster:
+        user, app = cluster.user(), cluster.net.hosts[BEHIND]
+
+        async def refusing(scope, receive, send) -> None:
+            if scope["method"] != "PATCH" or not scope["path"].endswith("/components/listener"):
+                return await app(scope, receive, send)
+            await asyncio.sleep(100 * hangs)
+            return await JSONResponse({"message": "etcdserver: request is too large"}, 500)(scope, receive, send)
+
+        await user.deploy(config_map("a"))
+        await user.apply(of_team_a(component("listener", suspend=True, sourceRef=THEIR_BLUEPRINT)))
+        await asyncio.sleep(REST)
+        cluster.net.hosts[BEHIND] = refusing
+        await user.provide(config_map("b"))
+        await user.until_live("ConfigMap", "b", within=1)
+        await user.until_live("Blueprint", "app", lambda live: live["status"]["observedGeneration"] == 2, within=5)
+        await asyncio.sleep(10)
+        assert len(await cluster.list(BLUEPRINT_VERSION)) == 1
+        assert "team-a/listener" in {json.loads(line).get("target") for line in cluster.log.getvalue().splitlines()}
+        before, cluster.net.hosts[BEHIND] = await labels(cluster, "listener", "team-a"), app
+        await asyncio.sleep(10)
+        assert await labels(cluster, "listener", "team-a") != before
+
+
+async def test_a_workload_that_claims_a_component_has_no_effect() -> None:
+    async with two_teams(**SEPARATED) as cluster:
+        await cluster.user().deploy(deployment("web", ready_after="0s"))
+        await asyncio.sleep(REST)
+        cluster.requests.clear()
+        await cluster.user().apply(await claiming(cluster, deployment("web"), "app"))
+        await asyncio.sleep(REST)
+        assert [method for method, _ in cluster.requests] == ["GET"]
+
+
+@pytest.mark.parametrize("settings", [SEPARATED, {}])
+async def test_a_conflict_tells_of_a_missing_owner_only_if_a_dependency_could(settings: Object) -> None:
+    async with two_teams(**settings) as cluster:
+        user = cluster.user()
+        await user.apply(await claiming(cluster, config_map("a"), "missing"))
+        await user.apply(of_team_a(blueprint("probe", config_map("a"))), of_team_a(component("probe")))
+        await asyncio.sleep(5)
+        (ready,) = (await user.live("Component", "probe", "team-a"))["status"]["conditions"]
+        assert "is owned by Component default/missing" in ready["message"]
+        assert ("no longer exists" in ready["message"]) == (not settings)
+
+
+def use_own_account(cluster: RunningCluster) -> list[str]:
+    """Lets the API server authorize the webhooks as their ServiceAccount. Returns the list that gets each 403."""
+    app, refused = cluster.net.hosts[BEHIND], list[str]()
+
+    async def authorizing(scope, receive, send) -> None:
+        async def noting(message) -> None:
+            if message.get("status") == 403:
+                refused.append(f"{scope['method']} {scope['path']}")
+            await send(message)
+
+        headers = {b"impersonate-user": username(ACCOUNT, NAMESPACE).encode()} | dict(scope["headers"])
+        await app(scope | {"headers": list(headers.items())}, receive, noting)
+
+    cluster.net.hosts[BEHIND] = authorizing
+    return refused
+
+
+async def test_the_restricted_role_allows_the_whole_life_of_a_component() -> None:
+    async with running_components(default_service_account="deployer", **SEPARATED) as cluster:
+        user = cluster.user()
+        await user.apply(named("Namespace", NAMESPACE), *operator_rbac(operator_names(), ["default"]))
+        await user.apply(binding("deployer", "default", "edit"))
+        refused, spec = use_own_account(cluster), {"rollback": {"history": 2}, "dependencies": [{"name": "db"}]}
+        files = {"web": deployment("web", ready_after="0s"), "bye": hook_job("bye", "pre-delete")}
+        await user.apply(*depending("db"))
+        await user.deploy_files(chart(**files), **spec)
+        await user.until_ready()
+        await user.delete("Deployment", "web")
+        await user.until_live("Deployment", "web", within=1)
+        for lease in await cluster.list(LEASES):
+            await user.patch("Lease", lease["metadata"]["name"], {"metadata": {"labels": None}})
+        await user.deploy_files(chart(**files, a=config_map("a", text="{{ uuidv4 }}")), **spec)
+        await user.until_ready(revision=2)
+        await asyncio.sleep(REST)
+        await user.delete("Component", "db")
+        await user.remove()
+        await user.until_gone("Component", "db")
+        await asyncio.sleep(REST)
+        assert (refused, await cluster.list(LEASES)) == ([], [])
