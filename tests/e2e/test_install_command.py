@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shlex
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -14,6 +15,7 @@ from tests.e2e.pages import walk
 from tests.e2e.site import Site, metacontroller, site
 from tests.e2e.test_install import GUIDE
 from tests.supply.test_image_runs import build_wheel, install
+from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import check_output, steps
 from tests.support.releases import released
 
@@ -47,11 +49,17 @@ RELEASES = "helm list -A -q"
 
 @asynccontextmanager
 async def packaged_site(folder: Path) -> AsyncIterator[Site]:
-    """A site in which the commands come from a wheel, and no file of the checkout is at hand."""
+    """A site in which the commands come from a wheel, and no file of the checkout is at hand.
+
+    They run as an ordinary user, who has no home folder and cannot write to the package.
+    """
     python = install(folder / "venv", build_wheel(folder))
     async with site(folder) as here:
-        await here.sh("rm -r bin helm crds metacontroller component-operator")
-        here.environ = here.environ | {"PATH": f"{python.parent}:{here.environ['PATH']}", "PYTHONPATH": ""}
+        await here.sh("rm helm crds metacontroller component-operator")
+        program = ["env", "HOME=/nonexistent", python.with_name("aruba-hooks")]
+        command = as_ordinary_user(program, owns=[here.folder], reads=[folder / "venv", here.cluster.folder])
+        here.write("bin/aruba-hooks", f'#!/bin/sh\nexec {shlex.join(command)} "$@"\n')
+        here.environ = here.environ | {"PYTHONPATH": ""}
         here.keys()
         here.write("objects.yaml", OBJECTS)
         yield here
