@@ -21,7 +21,7 @@ from hooks.common.parsing.files import read_file
 from hooks.common.parsing.text import normalize_text, read_pem, read_token
 
 FILE_FIELDS = ("tokenFile", "certificate-authority", "client-certificate", "client-key")
-_COMMAND_FIELDS = ("exec", "auth-provider", "username", "password", "as", "as-groups", "as-uid", "proxy-url")
+_COMMAND_FIELDS = "exec auth-provider username password as as-groups as-uid as-user-extra proxy-url".split()
 """Operators run no programs, use no proxy for Kubernetes, and choose themselves whom they impersonate."""
 _MAX_NODES = 2000
 """Enough for about 50 clusters with their users."""
@@ -83,11 +83,10 @@ def parse_untrusted(text: str) -> RestConfig:
         if not (document := read_map("kubeconfig", text)):
             raise KubeconfigError("the content is not a valid kubeconfig, because it is empty")
         config = _read_for_operator(document, Path("kubeconfig"), FILE_FIELDS)
-        URL(config.server).host.encode("idna")
         config.server_name.encode("idna")
     except InvalidFileError as error:
         raise KubeconfigError(f"the content is not a valid {error}") from None
-    except (AttributeError, LookupError, TypeError, ValueError, InvalidURL):
+    except (AttributeError, LookupError, TypeError, ValueError):
         raise KubeconfigError("the content is not a valid kubeconfig") from None
     if "?" in config.server or "#" in config.server:  # it would cut off our path, so a user could read any URL
         raise KubeconfigError("kubeconfig: the server URL has a query or a fragment: remove it")
@@ -120,6 +119,8 @@ def to_rest_config(cluster: Raw, user: Raw, file: Path) -> RestConfig:
     server = cluster.get("server")
     if not isinstance(server, str) or not server.lower().startswith(("https://", "http://")):
         raise KubeconfigError(f"{file}: the cluster has no server URL")
+    if not _is_valid_url(server):
+        raise KubeconfigError(f"{file}: the cluster's server is not a valid URL: write it as https://HOST:PORT")
     return RestConfig(
         server.rstrip("/"),
         token=_token(file, user),
@@ -129,6 +130,13 @@ def to_rest_config(cluster: Raw, user: Raw, file: Path) -> RestConfig:
         insecure=cluster.get("insecure-skip-tls-verify") is True,
         server_name=str(cluster.get("tls-server-name") or ""),
     )
+
+
+def _is_valid_url(text: str) -> bool:
+    with suppress(InvalidURL, UnicodeError):
+        url = URL(text)
+        return bool(url.host.encode("idna")) and 0 <= (url.port or 0) < 1 << 16
+    return False
 
 
 def load_kubeconfig(file: Path) -> Raw:

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from datetime import timedelta
 from pathlib import Path
 from socketserver import BaseRequestHandler, UnixStreamServer
-from tempfile import TemporaryDirectory
+from tempfile import TemporaryDirectory, gettempdir
 from threading import Thread
 
 from hooks.cli.shared.credential_plugin import API_VERSIONS, Login
@@ -35,7 +35,9 @@ _ASK = (
 @contextmanager
 def lend_access(access: ClusterAccess) -> Iterator[Raw]:
     """Yields the arguments for Helm's `Config`. They work until the block ends."""
-    with TemporaryDirectory() as folder, _LoginServer(Path(folder, "s"), access) as server:
+    # The path of a socket may have only about 100 bytes.
+    parent = None if len(gettempdir().encode()) < 80 else "/tmp"  # noqa: S108 - the folder in it is private
+    with TemporaryDirectory(dir=parent) as folder, _LoginServer(Path(folder, "s"), access) as server:
         Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
         try:
             kubeconfig = _build_kubeconfig(access, Path(folder, "s"))

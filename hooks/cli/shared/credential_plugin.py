@@ -128,6 +128,8 @@ def _check_settings(settings: object) -> None:
         raise KubeconfigError("the user of the kubeconfig has no exec.command: add it")
     if settings.get("apiVersion") not in API_VERSIONS:
         raise KubeconfigError(f"exec.apiVersion of the kubeconfig must be {' or '.join(API_VERSIONS)}")
+    if not all(isinstance(settings.get(field) or [], list) for field in ("args", "env")):
+        raise KubeconfigError("exec.args and exec.env of the kubeconfig must be lists")
     if (settings.get("interactiveMode") or "IfAvailable") not in ("Never", "IfAvailable", "Always"):
         raise KubeconfigError("exec.interactiveMode of the kubeconfig must be Never, IfAvailable or Always")
 

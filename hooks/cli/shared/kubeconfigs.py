@@ -58,7 +58,9 @@ def resolve_access(
     files = find_kubeconfigs(explicit, environ)
     merged, label = merge_kubeconfigs(files), Path(os.pathsep.join(map(str, files)))
     name = context or merged["current-context"]
-    if not name and not explicit and environ.get("KUBERNETES_SERVICE_HOST"):
+    # kubectl would also use the pod's cluster after a typo in KUBECONFIG. A command that deletes must not do that.
+    is_configured = explicit or name or merged["contexts"] or (environ.get("KUBECONFIG") and not files)
+    if not is_configured and environ.get("KUBERNETES_SERVICE_HOST"):
         config, file = in_cluster_config(environ, account), account / "namespace"
         namespace = file.read_text("utf-8").strip() if file.is_file() else "default"
         return ClusterAccess(config._replace(proxy=_find_proxy(config, {}, environ)), namespace)

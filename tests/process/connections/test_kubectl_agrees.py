@@ -93,6 +93,7 @@ VARIANTS = {
     "another key": with_certificate(CLIENT.pem, V1_CLIENT.key(), refusal="cannot be used with its key"),
     "no key": with_certificate(CLIENT.pem, "", refusal="cannot be used with its key"),
     "a path prefix": Variant(kubeconfig({"server": "https://127.0.0.1:$PORT/k8s/clusters/c-1/?a=b"})),
+    "a port that is too large": Variant(kubeconfig({"server": "https://127.0.0.1:99999"}), "not a valid URL"),
     "no scheme": Variant(kubeconfig({"server": "127.0.0.1:$PORT"}), chain=()),
     "credentials without TLS": Variant(kubeconfig({"server": "http://127.0.0.1:$PORT"}, plugin()), chain=()),
     "a token file": Variant(kubeconfig(user={"tokenFile": "token", "token": "old"}), files={"token": "new\n"}),

@@ -4,27 +4,33 @@ from __future__ import annotations
 
 import asyncio
 import socket
+import tempfile
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
 from helm_python import Config, HelmError
 
+from hooks.aruba.credentials import vault
+from hooks.aruba.credentials.vault_types import VaultConfig, VaultDownError
 from hooks.cli.install.helm import Helm
 from hooks.cli.install.helm_access import lend_access
 from hooks.cli.shared.credential_plugin import RETRY_DELAY
 from hooks.cli.shared.kubeconfigs import resolve_access
 from hooks.common.clock import SystemClock
 from hooks.common.http import ConnectError
+from hooks.common.http.clients import outbound_client
+from hooks.common.http.pool import RequestLimits
 from hooks.kube import KubeconfigError, connect
 from hooks.kube.config import untrusted_client
 from hooks.kube.kubeconfig import parse_untrusted
-from tests.process.connections.certificates import CA, CLIENT_CA, issue
+from tests.process.connections.certificates import CA, CLIENT_CA, HOSTS, issue
 from tests.process.connections.workstation import V1, Workstation, kubeconfig, plugin, printing, workstation
 
 pytestmark = pytest.mark.real_time
 
 COUNT = "echo >>$DIR/runs; n=$(($(wc -l <$DIR/runs))); test ! -e $DIR/fail || exit 3"
+POD = {"KUBERNETES_SERVICE_HOST": "127.0.0.1", "KUBERNETES_SERVICE_PORT": "$PORT"}
 START = datetime(2020, 1, 1, tzinfo=UTC)
 
 
@@ -110,7 +116,9 @@ def test_helm_gets_the_login_of_the_command_and_a_new_one_after_a_rejection(tmp_
         assert list(dict.fromkeys(tokens(here))) == ["1", "2"]
 
 
-async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path) -> None:
+async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path, monkeypatch) -> None:
+    (too_long_for_a_socket := tmp_path / ("t" * 100)).mkdir()
+    monkeypatch.setattr(tempfile, "tempdir", str(too_long_for_a_socket))
     with counting(tmp_path, expirationTimestamp="2020-01-01T00:00:00Z") as here:
         here.api.accepts = lambda _: len(set(tokens(here))) == len(tokens(here))
         assert await Helm(here.access()).read("app", "default") is None
@@ -122,10 +130,11 @@ async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path) -> N
     [
         ({"config": kubeconfig(user={"auth-provider": {"name": "oidc"}})}, "$DIR/config", "use an exec plugin"),
         ({".kube/config": kubeconfig()}, ":", "names no file that exists"),
+        ({"config": kubeconfig(**{"current-context": ""})}, "$DIR/config", "set current-context"),
     ],
 )
 async def test_no_other_user_or_cluster_is_used_instead(files, listed, message, tmp_path) -> None:
-    with workstation(tmp_path, files, {"KUBECONFIG": listed}) as here:
+    with workstation(tmp_path, files, POD | {"KUBECONFIG": listed}) as here:
         assert message in await here.call()
 
 
@@ -141,14 +150,25 @@ async def test_a_closed_port_is_named(tmp_path) -> None:
 async def test_a_service_account_and_a_secret_get_the_same_certificate_rules(tmp_path) -> None:
     files = {"token": "\ufeffpod\r\n", "ca.crt": CA.pem, "namespace": "shop", "config": ""}
     files["remote"] = kubeconfig({"tls-server-name": "kube.test"})
-    pod = {"KUBERNETES_SERVICE_HOST": "127.0.0.1", "KUBERNETES_SERVICE_PORT": "$PORT"}
-    with workstation(tmp_path, files, pod) as here:
+    with workstation(tmp_path, files, POD) as here:
         command = resolve_access(None, "", here.environ, SystemClock(), tmp_path)
         remote = untrusted_client(parse_untrusted((tmp_path / "remote").read_text()), "test")
         for client in (connect(None, "test", here.environ, tmp_path, lean=True), command.client("test"), remote):
             async with client:
                 await client.get("/version")
         assert (tokens(here), command.namespace) == (["pod", "pod", "t"], "shop")
+
+
+async def test_vault_and_other_servers_get_the_same_certificate_rules(tmp_path, monkeypatch) -> None:
+    middle = issue("middle", CA, ca=True)
+    with workstation(tmp_path, {"ca": middle.pem}, chain=(issue("server", middle, hosts=HOSTS),)) as here:
+        url = f"https://127.0.0.1:{here.api.port}"
+        with pytest.raises(VaultDownError, match="not from Vault"):
+            vault.is_token_valid(VaultConfig(address=url, ca_file=str(tmp_path / "ca")), "t")
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca"))
+        async with outbound_client(60) as http:
+            assert (await http.get(url)).is_success
+            assert (await http.pool_for(url).exchange("GET", "/version", {}, None, RequestLimits())).is_success
 
 
 @pytest.mark.parametrize("user", [plugin(), {"tokenFile": "token"}, {"client-key": "key"}, {"as": "root"}])
