@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from tests.process.connections.certificates import CLIENT_CA, SERVER, Issued
 
-PROXY_LOGIN = "me:sesame"
+PROXY_LOGIN = "me:made-up"
 VERSION = {"major": "1", "minor": "37", "gitVersion": "v1.37.0"}
 
 

@@ -99,30 +99,30 @@ VARIANTS = {
     "a token file": Variant(kubeconfig(user={"tokenFile": "token", "token": "old"}), files={"token": "new\n"}),
     "a missing token file": Variant(kubeconfig(user={"tokenFile": "token"}), "tokenFile"),
     "a token for a missing token file": Variant(kubeconfig(user={"tokenFile": "token", "token": "old"})),
-    "a token of two lines": Variant(kubeconfig(user={"token": "sesame\nsesame"}), "not one line"),
-    "a password": Variant(kubeconfig(user={"username": "me", "password": "sesame"})),
+    "a token of two lines": Variant(kubeconfig(user={"token": "made-up\nmade-up"}), "not one line"),
+    "a password": Variant(kubeconfig(user={"username": "me", "password": "made-up"})),
     "impersonation": Variant(kubeconfig(user={"token": "t"} | IMPERSONATION)),
     "groups without a user": Variant(kubeconfig(user={"token": "t", "as-groups": ["a"]}), "set 'as'"),
     "a plugin": with_plugin(printing(token="$1-$WHO"), args=["x"], env=[{"name": "WHO", "value": "me"}]),
     "a plugin of v1beta1": with_plugin(printing(f"{V1}beta1", token="p"), apiVersion=f"{V1}beta1", interactiveMode=""),
     "a plugin of v1alpha1": with_plugin(printing(token="p"), "exec.apiVersion", apiVersion=f"{V1}alpha1"),
-    "a plugin of another version": with_plugin(printing(f"{V1}beta1", token="sesame"), "exec.apiVersion"),
+    "a plugin of another version": with_plugin(printing(f"{V1}beta1", token="made-up"), "exec.apiVersion"),
     "a plugin's certificate": with_plugin(printing(clientCertificateData=CLIENT.pem, clientKeyData=CLIENT.key())),
     "a plugin that needs the cluster": Variant(
         kubeconfig(EXTENSION, plugin(provideClusterInfo=True)), files={"login": printing(V1, CLUSTER_INFO, token="p")}
     ),
     "a plugin that needs a terminal": with_plugin(printing(token="p"), "in a terminal", interactiveMode="Always"),
     "a plugin that is missing": with_plugin("", "see the wiki", command="./other", installHint="see the wiki"),
-    "a plugin that fails": with_plugin("#!/bin/sh\necho sesame; exit 3", "exit code 3"),
-    "a plugin that prints nonsense": with_plugin("#!/bin/sh\necho sesame", "printed no token"),
+    "a plugin that fails": with_plugin("#!/bin/sh\necho made-up; exit 3", "exit code 3"),
+    "a plugin that prints nonsense": with_plugin("#!/bin/sh\necho made-up", "printed no token"),
     "a token before a plugin": Variant(kubeconfig(user=plugin() | {"token": "t"})),
     "an HTTP proxy": through(PROXY),
     "an HTTPS proxy": through(f"https://{PROXY_LOGIN}@$TLS_PROXY"),
-    "a proxy that refuses": through("http://you:sesame@$HTTP", "407 Proxy Authentication Required (through the proxy"),
+    "a proxy that refuses": through("http://you:made-up@$HTTP", "407 Proxy Authentication Required (through the proxy"),
     "a SOCKS proxy": through("socks5://$SOCKS"),
     "a SOCKS proxy with a password": Variant(kubeconfig({"proxy-url": f"socks5://{PROXY_LOGIN}@$SOCKS"})),
-    "a SOCKS proxy that refuses": through("socks5://you:sesame@$SOCKS", "valid user and password"),
-    "an invalid proxy": through("ftp://you:sesame@$HTTP", "proxy-url is not the address of a proxy"),
+    "a SOCKS proxy that refuses": through("socks5://you:made-up@$SOCKS", "valid user and password"),
+    "an invalid proxy": through("ftp://you:made-up@$HTTP", "proxy-url is not the address of a proxy"),
     "HTTPS_PROXY before https_proxy": with_variables(HTTPS_PROXY="socks5://$SOCKS", https_proxy=PROXY),
     "https_proxy without a scheme": with_variables(https_proxy=f"{PROXY_LOGIN}@$HTTP", NO_PROXY=f"{ANY_ADDRESS}:1"),
     "other proxy variables": with_variables(HTTP_PROXY=PROXY, ALL_PROXY=PROXY),
@@ -157,7 +157,7 @@ async def test_kubectl_agrees(name: str, tmp_path) -> None:
         for lean in (False, True):
             message = await here.call(lean=lean)
             assert (variant.refusal in message) if variant.refusal else not message, message
-            assert "sesame" not in message
+            assert "made-up" not in message
         # For a direct connection, Helm's library would read the proxy variables of this process.
         if not variant.refusal and (ANY_ADDRESS not in variant.config or here.access().config.proxy):
             assert await Helm(here.access()).read("app", "default") is None
