@@ -11,7 +11,8 @@ from starlette.responses import Response
 
 from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH
 from hooks.component.engine.read import limits
-from hooks.component.sources.blueprints import _check_paths
+from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.sources.blueprints import decode_files
 from tests.support.artifacts import Artifacts, pack
 from tests.support.component import scenarios_limits as scenarios
 from tests.support.component.running import BEHIND, HOOKS, running_components, running_user
@@ -49,7 +50,9 @@ async def test_a_wrong_name_in_the_spec(spec: Object, told: str) -> None:
 
 @pytest.mark.quick
 async def test_a_blueprint_has_the_limits_of_an_archive() -> None:
-    assert "more than 50000 files" in str(_check_paths(dict.fromkeys(map(str, range(MAX_ENTRIES + 1)), "")))
+    assert "more than 50000 files" in decode_files(
+        BlueprintSpec(files=dict.fromkeys(map(str, range(MAX_ENTRIES + 1)), ""))
+    )
     async with running_user() as user:
         await user.deploy_files({"a/" * 600 + "x.yaml": config_map("a")})
         assert len(await user.until_shown("Error/Error", "has more than 1024 characters")) < 200
