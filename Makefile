@@ -180,7 +180,7 @@ release: $(VENV)/.test ## build the wheel, charts, images, SBOMs, notes and chec
 PUBLISH = $(RUN) -m tools.release publish --tag "$$TAG" --registry "$$REGISTRY"
 .PHONY: release-check release-login release-images release-charts release-page
 
-release-check: $(VENV)/.test ## check that TAG=vX.Y.Z is the project's version and has notes
+release-check: $(VENV)/.test ## check that TAG=vX.Y.Z is the project's version, has notes and is not published
 	@$(PUBLISH) check
 
 release-login: ## log in to the host of REGISTRY with the environment variables REGISTRY_USER and REGISTRY_TOKEN
@@ -189,10 +189,10 @@ release-login: ## log in to the host of REGISTRY with the environment variables 
 release-images: $(VENV)/.test ## build and push both images for this machine's architecture: TAG=vX.Y.Z REGISTRY=HOST/PATH
 	@$(PUBLISH) images $(if $(BASE),--base $(BASE)) $(if $(ENGINE),--engine $(ENGINE)) $(if $(ARCHIVES),--archives $(ARCHIVES))
 
-release-charts: $(VENV)/.test ## push the image indexes and the charts, and write the wheel and other files to dist/publish
+release-charts: $(VENV)/.test ## push the indexes and charts of this commit, and write the wheel and other files to dist/publish
 	@$(PUBLISH) charts
 
-release-page: $(VENV)/.test ## publish dist/publish as the GitHub release of TAG
+release-page: $(VENV)/.test ## tag the images and charts with the version, and publish dist/publish as the GitHub release of TAG
 	@$(PUBLISH) page
 
 sbom: $(VENV)/.audit $(VENV)/.component ## write a CycloneDX SBOM for each image: dist/sbom.cdx.json, dist/sbom-component.cdx.json

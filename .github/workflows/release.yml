@@ -12,6 +12,7 @@ concurrency: release-${{ github.ref }}
 env:
   TAG: ${{ github.ref_name }}
   REGISTRY: ghcr.io/${{ github.repository }} # the make targets convert it to lower case
+  REGISTRY_AUTH_FILE: /tmp/registry-auth.json # without a login session, the default is in a folder of root
 
 jobs:
   check:
@@ -23,6 +24,8 @@ jobs:
         with:
           persist-credentials: false
       - run: make release-check
+        env:
+          GH_TOKEN: ${{ github.token }}
 
   test:
     needs: check
@@ -68,10 +71,13 @@ jobs:
           REGISTRY_USER: ${{ github.actor }}
           REGISTRY_TOKEN: ${{ github.token }}
       - run: make release-charts
+      # For a private repository, GitHub stores attestations only with its Enterprise plan.
       - uses: actions/attest-build-provenance@v3
+        if: ${{ !github.event.repository.private }}
         with:
           subject-checksums: dist/publish/OCI-DIGESTS
       - uses: actions/attest-build-provenance@v3
+        if: ${{ !github.event.repository.private }}
         with:
           subject-checksums: dist/publish/SHA256SUMS
       - uses: actions/upload-artifact@v4
@@ -80,11 +86,13 @@ jobs:
           path: dist/publish
           overwrite: true
 
+  # Only this job uses the version as a name. The others push under the name of the commit.
   page:
     needs: charts
     runs-on: ubuntu-24.04
     permissions:
       contents: write
+      packages: write
     steps:
       - uses: actions/checkout@v5
         with:
@@ -93,6 +101,10 @@ jobs:
         with:
           name: publish
           path: dist/publish
+      - run: make release-login
+        env:
+          REGISTRY_USER: ${{ github.actor }}
+          REGISTRY_TOKEN: ${{ github.token }}
       - run: make release-page
         env:
           GH_TOKEN: ${{ github.token }}

@@ -23,11 +23,12 @@ from tests.e2e.programs import binary
 from tests.e2e.registry import running_registry
 from tests.e2e.waiting import PATIENCE
 from tests.supply.test_image_runs import build_wheel, mounted, read_url
+from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import TOP
-from tools.release.registry import push_once
-from tools.release.release import CHECKSUM_FILE, OPERATORS, ReleaseError
+from tools.release.release import CHECKSUM_FILE, OPERATORS
 
 pytestmark = pytest.mark.real_time
+TAG = f"v{__version__}"
 
 
 def run(*words, cwd=TOP) -> str:
@@ -52,27 +53,49 @@ def registry(tmp_path):
 
 
 class Checkout:
-    """A committed copy of the project, in which the make targets run."""
+    """A committed copy of the project, in which an ordinary user runs the make targets, as on a runner of GitHub."""
 
-    def __init__(self, folder: Path, location: str) -> None:
-        self.folder, self.location = folder, location
+    def __init__(self, home: Path, location: str) -> None:
+        self.home, self.location = home, location
+        self.folder = folder = home / "checkout"
         for name in run("git", "ls-files", "--cached", "--others", "--exclude-standard").splitlines():
             if (TOP / name).is_file() and not name.startswith("tests/"):
                 (folder / name).parent.mkdir(parents=True, exist_ok=True)
                 shutil.copy2(TOP / name, folder / name)
-        run("git", "init", cwd=folder)
-        self.revision = self.commit()
+        (home / "bin").mkdir()
+        (home / "bin/gh").write_text(f"#!{sys.executable}\n{(TOP / 'tests/support/fake_gh.py').read_text()}")
+        (home / "bin/gh").chmod(0o755)
+        self.github = home / "github.json"
+        self.github.write_text(json.dumps({"tags": {}, "pages": []}))
+        self.git("init")
+        self.commit()
 
-    def commit(self) -> str:
-        run("git", "add", ".", cwd=self.folder)
-        run("git", "-c", "user.name=Test", "-c", "user.email=test@example.com", "commit", "-m.", cwd=self.folder)
-        return run("git", "rev-parse", "HEAD", cwd=self.folder)
+    def git(self, *words: str) -> str:
+        return run(
+            *self._as_user("git", "-c", "user.name=Test", "-c", "user.email=test@example.com", *words), cwd=self.folder
+        )
 
-    def make(self, *words: str, code: int = 0) -> str:
-        """Runs make without a package index, so that pip finds no wheel for another architecture."""
-        options = [f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.test", "ENGINE=buildah", f"BASE={BASE}"]
-        options += [f"TAG=v{__version__}", f"REGISTRY={self.location.upper()}"]
-        argv = ["env", "PIP_NO_INDEX=1", "MAKEFLAGS=", "make", *options, *words]
+    def commit(self) -> None:
+        """Commits all files, and moves the tag there."""
+        self.git("add", ".")
+        self.git("commit", "-m.")
+        self.revision = self.git("rev-parse", "HEAD")
+        self.github.write_text(json.dumps(json.loads(self.github.read_text()) | {"tags": {TAG: self.revision}}))
+
+    def _as_user(self, *words: str) -> list[str]:
+        variables = [f"HOME={self.home}", f"PATH={self.home}/bin:/usr/bin:/bin", f"FAKE_GH={self.github}"]
+        variables += [f"REGISTRY_AUTH_FILE={self.home}/auth.json", "PIP_NO_INDEX=1"]
+        return as_ordinary_user(["env", "-i", *variables, *words], owns=[self.home])
+
+    def make(self, *words: str, code: int = 0, builds_images: bool = False) -> str:
+        """Runs make without a package index, so that pip finds no wheel for another architecture.
+
+        buildah runs as the user of the tests, because an ordinary user needs an entry in /etc/subuid for it.
+        """
+        argv = ["make", f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.test", "ENGINE=buildah", f"BASE={BASE}"]
+        argv += [f"TAG={TAG}", f"REGISTRY={self.location.upper()}", *words]
+        trust = ["GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=safe.directory", f"GIT_CONFIG_VALUE_0={self.folder}"]
+        argv = ["env", "MAKEFLAGS=", *trust, *argv] if builds_images else self._as_user(*argv)
         done = subprocess.run(argv, cwd=self.folder, capture_output=True, text=True, check=False)
         assert done.returncode == code, done.stdout[-3000:] + done.stderr[-3000:]
         return done.stdout + done.stderr
@@ -80,32 +103,47 @@ class Checkout:
 
 @pytest.mark.usefixtures("buildah")
 async def test_a_published_release_has_images_that_serve_and_charts_that_name_them(tmp_path, registry):
-    checkout = Checkout(tmp_path / "checkout", location := f"{registry}/owner/project")
-    checkout.make("release")
+    checkout = Checkout(tmp_path / "home", location := f"{registry}/owner/project")
+    checkout.make("release", builds_images=True)
     built, published = checkout.folder / f"dist/release-{__version__}", checkout.folder / "dist/publish"
     assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=built).count(": OK") == len(list(built.iterdir())) - 1 == 10
     assert "run `make release-images` on an amd64 machine" in checkout.make("release-charts", code=2)
-    checkout.make("release-images", f"ARCHIVES={built}")
-    push_empty_arm64_image(f"{location}/aruba-cloud-operator:{__version__}-arm64", checkout.revision)
+    checkout.make("release-check", "release-images", f"ARCHIVES={built}")
+    push_empty_arm64_image(f"{location}/aruba-cloud-operator:commit-{checkout.revision}-arm64", checkout.revision)
     assert f"left out {location}/component-operator for arm64: " in checkout.make("release-charts")
     assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=published).count(": OK") == 7
     assert f"## {__version__} " in (published / "NOTES.md").read_text()
+    # An attempt with another commit has left a chart under the version's name, and a draft.
+    earlier = f"oci-archive:{built}/component-operator-{__version__}.chart.oci.tar"
+    run(
+        "skopeo",
+        "copy",
+        "--dest-tls-verify=false",
+        earlier,
+        f"docker://{location}/charts/component-operator:{__version__}",
+    )
+    checkout.github.write_text(
+        json.dumps({"tags": {TAG: checkout.revision}, "pages": [{"tagName": TAG, "isDraft": True}]})
+    )
+    assert f"published the release {TAG}" in checkout.make("release-page")
     digests = {line.split()[1]: line.split()[0] for line in (published / "OCI-DIGESTS").read_text().splitlines()}
     exported = export_from_wheel(next(published.glob("*.whl")), tmp_path / "site")
     for operator, name, _ in OPERATORS:
         image = f"{location}/{name}@sha256:{digests[f'{location}/{name}']}"
-        index = json.loads(run("skopeo", "inspect", "--raw", "--tls-verify=false", f"docker://{image}"))
+        index = json.loads(
+            run("skopeo", "inspect", "--raw", "--tls-verify=false", f"docker://{location}/{name}:{__version__}")
+        )
         architectures = [entry["platform"]["architecture"] for entry in index["manifests"]]
         assert architectures == (["amd64", "arm64"] if operator == "aruba" else ["amd64"])
         helm = ["env", f"HOME={tmp_path}", binary("helm"), "template", f"oci://{location}/charts/{name}"]
-        helm += [f"--version={__version__}", "--plain-http", "--set=hookAuth.mode=none,metacontroller.enabled=true"]
+        helm += ["--plain-http", "--set=hookAuth.mode=none,metacontroller.enabled=true"]
         assert f"image: {image}\n" in run(*helm, *(["--set=config.existingSecret=key"] if operator == "aruba" else []))
         assert image in exported
         container = run("buildah", "from", "--quiet", "--tls-verify=false", image)
         (tmp_path / operator).mkdir()
         await serves(container, operator, tmp_path / operator)
         check_contents(container, operator, (published / f"{name}-{__version__}.cdx.json").read_text())
-    check_repetition(checkout, published, tmp_path / "registry")
+    check_repetition(checkout, built)
 
 
 def push_empty_arm64_image(reference: str, revision: str) -> None:
@@ -136,22 +174,14 @@ def check_contents(container: str, operator: str, bill: str) -> None:
         assert "kind: Deployment" in run(*shell, render)
 
 
-def check_repetition(checkout: Checkout, published: Path, storage: Path) -> None:
-    """A second run adds what is missing and gives the same files. Another commit is refused."""
-    sums = (published / CHECKSUM_FILE).read_text()
-    shutil.rmtree(storage / "docker/registry/v2/repositories/owner/project/charts/component-operator")
-    output = checkout.make("release-images", "release-charts")
-    assert (output.count("kept "), output.count("pushed ")) == (5, 1)
-    assert (published / CHECKSUM_FILE).read_text() == sums
-    reference = f"{checkout.location}/charts/component-operator:{__version__}"
-    other = next(checkout.folder.glob("dist/release-*/component-operator-*.chart.oci.tar"))
-    with pytest.raises(ReleaseError, match="already published with other content"):
-        push_once(f"oci-archive:{other}", reference)
+def check_repetition(checkout: Checkout, built: Path) -> None:
+    """The same images give the same files. Another commit is refused."""
+    assert f"kept the release {TAG}" in checkout.make("release-charts", "release-page")
     (checkout.folder / "README.md").write_text("changed")
     assert "only a commit can be published" in checkout.make("release-images", code=2)
     checkout.commit()
-    for target in ("release-images", "release-charts"):
-        assert f"from commit {checkout.revision}" in checkout.make(target, code=2)
+    assert "is not built for amd64 from" in checkout.make("release-images", f"ARCHIVES={built}", code=2)
+    assert "is already published" in checkout.make("release-check", code=2)
 
 
 async def serves(container: str, operator: str, mounts: Path) -> None:

@@ -1,4 +1,4 @@
-"""The guards of the release workflow, with a fake gh and pip. tests/e2e/test_release.py uses a real registry."""
+"""The guards of the release workflow, with a fake pip. tests/e2e/test_release.py uses a real registry."""
 
 import subprocess
 
@@ -7,7 +7,7 @@ import pytest
 from tests.support.pages import TOP
 from tools.release import publish
 from tools.release.architectures import find_missing_wheel
-from tools.release.release import CHECKSUM_FILE, ReleaseError
+from tools.release.release import ReleaseError
 
 
 def test_a_tag_of_another_version_is_refused():
@@ -26,25 +26,3 @@ def test_an_outage_of_the_package_index_does_not_drop_an_architecture(monkeypatc
     monkeypatch.setattr(subprocess, "run", lambda *_, **__: failed)
     with pytest.raises(ReleaseError, match="try again: Could not fetch URL"):
         find_missing_wheel(TOP, "", "arm64")
-
-
-@pytest.mark.parametrize(
-    ("draft", "expected"), [(None, "view create upload edit"), ("true", "view upload edit"), ("false", "view download")]
-)
-def test_the_release_page_is_finished_but_never_changed(tmp_path, monkeypatch, draft, expected):
-    calls = []
-
-    def gh(_program, _group, command, *_):
-        calls.append(command)
-        if command == "view" and draft is None:
-            raise ReleaseError("gh failed: release not found")
-        return f'{{"isDraft": {draft}}}'.encode() if command == "view" else b"sums"
-
-    monkeypatch.setattr(publish, "run_program", gh)
-    (tmp_path / CHECKSUM_FILE).write_text("sums")
-    publish.publish_page("v1.0.0", tmp_path)
-    assert calls == expected.split()
-    if draft == "false":
-        (tmp_path / CHECKSUM_FILE).write_text("other")
-        with pytest.raises(ReleaseError, match="already published with other files"):
-            publish.publish_page("v1.0.0", tmp_path)

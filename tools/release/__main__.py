@@ -45,7 +45,7 @@ def _release(args: Namespace) -> int:
 
 
 def _publish(args: Namespace) -> int:
-    from tools.release import publish
+    from tools.release import promote, publish
     from tools.release.release import ReleaseError
     from tools.release.sbom import SbomError
 
@@ -55,12 +55,14 @@ def _publish(args: Namespace) -> int:
     folder = ROOT / "dist" / "publish"
     try:
         version = publish.check_tag(ROOT, args.tag)
-        if args.step == "images":
+        if args.step == "check":
+            promote.check_unpublished(args.tag)
+        elif args.step == "images":
             publish.push_images(ROOT, version, publish.parse_registry(args.registry), args.base, find, args.archives)
         elif args.step == "charts":
             publish.publish_charts(ROOT, version, publish.parse_registry(args.registry), folder)
-        elif args.step == "page":
-            publish.publish_page(args.tag, folder)
+        else:
+            promote.promote(ROOT, version, publish.parse_registry(args.registry), folder)
     except (ReleaseError, SbomError, subprocess.CalledProcessError) as error:
         print(f"release: {error}", file=sys.stderr)
         return 1

@@ -56,6 +56,10 @@ def write_archives(chart: Path, folder: Path) -> None:
     entry["annotations"] = {"org.opencontainers.image.ref.name": metadata["version"]}
     files["index.json"] = json.dumps({"schemaVersion": 2, "manifests": [entry]}).encode()
     with tarfile.open(package.with_suffix(".chart.oci.tar"), "w") as archive:
+        for name in ("blobs", "blobs/sha256"):  # skopeo gives a folder without an entry to root, which only root may do
+            member = tarfile.TarInfo(name)
+            member.type, member.mode = tarfile.DIRTYPE, 0o755
+            archive.addfile(member)
         for name, content in files.items():
             member = tarfile.TarInfo(name)
             member.size = len(content)

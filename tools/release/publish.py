@@ -1,6 +1,8 @@
-"""The steps of the release workflow. Each one keeps what an earlier attempt has published, and adds the rest."""
+"""The steps of the release workflow that build. They push only under the commit's name, so they can be repeated.
 
-import json
+A push never asks first whether its package exists, because GHCR can answer that with the error for a wrong login.
+"""
+
 import platform
 import re
 import shutil
@@ -13,7 +15,6 @@ from tools.release.chart_archive import copy_with_image
 from tools.release.image import FindProgram, find_engine, read_revision
 from tools.release.registry import run_program
 from tools.release.release import (
-    CHECKSUM_FILE,
     OPERATORS,
     ReleaseError,
     build_image_archive,
@@ -24,7 +25,7 @@ from tools.release.release import (
 )
 
 DIGEST_FILE = "OCI-DIGESTS"
-"""Lists the published images and charts in the format of checksums, which the attestation reads."""
+"""Lists the images and charts in the format of checksums. The attestation and `promote` read it."""
 
 
 def check_tag(root: Path, tag: str) -> str:
@@ -43,22 +44,16 @@ def parse_registry(text: str) -> str:
     return text.lower()
 
 
-def _require_commit(root: Path) -> str:
+def require_commit(root: Path) -> str:
     revision = read_revision(root)
     if revision == "unknown" or run_program("git", "-C", root, "status", "--porcelain"):
         raise ReleaseError("only a commit can be published: use a git checkout without changed or untracked files")
     return revision
 
 
-def _read_image(reference: str, architecture: str, revision: str) -> bytes | None:
-    """Returns the manifest of a published image. Builds are not reproducible, so the commit identifies the content."""
-    manifest = registry.read_manifest(reference)
-    if manifest is not None and (origin := registry.read_origin(reference)) != (architecture, revision):
-        raise ReleaseError(
-            f"{reference} is already published for {origin[0]} from commit {origin[1]}, not for {architecture} from "
-            f"{revision}: release a new version"
-        )
-    return manifest
+def commit_tag(revision: str) -> str:
+    """Returns a tag that is no version, so that Helm never takes it for the newest chart."""
+    return f"commit-{revision}"
 
 
 def _is_left_out(root: Path, name: str, extra: str, architecture: str) -> bool:
@@ -70,16 +65,14 @@ def _is_left_out(root: Path, name: str, extra: str, architecture: str) -> bool:
 def push_images(
     root: Path, version: str, location: str, base: str | None, find: FindProgram, archives: Path | None
 ) -> None:
-    """Pushes NAME:VERSION-ARCHITECTURE for this machine. `archives` is a folder of `make release` with built images."""
-    revision = _require_commit(root)
+    """Pushes the images for this machine. `archives` is a folder of `make release` with built images."""
+    revision = require_commit(root)
     architecture = {machine: name for name, machine in MACHINES.items()}.get(platform.machine())
     if architecture is None:
         raise ReleaseError(f"this machine is {platform.machine()}: use Linux on {' or '.join(MACHINES)}")
     for operator, name, extra in OPERATORS:
-        reference = f"{location}/{name}:{version}-{architecture}"
-        if _read_image(reference, architecture, revision) is not None:
-            print(f"kept {reference}", flush=True)
-        elif not _is_left_out(root, name, extra, architecture):
+        reference = f"{location}/{name}:{commit_tag(revision)}-{architecture}"
+        if not _is_left_out(root, name, extra, architecture):
             with tempfile.TemporaryDirectory() as folder:
                 archive = (archives or Path(folder)) / f"{name}-{version}.image.oci.tar"
                 if archives is None:
@@ -93,36 +86,30 @@ def push_images(
             print(f"pushed {reference}", flush=True)
 
 
-def _join_images(root: Path, repository: str, version: str, extra: str, revision: str) -> str:
+def _join_images(root: Path, repository: str, extra: str, revision: str) -> str:
     manifests = {}
     for architecture in MACHINES:
-        reference = f"{repository}:{version}-{architecture}"
-        if manifest := _read_image(reference, architecture, revision):
+        reference = f"{repository}:{commit_tag(revision)}-{architecture}"
+        if manifest := registry.read_manifest(reference):
             manifests[architecture] = manifest
         elif not _is_left_out(root, repository, extra, architecture):
             raise ReleaseError(f"{reference} is missing: run `make release-images` on an {architecture} machine")
-    return registry.push_index(manifests, f"{repository}:{version}")
+    return registry.push_index(manifests, f"{repository}:{commit_tag(revision)}")
 
 
 def publish_charts(root: Path, version: str, location: str, folder: Path) -> None:
     """Pushes the indexes and the charts that name them, and writes the files of the release page to `folder`."""
-    revision = _require_commit(root)
+    revision = require_commit(root)
     digests = {
-        f"{location}/{name}": _join_images(root, f"{location}/{name}", version, extra, revision)
-        for _, name, extra in OPERATORS
+        f"{location}/{name}": _join_images(root, f"{location}/{name}", extra, revision) for _, name, extra in OPERATORS
     }
+    images = {name: f"{location}/{name}@{digests[f'{location}/{name}']}" for _, name, _ in OPERATORS}
     with tempfile.TemporaryDirectory() as temporary:
-        sources, draft = Path(temporary, "sources"), Path(temporary, "draft")
-        run_program("git", "-C", root, "checkout-index", "--all", f"--prefix={sources}/")
-        draft.mkdir()
-        for _, name, _ in OPERATORS:
-            image = f"{location}/{name}"
-            shutil.rmtree(sources / "helm" / name)
-            copy_with_image(root / "helm" / name, sources / "helm" / name, f"{image}@{digests[image]}")
-        write_packages(sources, draft, version)
-        for _, name, _ in OPERATORS:
+        (draft := Path(temporary, "draft")).mkdir()
+        _write_packages_with_images(root, draft, version, images)
+        for name in images:
             archive, chart = draft / f"{name}-{version}.chart.oci.tar", f"{location}/charts/{name}"
-            digests[chart] = registry.push_once(f"oci-archive:{archive}", f"{chart}:{version}")
+            digests[chart] = registry.push_unchanged(f"oci-archive:{archive}", f"{chart}:{commit_tag(revision)}")
             archive.unlink()
         lines = [f"{digest.removeprefix('sha256:')}  {name}\n" for name, digest in digests.items()]
         (draft / DIGEST_FILE).write_text("".join(lines), "utf-8")
@@ -132,22 +119,11 @@ def publish_charts(root: Path, version: str, location: str, folder: Path) -> Non
         shutil.copytree(draft, folder)
 
 
-def publish_page(tag: str, folder: Path) -> None:
-    """Creates the GitHub release. It is a draft until it has all files, and is never changed afterwards."""
-    if not (folder / CHECKSUM_FILE).is_file():
-        raise ReleaseError(f"{folder / CHECKSUM_FILE} is missing: run `make release-charts` first")
-    try:
-        is_draft = json.loads(run_program("gh", "release", "view", tag, "--json=isDraft"))["isDraft"]
-    except ReleaseError as error:
-        if "release not found" not in str(error):
-            raise
-        run_program("gh", "release", "create", tag, "--draft", "--verify-tag", f"--title={tag}")
-        is_draft = True
-    if is_draft:
-        run_program("gh", "release", "upload", tag, "--clobber", *sorted(folder.iterdir()))
-        run_program("gh", "release", "edit", tag, "--draft=false", f"--notes-file={folder / 'NOTES.md'}")
-    else:
-        published = run_program("gh", "release", "download", tag, f"--pattern={CHECKSUM_FILE}", "--output=-")
-        if published != (folder / CHECKSUM_FILE).read_bytes():
-            raise ReleaseError(f"the release {tag} is already published with other files: release a new version")
-    print(f"{'published' if is_draft else 'kept'} the release {tag}")
+def _write_packages_with_images(root: Path, folder: Path, version: str, images: dict[str, str]) -> None:
+    """Builds from a copy of the commit, in which each chart names its image."""
+    with tempfile.TemporaryDirectory() as sources:
+        run_program("git", "-C", root, "checkout-index", "--all", f"--prefix={sources}/")
+        for name, image in images.items():
+            shutil.rmtree(chart := Path(sources, "helm", name))
+            copy_with_image(root / "helm" / name, chart, image)
+        write_packages(Path(sources), folder, version)

@@ -1,4 +1,4 @@
-"""Reads and writes an OCI registry with skopeo. A tag that exists is never overwritten."""
+"""Reads and writes an OCI registry with skopeo."""
 
 import hashlib
 import json
@@ -10,6 +10,8 @@ from pathlib import Path
 from tools.release.release import ReleaseError
 
 INDEX_TYPE = "application/vnd.oci.image.index.v1+json"
+RETRIES = 3
+REVISION_LABEL = "org.opencontainers.image.revision"
 
 
 def digest_of(content: bytes) -> str:
@@ -30,8 +32,9 @@ def run_program(*argv: str | Path) -> bytes:
 def _skopeo(command: str, *arguments: str, reference: str) -> bytes:
     """Runs skopeo with the reference as its last argument. Only a registry on loopback may use plain HTTP."""
     loopback = re.match(r"(127\.0\.0\.1|localhost)(:\d+)?/", reference)
-    option = "--dest-tls-verify" if command == "copy" else "--tls-verify"
-    return run_program("skopeo", command, f"{option}={str(not loopback).lower()}", *arguments, f"docker://{reference}")
+    names = ("--src-tls-verify", "--dest-tls-verify") if command == "copy" else ("--tls-verify",)
+    options = [f"--retry-times={RETRIES}", *(f"{name}={str(not loopback).lower()}" for name in names)]
+    return run_program("skopeo", command, *options, *arguments, f"docker://{reference}")
 
 
 def read_manifest(reference: str) -> bytes | None:
@@ -44,34 +47,27 @@ def read_manifest(reference: str) -> bytes | None:
         raise
 
 
-def read_origin(reference: str) -> tuple[str, str]:
-    """Returns the architecture of an image, and the commit that it was built from."""
-    return _parse_origin(_skopeo("inspect", "--config", reference=reference))
-
-
 def read_origin_of_archive(archive: Path) -> tuple[str, str]:
-    return _parse_origin(run_program("skopeo", "inspect", "--config", f"oci-archive:{archive}"))
-
-
-def _parse_origin(content: bytes) -> tuple[str, str]:
-    config = json.loads(content)
-    return config["architecture"], config["config"].get("Labels", {}).get("org.opencontainers.image.revision", "")
+    """Returns the architecture of an image, and the commit that it was built from."""
+    config = json.loads(run_program("skopeo", "inspect", "--config", f"oci-archive:{archive}"))
+    return config["architecture"], config["config"].get("Labels", {}).get(REVISION_LABEL, "")
 
 
 def push_image(archive: Path, reference: str) -> None:
     _skopeo("copy", "--format=oci", f"oci-archive:{archive}", reference=reference)
 
 
-def push_once(source: str, reference: str, *options: str) -> str:
-    """Copies the source unless the tag already has the same content, and returns its digest."""
-    digest = digest_of(run_program("skopeo", "inspect", "--raw", source))
-    published = read_manifest(reference)
-    if published is None:
-        _skopeo("copy", "--preserve-digests", *options, source, reference=reference)
-    elif digest_of(published) != digest:
-        raise ReleaseError(f"{reference} is already published with other content: release a new version")
-    print(f"{'pushed' if published is None else 'kept'} {reference}@{digest}", flush=True)
+def push_unchanged(source: str, reference: str) -> str:
+    """Copies the source with its digest, and returns the digest. The images of an index must be there already."""
+    _skopeo("copy", "--preserve-digests", "--multi-arch=index-only", source, reference=reference)
+    digest = digest_of(_skopeo("inspect", "--raw", reference=reference))
+    print(f"pushed {reference}@{digest}", flush=True)
     return digest
+
+
+def add_tag(existing: str, reference: str) -> None:
+    """Gives an index or a chart another tag in its repository."""
+    push_unchanged(f"docker://{existing}", reference)
 
 
 def push_index(manifests: dict[str, bytes], reference: str) -> str:
@@ -88,4 +84,4 @@ def push_index(manifests: dict[str, bytes], reference: str) -> str:
     with tempfile.TemporaryDirectory() as folder:
         index = {"schemaVersion": 2, "mediaType": INDEX_TYPE, "manifests": entries}
         Path(folder, "manifest.json").write_text(json.dumps(index), "utf-8")
-        return push_once(f"dir:{folder}", reference, "--multi-arch=index-only")
+        return push_unchanged(f"dir:{folder}", reference)

@@ -1,0 +1,146 @@
+"""A release that fails at any step, and the commit after it. The programs are fakes that keep their state in memory.
+
+tests/e2e/test_release.py runs the same steps with skopeo and a real registry.
+"""
+
+import json
+import platform
+from contextlib import suppress
+from itertools import count
+from pathlib import Path
+
+import pytest
+
+from tests.support.fake_gh import run_gh
+from tools.release import promote, publish, registry
+from tools.release.architectures import MACHINES
+from tools.release.release import OPERATORS, ReleaseError
+
+LOCATION, VERSION, TAG = "registry.example/team", "1.0.0", "v1.0.0"
+PUBLISHED = "already published: release a new version"
+
+
+class World:
+    """The call with the number `fails_at` fails. With `after_effect`, only its response is lost."""
+
+    def __init__(self, root, monkeypatch):
+        self.root, self.manifests, self.github = root, {}, {"tags": {}, "pages": []}
+        self.commit = self.machine = ""
+        self.calls, self.fails_at, self.after_effect = 0, None, False
+        (root / "CHANGELOG.md").write_text(f"## {VERSION}\nNotes")
+        for module in (publish, promote, registry):
+            monkeypatch.setattr(module, "run_program", self.run_program)
+        monkeypatch.setattr(platform, "machine", lambda: self.machine)
+        monkeypatch.setattr(publish, "read_revision", lambda _: self.commit)
+        monkeypatch.setattr(publish, "find_missing_wheel", lambda *_: None)
+        monkeypatch.setattr(publish, "_write_packages_with_images", self.write_packages)
+
+    def release(self, commit):
+        """Moves the tag, and runs the jobs of the workflow."""
+        self.commit = self.github["tags"][TAG] = commit
+        promote.check_unpublished(TAG)
+        self.build()
+        self.promote()
+
+    def build(self):
+        for architecture, self.machine in MACHINES.items():
+            image = {"architecture": architecture, "config": {"Labels": {registry.REVISION_LABEL: self.commit}}}
+            for _, name, _ in OPERATORS:
+                (self.root / f"{name}-{VERSION}.image.oci.tar").write_text(json.dumps(image))
+            publish.push_images(self.root, VERSION, LOCATION, None, None, self.root)
+        publish.publish_charts(self.root, VERSION, LOCATION, self.root / "publish")
+
+    def promote(self):
+        promote.promote(self.root, VERSION, LOCATION, self.root / "publish")
+
+    def write_packages(self, _root, folder, _version, images):
+        (folder / f"{self.commit}.whl").touch()
+        for name, image in images.items():
+            (folder / f"{name}-{VERSION}.chart.oci.tar").write_text(image)
+
+    def run_program(self, program, *words):
+        self.calls += 1
+        if self.calls == self.fails_at and not self.after_effect:
+            raise ReleaseError("outage")
+        words = list(map(str, words))
+        try:
+            if program == "skopeo":
+                return self.run_skopeo(*(word for word in words if not word.startswith("--")))
+            return run_gh(self.github, *words).encode() if program == "gh" else b""
+        finally:
+            if self.calls == self.fails_at:
+                raise ReleaseError("outage")
+
+    def run_skopeo(self, _command, source, target=""):
+        """One JSON document is both the manifest and the configuration of an image."""
+        transport, _, name = source.replace("://", ":").partition(":")
+        if transport != "docker":
+            content = (Path(name, "manifest.json") if transport == "dir" else Path(name)).read_bytes()
+        elif (content := self.manifests.get(name)) is None:
+            has_package = any(known.startswith(f"{name.partition(':')[0]}:") for known in self.manifests)
+            raise ReleaseError("manifest unknown" if has_package else "403 Forbidden")  # as GHCR can answer
+        if reference := target.removeprefix("docker://"):
+            self.manifests[reference] = content
+            self.manifests[f"{reference.partition(':')[0]}@{registry.digest_of(content)}"] = content
+        return content
+
+    def visible(self):
+        """Returns what users can find by the version."""
+        tags = {name: content for name, content in self.manifests.items() if f":{VERSION}" in name}
+        return tags, json.dumps(self.github["pages"])
+
+    def is_published(self):
+        return any(not page["isDraft"] for page in self.github["pages"])
+
+
+@pytest.mark.parametrize("after_effect", [False, True], ids=["request lost", "response lost"])
+def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path, monkeypatch, after_effect):
+    expected = {}
+    for commit in ("first", "fix"):
+        (world := World(tmp_path, monkeypatch)).release(commit)
+        expected[commit] = world.visible()
+    assert len(expected["fix"][0]) == 5
+    failures_after_the_page = 0
+    for call in count(1):
+        world = World(tmp_path, monkeypatch)
+        world.fails_at, world.after_effect = call, after_effect
+        with suppress(ReleaseError):
+            world.release("first")
+            break
+        if world.is_published():
+            failures_after_the_page += 1
+            world.promote()  # the failed job runs again
+            with pytest.raises(ReleaseError, match=PUBLISHED):
+                world.release("fix")
+            assert world.visible() == expected["first"], call
+        else:
+            world.release("fix")
+            assert world.visible() == expected["fix"], call
+    assert call > world.calls
+    assert failures_after_the_page == 2 + after_effect  # the calls for the final tag, and the one that publishes
+
+
+@pytest.mark.parametrize("page", ["published", "a draft, because the tag was deleted", "deleted"])
+def test_a_published_version_is_never_overwritten(tmp_path, monkeypatch, page):
+    (world := World(tmp_path, monkeypatch)).release("first")
+    world.github["pages"][0]["isDraft"] = page != "published"
+    if page == "deleted":
+        world.github["pages"].clear()
+    before = world.visible()
+    world.commit = world.github["tags"][TAG] = "fix"
+    world.build()
+    with pytest.raises(ReleaseError, match=PUBLISHED):
+        world.promote()
+    assert world.visible() == before
+
+
+def test_only_the_files_of_the_tagged_commit_are_published(tmp_path, monkeypatch):
+    world = World(tmp_path, monkeypatch)
+    world.commit, world.github["tags"][TAG] = "first", "fix"
+    world.build()
+    with pytest.raises(ReleaseError, match="is at commit fix, not at first"):
+        world.promote()
+    world.commit = "fix"
+    with pytest.raises(ReleaseError, match="is not the last build of commit fix"):
+        world.promote()
+    assert world.visible() == ({}, "[]")
