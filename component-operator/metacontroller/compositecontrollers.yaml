@@ -27,9 +27,8 @@ spec:
     customize:
       version: v2
       webhook:
-        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize?decorated=36f63f7f1ccd
         timeout: 5s
-        responseUnMarshallMode: strict
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
@@ -58,9 +57,8 @@ spec:
     customize:
       version: v2
       webhook:
-        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize
+        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize?decorated=36f63f7f1ccd
         timeout: 5s
-        responseUnMarshallMode: strict
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: DecoratorController

@@ -40,6 +40,7 @@ def test_the_kinds_of_flux_get_a_decorator_only_if_they_are_served(tmp_path: Pat
     auth = WebhookAuth(bearer=SecretLocation(NAMESPACE, "token", "token"), edition="second")
     wanted = all_controllers(operator_names(flux_plurals=("gitrepositories",)), auth=auth)
     assert controller_specs(found) == controller_specs(wanted)
+    assert wanted[0]["spec"] != all_controllers(operator_names(), auth=auth)[0]["spec"], "Metacontroller must reload it"
 
 
 async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_elsewhere(cluster: Cluster) -> None:

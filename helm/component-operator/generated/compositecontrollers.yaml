@@ -28,9 +28,8 @@ items:
         customize:
           version: v2
           webhook:
-            url: /v2/components/customize
+            url: /v2/components/customize?decorated=36f63f7f1ccd
             timeout: 5s
-            responseUnMarshallMode: strict
   - apiVersion: metacontroller.k8s.io/v1alpha1
     kind: CompositeController
     metadata:
@@ -58,9 +57,8 @@ items:
         customize:
           version: v2
           webhook:
-            url: /v2/blueprints/customize
+            url: /v2/blueprints/customize?decorated=36f63f7f1ccd
             timeout: 5s
-            responseUnMarshallMode: strict
   - apiVersion: metacontroller.k8s.io/v1alpha1
     kind: DecoratorController
     metadata:

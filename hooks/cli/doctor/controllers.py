@@ -9,8 +9,11 @@ from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, skip, warn
 from hooks.cli.doctor.metacontroller import INSTALL_HINT
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import parse_duration
 from hooks.common.webhook_api.controller import decorated_plurals
+from hooks.component.names import FLUX_API_VERSION
+from hooks.component.sources import flux
 from hooks.manifests import WEBHOOK_TIMEOUT, composite_controllers
 
 WEBHOOKS = ("sync", "finalize", "customize")
@@ -65,7 +68,27 @@ async def _check_decorators(cluster: ApiClient, expected: ExpectedManifests, com
     needed = {kind.plural for item in names.decorators for kind in item.kinds} | (decorated - {*names.decorated})
     if missing := sorted(needed - reported):
         return [fail(f"no DecoratorController reports {', '.join(missing)}: Components notice their changes late", fix)]
-    return [ok(f"DecoratorControllers: all {len(needed)} kinds are reported")]
+    return [ok(f"DecoratorControllers: all {len(needed)} kinds are reported"), *await _check_flux(cluster, own[0])]
+
+
+async def _check_flux(cluster: ApiClient, controller: Raw) -> list[Finding]:
+    """Checks that the chart was last installed with the kinds of Flux that the cluster serves now."""
+    if dig(controller, "metadata", "labels", "app.kubernetes.io/managed-by") != "Helm":
+        return []  # only the chart has DecoratorControllers for them
+    discovery = await cluster.get(f"/apis/{FLUX_API_VERSION}")
+    if isinstance(discovery, KubeFailure):
+        return [not_checked("the kinds of Flux", discovery)]
+    plurals = {kind.plural for kind in flux.KINDS}
+    served = plurals & {dig(kind, "name") for kind in dig(discovery, "resources") or ()}
+    decorated, findings = plurals & decorated_plurals(controller), []
+    fix = "run aruba-hooks install again, or helm upgrade with the same values. Metacontroller needs no restart"
+    if added := ", ".join(sorted(served - decorated)):
+        findings.append(
+            warn(f"Flux's {added} were installed after the chart, which is slower with many Components", fix)
+        )
+    if removed := ", ".join(sorted(decorated - served)):
+        findings.append(warn(f"Flux's {removed} were removed, and Metacontroller keeps trying to watch them", fix))
+    return findings
 
 
 def _resync_periods(expected: ExpectedManifests, controllers: list[Raw]) -> dict[str, float]:
@@ -96,11 +119,11 @@ def _check_controller(expected: ExpectedManifests, plural: str, controllers: lis
 
 
 def webhook_url(hook: Any) -> str:
-    """Returns the URL of a webhook, given as `url` or as `service` and `path`, without `?edition=`."""
+    """Returns the URL of a webhook, given as `url` or as `service` and `path`, without its query."""
     webhook = dig(hook, "webhook")
     service = dig(webhook, "service")
     if not isinstance(service, dict):
-        return str(dig(webhook, "url") or "").partition("?edition=")[0]
+        return str(dig(webhook, "url") or "").partition("?")[0]
     scheme, port = service.get("protocol") or "http", service.get("port") or 80
     path = str(dig(webhook, "path") or "")
     return f"{scheme}://{service.get('name')}.{service.get('namespace')}.svc:{port}/{path.removeprefix('/')}"

@@ -10,7 +10,7 @@
 {{- range $name, $hook := $spec.hooks }}
 {{- $webhook := $hook.webhook }}
 {{- $edition := include "@operator@.text" $auth.edition }}
-{{- $query := ternary (printf "?edition=%s" $edition) "" (ne $edition "") }}
+{{- $query := ternary (printf "%sedition=%s" (contains "?" $webhook.url | ternary "&" "?") $edition) "" (ne $edition "") }}
 {{- $_ := set $webhook "url" (printf "%s%s%s" $base $webhook.url $query) }}
 {{- if $.Values.tls.ca }}
 {{- $_ := set $webhook "caBundle" (dict "inline" $.Values.tls.ca) }}

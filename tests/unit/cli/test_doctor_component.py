@@ -16,7 +16,7 @@ from hooks.common.http import AsyncClient
 from hooks.common.times import parse_time
 from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
-from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE, operator_names
+from hooks.component.names import ACCOUNT, FLUX_API_VERSION, KEY_SECRET, NAMESPACE, operator_names
 from hooks.manifests import all_controllers, composite_controllers
 from tests.manifests.chart.charted import of
 from tests.manifests.component.test_chart import EVERYTHING
@@ -77,6 +77,17 @@ async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older
     site.paths[usual.COMPOSITES]["items"] = composite_controllers(operator_names())
     assert "fail " not in await site.problems()
     assert "from an older release" in await site.problems()
+
+
+async def test_the_chart_must_be_upgraded_after_flux_is_installed_or_removed():
+    site, controllers = Site(), all_controllers(operator_names(flux_plurals=("buckets",)))
+    controllers[0]["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm"}
+    site.paths |= {usual.COMPOSITES: {"items": controllers[:2]}, DECORATORS: {"items": controllers[2:]}}
+    assert "warn  Flux's buckets were removed" in await site.problems()
+    site.paths[f"/apis/{FLUX_API_VERSION}"] = discovery = {"resources": [{"name": "buckets"}, {"name": "others"}]}
+    assert await site.problems() == ""
+    discovery["resources"].append({"name": "helmcharts"})
+    assert "warn  Flux's helmcharts were installed after the chart" in await site.problems()
 
 
 async def test_missing_and_damaged_parts():
