@@ -16,7 +16,7 @@ from tests.support.manifests import make, ref
 from tests.support.shop import annotate
 from tests.support.system import Object, System, running_system
 
-VOLUME, DATABASE, REGISTRY = ("BlockStorage", "shop"), ("DBaaSDatabase", "shop"), ("ContainerRegistry", "shop")
+VOLUME, REGISTRY = ("BlockStorage", "shop"), ("ContainerRegistry", "shop")
 
 
 def backup(name: str, type_: str = "Full", **annotations: str) -> Object:
@@ -118,12 +118,14 @@ async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_ke
         await restores.prepare(system)
         await system.apply(restores.restore())
         assert "other databases untouched: 'ledger', 'scratch'" in await restores.shows(system, "ConsentMissing")
-        await system.patch(*DATABASE, annotations_patch(allow_restore="undo"))
+        for name in ("shop", "ledger"):
+            await system.patch("DBaaSDatabase", name, annotations_patch(allow_restore="undo"))
         await asyncio.sleep(45)
         message = await restores.shows(system, "ConsentMissing")
-        assert message.endswith("arudb ledger -n default arubacloud.com/allow-restore=undo")
+        uid = (await system.get("DBaaSRestore", "undo"))["metadata"]["uid"]
+        assert message.endswith(f"arudb ledger -n default arubacloud.com/allow-restore={uid}")
         assert await restores.sent(system) == []
-        await system.patch("DBaaSDatabase", "ledger", annotations_patch(allow_restore="undo"))
+        await system.patch("DBaaSDatabase", "ledger", annotations_patch(allow_restore=uid))
         await restores.shows(system, "Available")
 
 
@@ -141,7 +143,7 @@ async def test_a_restore_needs_the_consent_of_a_database_of_a_protected_server_o
             await annotate(system, "DBaaS", "shop", deletion_protection="true")
         await system.apply(ledger)
         await system.until(system.all_active)
-        await system.patch(*DATABASE, annotations_patch(allow_restore="undo"))
+        await system.patch("DBaaSDatabase", "shop", annotations_patch(allow_restore="undo"))
         await system.apply(restores.restore())
         assert f"/ledger {cause}" in await restores.shows(system, "ConsentMissing")
         assert await restores.sent(system) == []

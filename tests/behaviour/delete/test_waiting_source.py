@@ -70,6 +70,66 @@ async def test_a_database_without_an_object_keeps_the_backups_of_its_server(dele
         await until_reason(system, "DBaaS" if deleted == "folder" else "Project", "DatabasesExist")
 
 
+@pytest.mark.parametrize("deleted", ["folder", "adopted Project"])
+@pytest.mark.parametrize("kind", ["Snapshot", "Backup"])
+async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_its_volume(
+    kind: str, deleted: str
+) -> None:
+    async with running_system() as system:
+        project, other = await adopted_project(system), make(kind, "console", {"volumeReference": ref("shop")})
+        await shop.start(system, project, *shop.volume(), other)
+        await shop.annotate(system, kind, "console", delete_policy="orphan")
+        await delete(system, (kind, "console"))
+        await until_gone(system, (kind, "console"))
+        await shop.prune(system, shop.volume() if deleted == "folder" else [project])
+        await nothing_is_deleted(system)
+        assert "'console'" in await until_reason(
+            system, "BlockStorage" if deleted == "folder" else "Project", f"{kind}sExist"
+        )
+
+
+@pytest.mark.parametrize("annotation", [{"delete_policy": "orphan"}, {"suspend": "true"}])
+async def test_a_copy_that_is_not_deleted_with_its_object_keeps_the_others(annotation: dict[str, str]) -> None:
+    async with running_system() as system:
+        folder = [*shop.volume(), make("Backup", "year", {"volumeReference": ref("shop")})]
+        await shop.start(system, shop.network()[0], *folder)
+        await shop.annotate(system, "Backup", "year", **annotation)
+        await shop.prune(system, folder)
+        await nothing_is_deleted(system)
+
+
+@pytest.mark.parametrize("orphaned", ["before", "while it waits"])
+async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(orphaned: str) -> None:
+    async with running_system() as system:
+        await shop.start(system, shop.network()[0], *shop.volume())
+        policy = {"delete_policy": "orphan"} if orphaned == "before" else {"deletion_protection": "true"}
+        await shop.annotate(system, *VOLUME, **policy)
+        await delete(system, BACKUP, VOLUME)
+        if orphaned == "while it waits":
+            await until_reason(system, "Backup", "WaitingForSource")
+            await shop.annotate(system, *VOLUME, delete_policy="orphan")
+            await until_gone(system, VOLUME)
+            await asyncio.sleep(2000)
+            await nothing_is_deleted(system)
+            await shop.annotate(system, *BACKUP, allow_delete="shop")
+        await until_gone(system, BACKUP, VOLUME)
+
+
+async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
+    async with running_system() as system:
+        await shop.start(system, shop.network()[0], *shop.volume())
+        await system.apply(make("BlockStorage", "disk", shop.volume()[0]["spec"], moved_from="shop"))
+        await delete(system, VOLUME)
+        await until_gone(system, VOLUME)
+        await shop.annotate(
+            system, "BlockStorage", "disk", moved_from=None, resource_name="shop", deletion_protection="true"
+        )
+        await delete(system, BACKUP, ("BlockStorage", "disk"))
+        await nothing_is_deleted(system)
+        await shop.annotate(system, "BlockStorage", "disk", deletion_protection=None)
+        await until_gone(system, BACKUP, ("BlockStorage", "disk"))
+
+
 async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> None:
     async with running_system() as system:
         await shop.start(system, await adopted_project(system), *shop.network()[1:], *shop.server(), *shop.volume())

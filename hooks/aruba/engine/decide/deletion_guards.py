@@ -13,7 +13,6 @@ from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner, prune_duration
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
 from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, WAITING_FOR_SOURCE
-from hooks.aruba.engine.observe.holders import describe_holder
 from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context, Goal
@@ -132,8 +131,13 @@ def check_deleted_together(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
     if (owner := awaited_owner(ctx)) and _owner_policies_apply(ctx, facts):
         cause = f"It was deleted together with {owner.object}, whose deletion has not begun: see that object's message"
         yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}", ObjectionEffect.WAIT, WAITING_FOR_OWNER)
-    if facts.awaited_source is not None:
-        source, user = facts.awaited_source
+    if facts.awaited_source is None:
+        return
+    source, user = facts.awaited_source
+    if source is None:
+        cause = "it was deleted together with its source, whose resource was then kept"
+        yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}", reason=WAITING_FOR_SOURCE)
+    else:
         wait = f"which is still used by {user}" if user else "whose deletion has not begun: see that object's message"
         text = f"It was deleted together with its source {source}, {wait}. {_allow_delete_advice(ctx.as_object)}"
         yield Objection(text, ObjectionEffect.WAIT, WAITING_FOR_SOURCE)
@@ -259,6 +263,8 @@ def _object_to_users(
     ctx: Context, facts: DeletionFacts, used: OtherObject, users: tuple[OtherObject, ...]
 ) -> Iterator[Objection]:
     """Waits for users that are being deleted. That is not `Stalled`, or two trees could keep each other waiting."""
+    own_copies = {copy.object.uid for copy in facts.copies}  # the object reports these as its own users
+    users = tuple(user for user in users if user.uid not in own_copies)
     if remaining := [str(user) for user in users if facts.fates[user.uid] is UserFate.REMAINS]:
         advice = "delete those objects first, or remove their references"
         yield Objection(f"{used} is still used by {list_first(remaining)}: {advice}")
@@ -270,15 +276,14 @@ def _object_to_users(
 
 def check_copies_at_risk(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Blocks while the cloud lists copies that may be lost with the resource, whether or not they have objects."""
-    advice = _allow_delete_advice(ctx.as_object)
     for hold in facts.holds:
+        subject = "" if hold.target.uid == ctx.parent.metadata.uid else f"{hold.target} cannot be deleted: "
         if hold.rows:
-            names = list_first([describe_holder(hold.holder, row) for row in hold.rows])
-            cause = f"the cloud lists {hold.collection} that may be lost with it, because {hold.holder.risk}: {names}"
-            text = f"{cause}. Delete them first, if you no longer need their data. {advice}"
+            advice = f". {_allow_delete_advice(hold.target)}" if hold.holder.risk else ""
+            text = f"{subject}{hold.describe()}. Delete them first, if you no longer need their data{advice}"
             yield Objection(text, reason=hold.reason)
-        elif hold.failure is not None and facts.deletes_children:  # otherwise it counts as a failure of the DELETE
-            text = f"cannot list its {hold.collection}: {hold.failure.text}. Wait for the next attempt"
+        elif hold.failure is not None and facts.deletes_others_first:  # otherwise it counts as a failure of the DELETE
+            text = f"{subject}cannot list its {hold.collection}: {hold.failure.text}. Wait for the next attempt"
             yield Objection(text, failure=hold.failure)
 
 

@@ -9,8 +9,8 @@ from datetime import timedelta
 from enum import Enum, auto
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.dependents import has_cascade_started
-from hooks.aruba.engine.observe.other_policies import as_parent
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_SOURCE, has_cascade_started
+from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor, read_ancestors
@@ -39,7 +39,8 @@ class UserFate(Enum):
 class AwaitedSource(NamedTuple):
     """The source of a copy, whose deletion must wait, and the user that makes it wait, if that is the cause."""
 
-    source: OtherObject
+    source: OtherObject | None
+    """None if a person has ended that wait by keeping the resource of the source. The copy must not be lost then."""
     user: OtherObject | None = None
 
 
@@ -91,11 +92,6 @@ def _has_passed_guards(other: OtherObject) -> bool:
     return other.deleting and (has_cascade_started(other.status) or slow or read_status(as_parent(other)).deletion_sent)
 
 
-def _fate_of_copy(copy: OtherObject) -> UserFate:
-    """Another copy counts only if its deletion is blocked, so that a person can delete the copies one by one."""
-    return UserFate.WAITS if copy.reason == "DeletionBlocked" else UserFate.LEAVES
-
-
 ListUsers = Callable[[OtherObject], Awaitable[Sequence[OtherObject] | KubeFailure]]
 
 
@@ -127,6 +123,8 @@ class UserForecast:
 
     async def find_awaited_source(self, sources: Sequence[Ancestor]) -> AwaitedSource | KubeFailure | None:
         """Returns the outermost source that was deleted together with this copy, if it waits for anything else."""
+        if not sources or sources[0].orphans:
+            return AwaitedSource(None) if self._ctx.as_object.reason == WAITING_FOR_SOURCE else None
         source = next((item.object for item in sources if _is_deleted_together(self._ctx, item)), None)
         if source is None or _has_passed_guards(source):
             return None
@@ -136,12 +134,25 @@ class UserForecast:
         if isinstance(users, KubeFailure):
             return users
         for user in users:
-            fate = _fate_of_copy(user) if user.kind.source else await self.fate_of(user)
+            fate = await (self._fate_of_copy(user, source) if user.kind.source else self.fate_of(user))
             if isinstance(fate, KubeFailure):
                 return fate
             if fate is not UserFate.LEAVES and user.uid != self._ctx.parent.metadata.uid:
                 return AwaitedSource(source, user)
         return None
+
+    async def _fate_of_copy(self, copy: OtherObject, source: OtherObject) -> UserFate | KubeFailure:
+        """Another copy counts only if it cannot be deleted. A person who has seen the source wait may go one by one."""
+        ctx, source_deleted_at = self._ctx, source.meta.deletionTimestamp or self._ctx.now
+        if copy.reason == "DeletionBlocked":
+            return UserFate.WAITS
+        if (ctx.parent.metadata.deletionTimestamp or ctx.now) >= source_deleted_at + ctx.settings.deletion_delay:
+            return UserFate.LEAVES
+        namespaces = await read_namespace_annotations([copy], self._kube, self._deadline)
+        if isinstance(namespaces, KubeFailure):
+            return namespaces
+        policies = policies_of(ctx, copy, namespaces)
+        return UserFate.WAITS if policies.protected or policies.suspended or policies.observing else UserFate.LEAVES
 
     async def _is_free_to_begin(self, root: OtherObject) -> bool | KubeFailure:
         if root.uid in self._can_begin or root.reason != "InUse":

@@ -1,6 +1,6 @@
 """Collects the facts for a deletion: first from Kubernetes (`deletion_tree`), and then from the cloud."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from hooks.aruba.engine.observe.claimants import CandidateCache
@@ -14,12 +14,14 @@ from hooks.aruba.engine.observe.dependents import (
     has_cascade_started,
     list_dependents,
 )
-from hooks.aruba.engine.observe.holders import find_hold
+from hooks.aruba.engine.observe.holders import Hold, HoldFinder
 from hooks.aruba.engine.observe.leftovers import find_leftovers, find_presets
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
 from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents, find_unmanaged
 from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.model.annotations import USED_BY
 from hooks.aruba.model.ports import CloudPort, Ports
@@ -88,15 +90,13 @@ async def _read_cloud(
     deadline = lister.deadline
     if not facts.deletes_resource:
         return await _read_descendants_in_cloud(ctx, facts, cloud, deadline)
-    if not facts.may_exist or (dependents.outside_users and not dependents.copies_await_check):
+    if not facts.may_exist or (dependents.outside_users and not facts.copies):
         return facts
     resource_id = observation.live.id if observation.live is not None else ctx.previous.resource_id
     is_next = observation.live is not None and not dependents.children
-    if (facts.deletes_children or is_next) and ctx.path and resource_id and not dependents.outside_users:
-        since, uri = max(deletion_requested_at(ctx), ctx.now - MaxAge.TO_CONFIRM), f"{ctx.path}/{resource_id}"
-        holders = (holder for holder in ctx.kind.held_by if holder.risk and not _accepts_risk(ctx, holder.collection))
-        holds = [await find_hold(ctx, holder, uri, since, cloud, deadline) for holder in holders]
-        facts = facts._replace(holds=tuple(holds))
+    if (facts.deletes_others_first or is_next) and ctx.path and resource_id:
+        own = {ctx.as_object: f"{ctx.path}/{resource_id}"}
+        facts = facts._replace(holds=await _find_holds(ctx, facts, own, cloud, deadline))
     if not facts.deletes_children:
         return facts
     unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
@@ -123,11 +123,34 @@ async def _read_descendants_in_cloud(
     ctx: Context, facts: DeletionFacts, cloud: CloudPort, deadline: Deadline
 ) -> DeletionFacts:
     """Adds the contents of the resources that are deleted although this one is kept, as in an adopted project."""
-    lost = {descendant.object.uid for descendant in facts.descendants if descendant.loses_resource}
+    lost = {descendant.object.uid: descendant.object for descendant in facts.descendants if descendant.loses_resource}
     if not (lost and ctx.path) or ctx.tenant_violations:
         return facts
     unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
-    return facts._replace(unmanaged=tuple(found for found in unmanaged if found.container.uid in lost))
+    held = {other: reference_uri(other) for other in lost.values() if other.id and not ctx.as_object.allows_deletion}
+    holds = await _find_holds(ctx, facts, held, cloud, deadline)
+    return facts._replace(holds=holds, unmanaged=tuple(found for found in unmanaged if found.container.uid in lost))
+
+
+async def _find_holds(
+    ctx: Context, facts: DeletionFacts, uris: Mapping[OtherObject, str], cloud: CloudPort, deadline: Deadline
+) -> tuple[Hold, ...]:
+    """Finds the copies of these resources that no deletion of an object would remove.
+
+    If nothing else is deleted first, the DELETE itself looks for the copies that make the cloud refuse it.
+    """
+    since = max(deletion_requested_at(ctx), ctx.now - MaxAge.TO_CONFIRM)
+    described = (*facts.copies, *facts.descendants)
+    kept = {item.object.uid for item in described if item.keeps_resource}
+    others = (other for item in described for other in (item.object, *item.outside_users) if other.uid not in kept)
+    finder = HoldFinder(ctx, since, cloud, deadline, others)
+    holds = [
+        await finder.find(target, holder, uri)
+        for target, uri in uris.items()
+        for holder in target.kind.held_by
+        if (not _accepts_risk(ctx, target, holder.collection) if holder.risk else facts.deletes_others_first)
+    ]
+    return tuple(holds)
 
 
 async def _find_unmanaged_in_tree(
@@ -144,8 +167,8 @@ def _contents_since(ctx: Context) -> datetime:
     return max(deletion_requested_at(ctx), ctx.now - MaxAge.OF_HOLDERS_AFTER_REFUSAL)
 
 
-def _accepts_risk(ctx: Context, collection: str) -> bool:
-    """Whether `allow-delete` is set on the object, or on a deleted owner that the same copies would hold."""
+def _accepts_risk(ctx: Context, target: OtherObject, collection: str) -> bool:
+    """Whether `allow-delete` is set on the target, or on a deleted owner that the same copies would hold."""
     owners = (owner.object for owner in ctx.ancestors if owner.verified and owner.object.deleting)
-    held = (other for other in (ctx.as_object, *owners) if any(h.collection == collection for h in other.kind.held_by))
+    held = (other for other in (target, *owners) if any(h.collection == collection for h in other.kind.held_by))
     return any(other.allows_deletion for other in held)

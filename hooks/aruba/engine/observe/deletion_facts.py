@@ -58,11 +58,18 @@ class DeletionFacts(NamedTuple):
     fates: Mapping[str, UserFate] = MappingProxyType({})
     """What happens to the outside users of the object and of its descendants, by UID."""
     holds: tuple[Hold, ...] = ()
-    """The copies that the deletion would put at risk."""
+    """The copies that remain in the cloud, and so prevent the deletion of this resource or of a descendant's."""
+    copies: tuple[Descendant, ...] = ()
+    """The objects of the copies of this resource."""
     endangered: tuple[Descendant, ...] = ()
     """The objects of the references `may_delete`, also those that do not exist."""
     leftovers: Leftovers = Leftovers()
     awaited_source: AwaitedSource | None = None
+
+    @property
+    def deletes_others_first(self) -> bool:
+        """Whether children or copies are deleted before this resource, so that all obstacles must be known now."""
+        return self.deletes_children or bool(self.copies)
 
 
 class DeletionState(NamedTuple):

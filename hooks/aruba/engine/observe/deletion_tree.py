@@ -18,13 +18,18 @@ from hooks.aruba.engine.observe.dependents import (
     list_users,
 )
 from hooks.aruba.engine.observe.observation import Observation
-from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations, was_recovered
+from hooks.aruba.engine.observe.other_policies import (
+    as_parent,
+    is_kept,
+    policies_of,
+    read_namespace_annotations,
+)
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.owners import read_source
-from hooks.aruba.engine.read.policies import Policies, keeps_resource
-from hooks.aruba.engine.read.status import origin_of, read_status
+from hooks.aruba.engine.read.policies import Policies
+from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import INSTALLATION, create_attempt
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
@@ -83,7 +88,12 @@ async def read_tree(
     source = await _find_awaited_source(ctx, lister) if facts.deletes_resource and facts.may_exist else None
     if isinstance(source, KubeFailure):
         return source
+    namespaces = await read_namespace_annotations(dependents.copies, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return namespaces
+    copies = tuple(_build_descendant(ctx, copy, namespaces, ()) for copy in dependents.copies)
     facts = facts._replace(descendants=descendants, claims=claims, endangered=endangered, awaited_source=source)
+    facts = facts._replace(copies=copies)
     return await _forecast_users(ctx, facts, lister) if facts.deletes_children else facts
 
 
@@ -203,13 +213,12 @@ def _build_descendant(
 ) -> Descendant:
     parent, policies = as_parent(other), policies_of(ctx, other, namespaces)
     previous, attempt = read_status(parent), create_attempt(parent.metadata)
-    keeps = keeps_resource(policies, origin_of(previous, parent.metadata, attempt, other.kind.names.singular))
     manager = ctx.installation.other_manager(other.annotation(INSTALLATION), other.uid, previous.installation)
     return Descendant(
         other,
         policies,
         has_resource=bool(previous.resource_id or attempt.at) and not (previous.deletion_sent or other.handed_over),
-        keeps_resource=keeps and (policies.deletion == "orphan" or not was_recovered(other)),
+        keeps_resource=is_kept(other, policies),
         managed_elsewhere=bool(manager),
         stuck=other.reason in ("Ambiguous", "TenantNotAllowed") or (other.deleting and other.reason == "CloudFailed"),
         outside_users=users,

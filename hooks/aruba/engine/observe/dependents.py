@@ -63,9 +63,9 @@ class Dependents(NamedTuple):
         return DependentState.IN_USE if self.users else DependentState.NONE
 
     @property
-    def copies_await_check(self) -> bool:
-        """Whether the only outside users are deleted copies, which wait until this object has checked its tree."""
-        return bool(self.children) and all(user.kind.source and user.deleting for user in self.outside_users)
+    def copies(self) -> tuple[OtherObject, ...]:
+        """The copies among the outside users. Their deletion may wait until this object has checked everything else."""
+        return tuple(user for user in self.outside_users if user.kind.source)
 
     def deletable_children(self) -> tuple[OtherObject, ...]:
         """Returns the children to delete now: a child waits while a sibling of another kind may use it.
@@ -126,7 +126,7 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
         return None
     cached = _cached_dependents(ctx, related)
     under_way = cached.children and has_cascade_started(ctx.previous.raw) and not cached.need_writes()
-    return cached if (cached.outside_users and not cached.copies_await_check) or under_way else None
+    return cached if (cached.outside_users and not cached.copies) or under_way else None
 
 
 def _cached_dependents(ctx: Context, related: Related) -> Dependents:

@@ -1,10 +1,12 @@
 """Finds the cloud resources that a deletion would endanger, such as the snapshots and backups of a volume."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.model.annotations import ALLOW_DELETE, tag_of
 from hooks.aruba.model.backup_chain import ChainLink, later_increments
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
@@ -13,6 +15,7 @@ from hooks.aruba.model.live import Live, dig, last_segment
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.deadline import Deadline
+from hooks.common.text import list_first
 from hooks.common.times import parse_time
 
 _WITHOUT_DATA = (StateClass.FAILED, StateClass.DELETING, StateClass.GONE)
@@ -21,6 +24,7 @@ _WITHOUT_DATA = (StateClass.FAILED, StateClass.DELETING, StateClass.GONE)
 class Hold(NamedTuple):
     """The resources of one collection that depend on the resource that is being deleted."""
 
+    target: OtherObject
     holder: Holder
     rows: tuple[Live, ...] = ()
     failure: Failure | None = None
@@ -34,33 +38,52 @@ class Hold(NamedTuple):
     def reason(self) -> str:
         return f"{self.collection.capitalize()}Exist"
 
-
-async def find_hold(
-    ctx: Context, holder: Holder, uri: str, since: datetime, cloud: CloudPort, deadline: Deadline
-) -> Hold:
-    """Lists the holder's collection, and returns what depends on the resource at `uri`."""
-    project = ctx.kind.collection.ids(ctx.path or "").get("project", "")
-    path = f"/projects/{project}/providers/{holder.collection}"
-    listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
-    if isinstance(listing, Failure):
-        return Hold(holder, failure=listing._replace(sent=False))
-    if holder.increments:
-        rows = _later_increments(holder, last_segment(uri), listing.rows)
-    else:
-        rows = [row for row in listing.rows if _depends_on(row, holder, uri, ctx.as_object.allows_deletion)]
-    text = f"the list at {path} is incomplete, so the operator deletes nothing"
-    return Hold(holder, tuple(rows), None if listing.complete else Failure(Cause.TECHNICAL, text, sent=False))
+    def describe(self) -> str:
+        """Returns a clause that names the rows, with the next step if one of them may belong to another resource."""
+        names = list_first([_describe_row(self.holder, row) for row in self.rows])
+        if self.holder.risk:
+            return f"the cloud lists {self.collection} that may be lost with it, because {self.holder.risk}: {names}"
+        text = f"it still has {self.collection}: {names}"
+        advice = f"If those belong to other resources, set the annotation {ALLOW_DELETE}: {self.target.name}"
+        return text if all(_source_of(row, self.holder.by) for row in self.rows) else f"{text}. {advice}"
 
 
-def source_of(row: Live, member: str) -> str:
+class HoldFinder:
+    """Finds holds in listings that are not older than `since`. The resources of the `leaving` objects do not count."""
+
+    def __init__(
+        self, ctx: Context, since: datetime, cloud: CloudPort, deadline: Deadline, leaving: Iterable[OtherObject] = ()
+    ) -> None:
+        self._tenant, self._since, self._cloud, self._deadline = ctx.tenant, since, cloud, deadline
+        # An object has no ID yet while its create is under way.
+        self._leaving = {mark for other in leaving for mark in (other.id.lower(), tag_of(other.meta)) if mark}
+
+    async def find(self, target: OtherObject, holder: Holder, uri: str) -> Hold:
+        """Lists the holder's collection, and returns what depends on the target's resource at `uri`."""
+        project = target.kind.collection.ids(uri.rpartition("/")[0]).get("project", "")
+        path = f"/projects/{project}/providers/{holder.collection}"
+        listing = await self._cloud.list_resources(self._tenant, path, self._since, self._deadline, proof=True)
+        if isinstance(listing, Failure):
+            return Hold(target, holder, failure=listing._replace(sent=False))
+        rows = [row for row in listing.rows if self._leaving.isdisjoint((row.id.lower(), *row.tags))]
+        if rows and holder.increments:
+            rows = [row for row in _later_increments(holder, last_segment(uri), listing.rows) if row in rows]
+        else:
+            rows = [row for row in rows if _depends_on(row, holder, uri, target.allows_deletion)]
+        text = f"the list at {path} is incomplete, so the operator deletes nothing"
+        failure = None if listing.complete else Failure(Cause.TECHNICAL, text, sent=False)
+        return Hold(target, holder, tuple(rows), failure)
+
+
+def _source_of(row: Live, member: str) -> str:
     """Returns the ID or name to which a property refers, in lower case; empty if the response lacks it."""
     value = row.get(member)
     return last_segment(dig(value, "uri") or value)
 
 
-def describe_holder(holder: Holder, row: Live) -> str:
+def _describe_row(holder: Holder, row: Live) -> str:
     """Names a resource that prevents a deletion, and the member that would have shown whether it really does."""
-    members = (name for name in (holder.by, holder.parent) if name and not source_of(row, name))
+    members = (name for name in (holder.by, holder.parent) if name and not _source_of(row, name))
     paths = [f"properties.{name}{'' if '.' in name else '.uri'}" for name in members]
     unknown = f", whose source is unknown without {' and '.join(paths)}" if paths else ""
     return f"{row.name!r} ({row.id}){unknown}"
@@ -69,13 +92,13 @@ def describe_holder(holder: Holder, row: Live) -> str:
 def _depends_on(row: Live, holder: Holder, uri: str, allows_deletion: bool) -> bool:
     state = classify_state(States.SHOWN, row.state)
     if not holder.risk:
-        source = source_of(row, holder.by)
+        source = _source_of(row, holder.by)
         return (source == last_segment(uri) or not (source or allows_deletion)) and state is not StateClass.GONE
     expected = {holder.by: unstamped(uri.rpartition("/")[2]).lower()}
     if holder.parent:
         expected[holder.parent] = last_segment(uri.rsplit("/", 2)[0])
     # Nothing but this check protects the copy, so one that does not show its source counts too.
-    return state not in _WITHOUT_DATA and all(source_of(row, name) in ("", value) for name, value in expected.items())
+    return state not in _WITHOUT_DATA and all(_source_of(row, name) in ("", value) for name, value in expected.items())
 
 
 def _later_increments(holder: Holder, own_id: str, rows: Sequence[Live]) -> list[Live]:
@@ -84,9 +107,9 @@ def _later_increments(holder: Holder, own_id: str, rows: Sequence[Live]) -> list
     own = next((row for row in rows if row.id.lower() == own_id), None)
     if own is None or classify_state(States.SHOWN, own.state) in _WITHOUT_DATA:
         return []
-    source, links = source_of(own, holder.by), {}
+    source, links = _source_of(own, holder.by), {}
     for row in rows:
-        state, row_source = classify_state(States.SHOWN, row.state), source_of(row, holder.by)
+        state, row_source = classify_state(States.SHOWN, row.state), _source_of(row, holder.by)
         is_increment = str(row.get(member)).lower() == incremental.lower()
         if state not in _WITHOUT_DATA and (row_source == source or not (source and row_source)):
             complete = state is StateClass.READY and bool(source and row_source and row.get(member))

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.policies import Policies, namespace_annotations, read_policies
-from hooks.aruba.engine.read.status import ADOPTED
+from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace_annotations, read_policies
+from hooks.aruba.engine.read.status import ADOPTED, origin_of, read_status
 from hooks.aruba.model.annotations import PROTECTION, REQUESTED, create_attempt
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.phases import API_VERSION
@@ -39,6 +39,13 @@ def as_parent(other: OtherObject) -> Parent:
     """Returns the object as the parent of a webhook call."""
     type_meta = {"apiVersion": API_VERSION, "kind": other.kind.names.kind}  # objects in a list may lack both
     return Parent.model_validate((other.raw or {}) | type_meta)
+
+
+def is_kept(other: OtherObject, policies: Policies) -> bool:
+    """Whether the resource of another object is kept when that object is deleted."""
+    parent = as_parent(other)
+    origin = origin_of(read_status(parent), parent.metadata, create_attempt(other.meta), other.kind.names.singular)
+    return keeps_resource(policies, origin) and (policies.deletion == "orphan" or not was_recovered(other))
 
 
 def was_recovered(other: OtherObject) -> bool:

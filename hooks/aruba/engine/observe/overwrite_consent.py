@@ -1,7 +1,7 @@
 """Decides whether a create may overwrite the data of another resource: with consent, and once (protocol §18)."""
 
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
-from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import as_parent, is_kept, policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.owners import read_ancestors
@@ -107,11 +107,10 @@ async def _check_siblings(ctx: Context, target: OtherObject, kube: KubePort, dea
     if isinstance(guarded, KubeFailure):
         text = f"The operator cannot check whether another {target.kind} is protected, and tries again: {guarded.text}"
         return Violation(NO_CONSENT, text, NO_CONSENT)
-    by_uid = bool(_reason_to_require_uid(ctx, target))
     for other, cause in guarded:
-        if not _consents(ctx, other, by_uid):
+        if not _consents(ctx, other, by_uid=True):  # a name would also allow a later restore of the sibling itself
             text = f"{other} {cause}, and does not allow this restore. Nothing was sent. To allow it, run"
-            return Violation(NO_CONSENT, f"{text}: {_consent_command(ctx, other, by_uid)}", NO_CONSENT)
+            return Violation(NO_CONSENT, f"{text}: {_consent_command(ctx, other, by_uid=True)}", NO_CONSENT)
     return None
 
 
@@ -138,7 +137,7 @@ async def _list_guarded_siblings(
         policies = policies_of(ctx, other, namespaces)
         if policies.protected:
             return "is protected"
-        if policies.deletion == "orphan":
+        if is_kept(other, policies):
             return "must be kept"
         if other.namespace != target.namespace:
             return "is in another Namespace"

@@ -6,21 +6,20 @@ The API refuses it too, but often without saying which resource is in the way.
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 
-from hooks.aruba.engine.observe.holders import describe_holder, find_hold, source_of
+from hooks.aruba.engine.observe.holders import HoldFinder
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.overwrite_consent import check_consent, overwrite_target
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import ALLOW_DELETE, ON_EXTERNAL_DELETE, CreateMark, is_copy
+from hooks.aruba.model.annotations import ON_EXTERNAL_DELETE, CreateMark, is_copy
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Pointer, rule
 from hooks.aruba.model.live import Live, in_use, last_segment, linked
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.common.deadline import Deadline
-from hooks.common.text import list_first
 
 LOST_COPY = (
     "The annotations of this manifest refer to a resource that no longer exists in the cloud. The operator does not "
@@ -152,13 +151,11 @@ async def _describe_holder(ctx: Context, holder: str, ports: Ports, deadline: De
 
 async def check_delete_blockers(ctx: Context, uri: str, ports: Ports, deadline: Deadline) -> Failure | None:
     """Checks before a DELETE for resources that depend on the resource at `uri`, such as snapshots of a volume."""
+    finder = HoldFinder(ctx, ports.clock.now() - MaxAge.OF_HOLDERS, ports.cloud, deadline)
     for holder in (holder for holder in ctx.kind.held_by if not holder.risk):
-        hold = await find_hold(ctx, holder, uri, ports.clock.now() - MaxAge.OF_HOLDERS, ports.cloud, deadline)
+        hold = await finder.find(ctx.as_object, holder, uri)
         if hold.rows:
-            text = f"it still has {hold.collection}: {list_first([describe_holder(holder, row) for row in hold.rows])}"
-            if not all(source_of(row, holder.by) for row in hold.rows):
-                advice = f"set the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name}"
-                text += f". If those belong to other resources, {advice}"
+            text = hold.describe()
             return Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason=hold.reason)
         if hold.failure is not None:
             return hold.failure

@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.bindings import recorded_bindings
 from hooks.aruba.engine.read.moves import follow_rename
-from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import NO_ANNOTATIONS, Policies, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
-from hooks.aruba.model.annotations import recorded_path
+from hooks.aruba.model.annotations import recorded_path, user_label
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
@@ -77,11 +77,28 @@ async def read_source(
             continue
         for resource_id in copy.recorded_ids(field):
             stub = OtherObject(catalog[field.to.kind], *ref, None)
-            source = await _read_ancestor(stub, resource_id, "", None, kube, deadline)
+            source = await _read_by_id(stub, resource_id, copy, kube, deadline)
             if isinstance(source, KubeFailure):
                 return source
             sources += [source] if source.verified else []
     return tuple(sorted(sources, key=lambda source: len(source.object.kind.collection.placeholders)))
+
+
+async def _read_by_id(
+    named: OtherObject, resource_id: str, copy: OtherObject, kube: KubePort, deadline: Deadline
+) -> Ancestor | KubeFailure:
+    """Reads the named object, or else the one that has its resource now and that counts the copy among its users."""
+    source = await _read_ancestor(named, resource_id, "", None, kube, deadline)
+    if isinstance(source, KubeFailure) or source.verified:
+        return source
+    listed = await kube.list_objects(named.kind.names.plural, "", deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    labels = copy.metadata.get("labels") or {}
+    for other in (wrap_object(named.kind, raw) for raw in listed):
+        if other.id.lower() == resource_id.lower() and user_label(other.uid) in labels:
+            return await _read_ancestor(other, resource_id, "", None, kube, deadline)
+    return source
 
 
 def _bound_reference(previous: PreviousStatus, name: str) -> tuple[str, str] | None:
