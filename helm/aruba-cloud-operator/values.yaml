@@ -184,11 +184,16 @@ metacontroller:
   args: ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"]
   # Metacontroller's requests per second, doubled for bursts; ignored if you change `args`
   requestLimit: 500
-  # Metacontroller's resource requests and limits; unless you change them, its memory is limited to 2Gi
+  # Metacontroller's resource requests and limits; unless you change them, the next two values set its memory
   resources:
     requests:
       cpu: "50m"
       memory: "128Mi"
+  # Metacontroller's memory request, which `install` raises in a large cluster; ignored if you change
+  # `resources`
+  memoryRequest: "128Mi"
+  # Metacontroller's memory limit, which `install` raises in a large cluster; ignored if you change `resources`
+  memoryLimit: "2Gi"
   # fields that override Metacontroller's startup probe, which allows ten minutes, such as `{failureThreshold:
   # 240}`
   startupProbe: {}

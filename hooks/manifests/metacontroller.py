@@ -11,6 +11,7 @@ from hooks.manifests.yaml_writer import banner, render_manifest
 
 VERSION = "4.17.2"
 _GROUP = "metacontroller.k8s.io"
+_MEMORY = {"type": "string", "pattern": r"^[0-9]+(\.[0-9]+)?[MG]i?$"}
 _SCOPES = (("CompositeController", "Cluster"), ("DecoratorController", "Cluster"), ("ControllerRevision", "Namespaced"))
 """Metacontroller watches all three kinds, even if there are no objects of them."""
 
@@ -47,7 +48,19 @@ METACONTROLLER_VALUES = (
         "metacontroller.resources",
         {"requests": {"cpu": "50m", "memory": "128Mi"}},
         {"type": "object"},
-        "Metacontroller's resource requests and limits; unless you change them, its memory is limited to 2Gi",
+        "Metacontroller's resource requests and limits; unless you change them, the next two values set its memory",
+    ),
+    ChartValue(
+        "metacontroller.memoryRequest",
+        "128Mi",
+        _MEMORY,
+        "Metacontroller's memory request, which `install` raises in a large cluster; ignored if you change `resources`",
+    ),
+    ChartValue(
+        "metacontroller.memoryLimit",
+        "2Gi",
+        _MEMORY,
+        "Metacontroller's memory limit, which `install` raises in a large cluster; ignored if you change `resources`",
     ),
     *probe_values("metacontroller", "Metacontroller's"),
     ChartValue(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Coroutine
 from typing import Any, NamedTuple
 
+from tests.bench import large_cluster
 from tests.bench.commands import commands
 from tests.bench.components import many_components
 from tests.bench.deletion import delete_all, delete_project
@@ -64,6 +65,8 @@ SCENARIOS = {
     "slow": Scenario(races.slow, (200,), needs=REAL),
     "one_change": Scenario(races.one_change, (5_000,), needs=REAL, default=False),
     "growth": Scenario(races.growth, (2_000,), needs=REAL, default=False),
+    "other_secrets": Scenario(large_cluster.secrets, (4_500,), needs=REAL, default=False),
+    "other_jobs": Scenario(large_cluster.jobs, (3_000,), needs=REAL, default=False),
     "replicas": Scenario(races.replicas, (50,), needs=REAL),
     "go_operator": Scenario(go_operator.race, (20,), needs=(*REAL, "GO_OPERATOR", "GO_OPERATOR_CRDS")),
 }

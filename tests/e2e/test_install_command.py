@@ -76,6 +76,27 @@ async def secrets(here: Site) -> dict[str, object]:
     return {item["metadata"]["name"]: item["data"] for item in items if "values" not in item["data"]}
 
 
+async def assert_teams_are_separated(here: Site) -> None:
+    """The team `shop` tries each way to the Component in `default`."""
+    own, other = {"sourceRef": {"blueprint": {"name": "own"}}}, {"name": "shop", "namespace": "default"}
+    attempts = {
+        "cross-namespace-sources": {"sourceRef": {"blueprint": other}},
+        "cross-namespace-dependencies": {**own, "dependencies": [other]},
+        "http-sources": {"sourceRef": {"httpRepository": {"url": f"{here.cloud}/artifact.tgz"}}},
+        "remote-clusters": {**own, "kubeConfig": {"secretRef": {"name": "own"}}},
+    }
+    items = [("Blueprint", "own", {"files": {"a.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}"}})]
+    items += [("Component", name, spec) for name, spec in attempts.items()]
+    base = {"apiVersion": "core.cs.sap.com/v1alpha1"}
+    objects = [{**base, "kind": kind, "metadata": {"name": name}, "spec": spec} for kind, name, spec in items]
+    here.write("attempts.yaml", yaml.safe_dump_all(objects))
+    await here.sh("kubectl -n shop apply -f attempts.yaml")
+    await here.sh("kubectl -n shop wait components --all --for=jsonpath='{.status.state}'=Error --timeout=90s")
+    for item in json.loads(await here.sh("kubectl -n shop get components -o json"))["items"]:
+        assert item["metadata"]["name"] in item["status"]["conditions"][0]["message"]
+    await here.sh("kubectl -n shop delete -f attempts.yaml --timeout=90s")
+
+
 async def test_install_again_uninstall_and_install(tmp_path: Path) -> None:
     async with packaged_site(tmp_path) as here:
         write_settings(here, metacontroller={"args": FAST})
@@ -92,6 +113,7 @@ async def test_install_again_uninstall_and_install(tmp_path: Path) -> None:
         admin = "kubectl auth can-i create clusterroles --as=system:serviceaccount:"
         for account in ("default:deployer", "component-system:component-operator-hooks"):
             await here.sh(admin + account, fails=True)
+        await assert_teams_are_separated(here)
 
         pods, stored, writes = await here.sh(PODS), await secrets(here), await here.writes()
         again = await here.sh("ARUBA_CLIENT_ID=another ARUBA_CLIENT_SECRET=example aruba-hooks install")

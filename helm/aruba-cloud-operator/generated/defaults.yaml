@@ -442,6 +442,16 @@ items:
     always: false
   - section:
       - metacontroller
+    name: memoryRequest
+    default: 128Mi
+    always: true
+  - section:
+      - metacontroller
+    name: memoryLimit
+    default: 2Gi
+    always: true
+  - section:
+      - metacontroller
     name: startupProbe
     default: {}
     always: true

@@ -78,10 +78,10 @@ def run(args: Namespace) -> int:
     async def report(cluster: ApiClient) -> int:
         checks, as_text = [], args.output == "text"
         async for name, finding in _run_all_checks(cluster, args, older_crds):
-            checks.append({"operator": name, **finding._asdict()})
+            checks.append({"operator": name, "level": finding.level, "what": finding.what, "fix": finding.fix})
             if as_text:
                 print_line(str(finding))
-        counts = Counter(check["level"] for check in checks)
+        counts = Counter(Level(check["level"]) for check in checks)
         if as_text:
             print(_summarize(counts))
         else:
@@ -116,10 +116,13 @@ async def _run_all_checks(
         yield "component", finding
 
 
-async def print_problems(cluster: ApiClient, operators: list[str]) -> bool:
-    """Runs all checks, and prints the warnings and failures and a summary. Returns whether no check failed."""
+async def check_operators(cluster: ApiClient, operators: list[str]) -> list[Finding]:
     async with outbound_client(timeout=10.0) as http:
-        findings = [finding for name in operators async for finding in _check_operator(name, cluster, http, "")]
+        return [finding for name in operators async for finding in _check_operator(name, cluster, http, "")]
+
+
+def print_problems(findings: list[Finding]) -> bool:
+    """Prints the warnings and failures, and a summary. Returns whether no check failed."""
     for finding in findings:
         if finding.level in (Level.WARN, Level.FAIL):
             print_line(f"  {finding}")

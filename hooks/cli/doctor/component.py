@@ -9,6 +9,7 @@ from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.installation import InstalledOperator, check_installation
 from hooks.cli.doctor.permissions import Permission, check_permissions, permissions_in, review_access
+from hooks.cli.doctor.teams import check_teams
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
@@ -40,6 +41,8 @@ async def check_component_operator(
     findings += await _check_own_permissions(cluster, installed, settings)
     if installed.account:
         findings += await _check_impersonation(cluster, installed.account, items, settings.default_service_account)
+        if loaded:
+            findings += await check_teams(cluster, loaded, installed.account, items)
         if loaded and not loaded.default_service_account:
             findings += await _check_without_default_account(cluster, installed.account, items)
     findings.append(await _check_random_key(cluster, settings.namespace, is_unused=listed == []))
@@ -98,17 +101,13 @@ async def _check_impersonation(
 async def _check_without_default_account(
     cluster: ApiClient, account: tuple[str, str], items: list[Raw]
 ) -> list[Finding]:
-    """Checks an installation without a default ServiceAccount, where Components get the operator's permissions."""
-    fix = "set default-service-account (docs/operate/teams-components.md)"
-    is_admin = await review_access(cluster, account, Permission("*", "*", "*"))
-    if is_admin is True:
-        return [warn("anyone who can create a Component has all permissions in the cluster", fix)]
+    """Names the Components that get the permissions of an operator which is no administrator."""
     identity_fields = ("serviceAccountName", "kubeConfig")
     no_account = [path_name(item) for item in items if not any(dig(item, "spec", field) for field in identity_fields)]
-    message = (
-        f"Components without a ServiceAccount have only the operator's limited permissions: {list_first(no_account)}"
-    )
-    return [warn(message, fix)] if no_account and is_admin is False else []
+    if not no_account or await review_access(cluster, account, Permission("*", "*", "*")) is not False:
+        return []
+    text = f"Components without a ServiceAccount have only the operator's limited permissions: {list_first(no_account)}"
+    return [warn(text, "set default-service-account (docs/operate/teams-components.md)")]
 
 
 async def _check_random_key(cluster: ApiClient, namespace: str, *, is_unused: bool) -> Finding:

@@ -32,7 +32,7 @@ async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], l
     if not isinstance(workloads, list):
         deployments = await cluster.list_items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
         workloads = [Workload("Deployment", item) for item in deployments] if isinstance(deployments, list) else []
-    servers = [workload for workload in workloads if _serves_components(workload)]
+    servers = [workload for workload in workloads if serves_components(workload)]
     advice = "The defaults apply, unless you set variables such as COMPONENT_DEFAULT_SERVICE_ACCOUNT"
     if len(servers) != 1:
         cause = f"it has {len(servers)} Deployments" if servers else "its Deployment was not found"
@@ -47,6 +47,6 @@ async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], l
     return {**sources.environ, **files}, notes
 
 
-def _serves_components(workload: Workload) -> bool:
+def serves_components(workload: Workload) -> bool:
     args = (str(arg) for spec in workload.containers for part in ("command", "args") for arg in spec.get(part) or ())
     return "--operator component" in " ".join(args).replace("=", " ")

@@ -22,6 +22,8 @@ class Finding(NamedTuple):
     level: Level
     what: str
     fix: str = ""
+    topic: str = ""
+    """Marks the findings that another command prints in its own way."""
 
     def __str__(self) -> str:
         """Formats the finding without control characters, because its text may come from any object in the cluster."""

@@ -8,6 +8,7 @@ from hooks.cli.doctor.controllers import ControllerReport, check_controllers
 from hooks.cli.doctor.crds import check_crds
 from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, fail, ok, skip, warn
+from hooks.cli.doctor.memory import check_memory
 from hooks.cli.doctor.metacontroller import check_metacontroller
 from hooks.cli.doctor.permissions import Permission, check_permissions
 from hooks.cli.doctor.rate_limits import KindLoad, check_limits
@@ -82,6 +83,8 @@ async def check_installation(
     mc_findings, metacontroller = check_metacontroller(workloads)
     if crd_report.local and metacontroller is None:
         mc_findings = [skip("Metacontroller not checked: in local mode, it runs outside the cluster")]
+    if metacontroller is not None:
+        mc_findings.append(await check_memory(cluster, metacontroller))
     listed_workloads = workloads if isinstance(workloads, list) else []
     servers = [await check_server(cluster, http, base, listed_workloads) for base in controller_report.base_urls]
     server_findings = [finding for server in servers for finding in server.findings]

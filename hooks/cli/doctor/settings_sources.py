@@ -63,7 +63,7 @@ async def read_sources(
 
     `prefix` is that of the variables. The objects with the `default_names` are read if the workload mounts none.
     """
-    environ, references = _read_environment(workload, prefix)
+    environ, references = read_environment(workload, prefix)
     mounted = tuple(dict.fromkeys(_mounted_objects(workload)))
     data: dict[str, dict[str, str]] = {"ConfigMap": {}, "Secret": {}}
     read_names, findings, secret_unreadable = [], [], False
@@ -129,7 +129,7 @@ def _referenced_objects(part: Any) -> Iterator[MountedObject]:
             yield MountedObject(kind, str(dig(part, *steps)), files)
 
 
-def _read_environment(workload: Workload | None, prefix: str) -> tuple[dict[str, str], frozenset[str]]:
+def read_environment(workload: Workload | None, prefix: str) -> tuple[dict[str, str], frozenset[str]]:
     """Returns the variables with plain values, and the names of those that refer to a Secret or ConfigMap."""
     containers: Iterable[Any] = workload.containers if workload is not None else ()
     found = [entry for container in containers for entry in container.get("env") or () if isinstance(entry, dict)]

@@ -8,14 +8,16 @@ import os
 import re
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from importlib.util import find_spec
 
 from hooks.cli import doctor
 from hooks.cli.deploy.values import add_value_options, merge_values
+from hooks.cli.doctor import teams
+from hooks.cli.doctor.finding import Finding
 from hooks.cli.install.api_key import read_offered_key
-from hooks.cli.install.charts import CHARTS, COMPONENT, OperatorChart
-from hooks.cli.install.values import Choices, choose_values, describe_permissions, split_choices
+from hooks.cli.install.charts import CHARTS, OperatorChart
+from hooks.cli.install.values import Choices, choose_values, split_choices
 from hooks.cli.shared.arguments import report_errors
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, cluster_access, with_cluster
 from hooks.cli.shared.formatting import print_message, print_stderr
@@ -23,6 +25,7 @@ from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import BOTH
 from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.text import capitalize
 from hooks.common.times import parse_duration
 
 EXAMPLES = """
@@ -38,7 +41,9 @@ def add_arguments(parser: ArgumentParser) -> None:
     add_installation_options(parser, "operators to install (default: those that the cluster has, or else both)")
     help_text = "location of the images, such as registry.example/team (default: that of the last run or the release)"
     parser.add_argument("--registry", type=_parse_registry, default="", help=help_text)
-    help_text = "allow Components only in this Namespace, and make them administrators only of it; repeatable"
+    help_text = (
+        "allow Components only in this Namespace, as its administrators, and separate it from others; repeatable"
+    )
     parser.add_argument(
         "--restrict-to", type=_parse_namespace, action="append", default=[], metavar="NAMESPACE", help=help_text
     )
@@ -105,12 +110,13 @@ def _install(args: Namespace, choices: Choices) -> int:
         targets = await Installer(cluster, Helm(cluster_access(args)), request, print_message).run()
         charts = [target.installation.chart for target in targets]
         print_message("Checking the installation")
-        if not await doctor.print_problems(cluster, [name for name, chart in CHARTS.items() if chart in charts]):
+        findings = await doctor.check_operators(cluster, [name for name, chart in CHARTS.items() if chart in charts])
+        if not doctor.print_problems([finding for finding in findings if finding.topic != teams.TOPIC]):
             raise CommandError("a check failed. Apply the fix that it names, and run the command again")
-        for installation, values in targets:
-            print_message(f"The {installation.chart.title} is ready.")
-            if installation.chart is COMPONENT:
-                print_message(describe_permissions(values))
+        for chart in charts:
+            print_message(f"The {chart.title} is ready.")
+        for line in _as_sentences(finding for finding in findings if finding.topic == teams.TOPIC):
+            print_message(line)
         return 0
 
     return with_cluster("install", args, install)
@@ -127,10 +133,15 @@ def _export(args: Namespace, choices: Choices) -> int:
     ]
     for chart, _, values in chosen:
         check_image(chart, values)
-        if chart is COMPONENT:
-            print_stderr("install", f"{describe_permissions(values)}")
-    sys.stdout.write(export_manifests(chosen, choices.restrict_to))
+    text, findings = export_manifests(chosen, choices.restrict_to)
+    print_stderr("install", *_as_sentences(findings))
+    sys.stdout.write(text)
     return 0
+
+
+def _as_sentences(findings: Iterable[Finding]) -> Iterator[str]:
+    for finding in findings:
+        yield f"{capitalize(finding.what)}. {capitalize(finding.fix)}".strip()
 
 
 def _parse_namespace(text: str) -> str:

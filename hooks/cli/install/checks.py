@@ -2,9 +2,10 @@
 
 import asyncio
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from hooks.cli.doctor.component_objects import find_sap_operators
+from hooks.cli.doctor.teams import GUIDE, TeamOption
 from hooks.cli.install import api
 from hooks.cli.install.charts import ARUBA
 from hooks.cli.install.installations import ChartInstallation
@@ -82,14 +83,22 @@ def check_installation(
         )
 
 
-async def check_restriction(cluster: ApiClient, allowed: list[str], protected: set[str]) -> None:
-    """Raises `CommandError` if restricting Components to these Namespaces would be ineffective, or would stop some."""
+async def check_restriction(
+    cluster: ApiClient, allowed: list[str], protected: set[str], closing: Sequence[TeamOption] = ()
+) -> None:
+    """Raises `CommandError` if these Namespaces and options would be ineffective, or would stop Components."""
     check_namespaces(allowed, protected)
     components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
     if outside := [path_name(item) for item in components if meta(item)["namespace"] not in allowed]:
         raise CommandError(
             f"--restrict-to would stop the Components {list_first(outside)}. Add their Namespaces with --restrict-to"
         )
+    for option in closing:
+        if users := [path_name(item) for item in components if option.is_used_by(item)]:
+            raise CommandError(
+                f"--restrict-to would stop the Components {list_first(users)}, because they {option.feature}. Change "
+                f"them first, or set the Component operator's value options.{option.name} yourself ({GUIDE})"
+            )
 
 
 def check_namespaces(allowed: Iterable[str], protected: set[str]) -> None:

@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.credentials.credential import Credential
+from hooks.cli.doctor.memory import estimate_memory
 from hooks.cli.install import api, metacontroller
 from hooks.cli.install.api_key import choose_key, from_secret, to_secret
 from hooks.cli.install.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
@@ -23,13 +24,17 @@ from hooks.cli.install.values import (
     choose_values,
     chooses_metacontroller,
     has_metacontroller,
+    missing_team_options,
+    raise_memory,
     shared_metacontroller,
     split_choices,
+    with_closed,
 )
 from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.workloads import Workload, list_workloads
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import merge_values
 
 
@@ -89,9 +94,11 @@ class Installer:
         workloads = await list_workloads(self._cluster)
         if not isinstance(workloads, list):
             raise CommandError(f"cannot list the workloads: {workloads.text if workloads else 'they are not served'}")
-        with_choices = zip(chosen, split_choices(request.choices, [item.chart for item in chosen]), strict=True)
+        charts = [item.chart for item in chosen]
+        chosen_by = dict(zip(charts, split_choices(request.choices, charts), strict=True))
         targets: list[PlannedInstallation] = []
-        for item, choices in sorted(with_choices, key=lambda pair: not has_metacontroller(pair[1].values)):
+        for item in sorted(chosen, key=lambda item: not has_metacontroller(chosen_by[item.chart].values)):
+            choices = chosen_by[item.chart]
             values = choose_values(item.chart, item.values, choices, installed=item.release is not None)
             version = chart_metadata(item.chart)["version"]
             check_installation(item, effective_values(item.chart, values), version, request.namespace, workloads)
@@ -102,14 +109,40 @@ class Installer:
             ]
             if not chooses_metacontroller(choices.values):
                 values = await self._with_metacontroller(PlannedInstallation(item, values), others, workloads)
-            render_chart(item.chart, item.name, item.namespace, values)
             if item.chart is COMPONENT and request.choices.restrict_to:
-                protected = {other.namespace for other in found}
-                protected.add(dig(effective_values(item.chart, values), "metacontroller", "namespace"))
-                await check_restriction(self._cluster, values["rbac"]["namespaces"], protected)
+                values = await self._separate_teams(PlannedInstallation(item, values), found)
             targets.append(PlannedInstallation(item, values))
+        objects = [
+            obj for item, values in targets for obj in render_chart(item.chart, item.name, item.namespace, values)
+        ]
         await metacontroller.check_crd(self._cluster)
-        return targets
+        return [await self._with_memory(target, chosen_by[target.installation.chart], objects) for target in targets]
+
+    async def _with_memory(
+        self, target: PlannedInstallation, choices: Choices, objects: list[Raw]
+    ) -> PlannedInstallation:
+        """Gives the chart's own Metacontroller enough memory for this cluster and the planned `objects`."""
+        installation, values = target
+        if not has_metacontroller(values) or dig(values, "metacontroller", "resources"):
+            return target
+        estimate = await estimate_memory(self._cluster, objects)
+        if isinstance(estimate, KubeFailure):
+            self._report(f"Metacontroller's memory limit is not changed, because its need is unknown: {estimate.text}")
+            return target
+        if not (raised := raise_memory(effective_values(installation.chart, values), choices.values, estimate)):
+            return target
+        changes = " and ".join(f"metacontroller.{key} to {value}" for key, value in raised.items())
+        self._report(f"Metacontroller needs {estimate}: raising {changes}")
+        return target._replace(values=merge_values(values, {"metacontroller": raised}))
+
+    async def _separate_teams(self, target: PlannedInstallation, found: list[ChartInstallation]) -> Raw:
+        """Checks `--restrict-to`, and closes the options for teams, unless the operator has run with them before."""
+        installation, values = target
+        closing = [] if installation.version else missing_team_options(values)
+        protected = {other.namespace for other in found}
+        protected.add(dig(effective_values(installation.chart, values), "metacontroller", "namespace"))
+        await check_restriction(self._cluster, values["rbac"]["namespaces"], protected, closing)
+        return with_closed(values, closing)
 
     async def _with_metacontroller(
         self, target: PlannedInstallation, others: list[PlannedInstallation], workloads: list[Workload]

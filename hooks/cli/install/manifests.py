@@ -2,7 +2,11 @@
 
 from collections.abc import Iterator, Sequence
 
-from hooks.cli.install.charts import ARUBA, CHARTS, OperatorChart
+from hooks.cli.doctor.component_settings import serves_components
+from hooks.cli.doctor.finding import Finding
+from hooks.cli.doctor.settings_sources import read_environment
+from hooks.cli.doctor.teams import TeamSetup, describe_teams
+from hooks.cli.install.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.install.checks import check_namespaces
 from hooks.cli.install.helm import effective_values, metacontroller_crds, render_chart
 from hooks.cli.install.values import (
@@ -10,12 +14,16 @@ from hooks.cli.install.values import (
     api_key_secret,
     chooses_metacontroller,
     has_metacontroller,
+    missing_team_options,
     shared_metacontroller,
+    with_closed,
 )
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import merge_values
+from hooks.component.settings import Settings
 from hooks.manifests.yaml_writer import to_yaml
 
 _FIRST_KINDS = ("Namespace", "CustomResourceDefinition", "ServiceAccount")
@@ -42,14 +50,21 @@ def team_objects(namespace: str, account: str) -> tuple[Raw, Raw, Raw]:
     )
 
 
-def export_manifests(chosen: Sequence[tuple[OperatorChart, str, Raw]], restrict_to: Sequence[str]) -> str:
-    """Returns the manifests for charts with their Namespaces and values. A comment lists the Secrets to create."""
+def export_manifests(
+    chosen: Sequence[tuple[OperatorChart, str, Raw]], restrict_to: Sequence[str]
+) -> tuple[str, list[Finding]]:
+    """Returns the manifests for charts with their Namespaces and values, and how they separate teams.
+
+    A comment lists the Secrets to create.
+    """
     objects: list[Raw] = []
     commands: list[str] = []
     metacontroller = OWN_METACONTROLLER
     protected = {chart.namespace for chart in CHARTS.values()}
     for chart, namespace, given in sorted(chosen, key=lambda item: not has_metacontroller(item[2])):
         values = given if chooses_metacontroller(given) else merge_values(given, {"metacontroller": metacontroller})
+        if chart is COMPONENT and restrict_to:
+            values = with_closed(values, missing_team_options(values))
         if has_metacontroller(values):
             objects += metacontroller_crds(chart)
             metacontroller = shared_metacontroller(namespace)
@@ -72,7 +87,19 @@ def export_manifests(chosen: Sequence[tuple[OperatorChart, str, Raw]], restrict_
     header = ["These manifests contain no Secrets. Create them once, or with your own tool:"] * bool(
         commands
     ) + commands
-    return "".join(f"# {line}\n" for line in header) + "".join(f"---\n{to_yaml(item)}" for item in documents)
+    text = "".join(f"# {line}\n" for line in header) + "".join(f"---\n{to_yaml(item)}" for item in documents)
+    return text, _describe_teams(documents, has_cloud_kinds=any(chart is ARUBA for chart, _, _ in chosen))
+
+
+def _describe_teams(objects: list[Raw], *, has_cloud_kinds: bool) -> list[Finding]:
+    workloads = (Workload("Deployment", item) for item in objects if item["kind"] == "Deployment")
+    operator = next(filter(serves_components, workloads), None)
+    settings = operator and Settings.load({}, {}, read_environment(operator, Settings.PREFIX)[0]).settings
+    if operator is None or settings is None:
+        return []
+    is_cluster_wide = any("*" in rule.get("resources", ()) for item in objects for rule in item.get("rules") or ())
+    account = (operator.namespace, operator.account)
+    return describe_teams(TeamSetup(settings, account, is_cluster_wide, objects, has_cloud_kinds))
 
 
 def _for_gitops(item: Raw) -> Raw:

@@ -3,13 +3,18 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from hooks.cli.doctor.memory import MemoryEstimate
+from hooks.cli.doctor.teams import TEAM_OPTIONS, TeamOption
 from hooks.cli.install.charts import API_KEY_SECRET, ARUBA, CHARTS, COMPONENT, DEPLOYER, OperatorChart
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import merge_values
+from hooks.component.engine.read.workloads import parse_quantity
 
 OWN_METACONTROLLER: Raw = {"enabled": True}
+_SHARED_VALUES = ("controller", "commonLabels", "global", "networkPolicy", "serviceMonitor")
+"""Values that both charts have, and that may be equal in both, unlike an image or the choice of Metacontroller."""
 _METACONTROLLER_CHOICE = ("enabled", "namespace", "serviceAccount")
 
 
@@ -22,10 +27,12 @@ class Choices(NamedTuple):
 
 
 def split_choices(choices: Choices, charts: Sequence[OperatorChart]) -> list[Choices]:
-    """Returns the choices for each chart. Values for several charts are below the keys `aruba` and `component`."""
-    values, keys = choices.values, [key for chart in charts for key in CHARTS if CHARTS[key] is chart]
+    """Returns the choices for each chart. Values for only one of them are below the keys `aruba` and `component`."""
+    keys = [key for chart in charts for key in CHARTS if CHARTS[key] is chart]
+    shared = {key: value for key, value in choices.values.items() if key in _SHARED_VALUES}
+    values = {key: value for key, value in choices.values.items() if key not in shared}
     if values.keys() <= set(keys) and all(isinstance(part, dict) for part in values.values()):
-        return [choices._replace(values=values.get(key, {})) for key in keys]
+        return [choices._replace(values=merge_values(shared, values.get(key, {}))) for key in keys]
     if len(charts) == 1 and not values.keys() & CHARTS.keys():
         return [choices]
     raise CommandError(
@@ -52,6 +59,15 @@ def choose_values(chart: OperatorChart, previous: Raw, choices: Choices, *, inst
     return values if installed else _with_default_secrets(chart, values)
 
 
+def missing_team_options(values: Raw) -> list[TeamOption]:
+    """Returns the options for teams that the values leave open by default, rather than by the user's choice."""
+    return [option for option in TEAM_OPTIONS if dig(values, "options", option.name) is None]
+
+
+def with_closed(values: Raw, options: Sequence[TeamOption]) -> Raw:
+    return merge_values(values, {"options": {option.name: option.closed for option in options}})
+
+
 def chooses_metacontroller(values: Raw) -> bool:
     """Whether the values already say which Metacontroller calls the operator."""
     return any(dig(values, "metacontroller", key) is not None for key in _METACONTROLLER_CHOICE)
@@ -66,23 +82,18 @@ def shared_metacontroller(namespace: str, account: str = "metacontroller") -> Ra
     return {"namespace": namespace, "serviceAccount": account}
 
 
+def raise_memory(effective: Raw, chosen: Raw, estimate: MemoryEstimate) -> Raw:
+    """Returns the values below `metacontroller` that are too low. `chosen` has those of this run, which always win."""
+    needed = {"memoryRequest": estimate.request, "memoryLimit": estimate.limit}
+    if any(dig(chosen, "metacontroller", key) for key in needed):
+        return {}
+    present = {key: parse_quantity(effective["metacontroller"][key]) or 0 for key in needed}
+    return {key: value for key, value in needed.items() if (parse_quantity(value) or 0) > present[key]}
+
+
 def api_key_secret(values: Raw) -> str:
     """Returns the Secret with the one API key, or an empty string if the key comes from Vault or from the values."""
     return "" if _has_other_credentials(values) else dig(values, "config", "existingSecret") or ""
-
-
-def describe_permissions(values: Raw) -> str:
-    """Says what Components may do with these values."""
-    account, namespaces = dig(values, "options", "defaultServiceAccount"), dig(values, "rbac", "namespaces")
-    if namespaces:
-        identity = f"the ServiceAccount {account}" if account else "the ServiceAccount in their spec"
-        return f"Components are restricted: they work only in {', '.join(namespaces)}, as {identity}."
-    if account:
-        return f"Components are restricted: they act as a ServiceAccount of their Namespace, by default {account}."
-    return (
-        "Components are not restricted: anybody who can create a Component is a cluster administrator. "
-        "To change that, run the command again with --restrict-to NAMESPACE."
-    )
 
 
 def _restrict(values: Raw, namespaces: tuple[str, ...]) -> Raw:

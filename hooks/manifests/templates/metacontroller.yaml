@@ -56,7 +56,7 @@ spec:
             {{- /* A limit among the default values could be lower than a request that somebody has set. */}}
             {{- $resources := .Values.metacontroller.resources }}
             {{- if deepEqual $resources (dict "requests" (dict "cpu" "50m" "memory" "128Mi")) }}
-            {{- $resources = merge (dict "limits" (dict "memory" "2Gi")) $resources }}
+            {{- $resources = dict "limits" (dict "memory" .Values.metacontroller.memoryLimit) "requests" (dict "cpu" "50m" "memory" .Values.metacontroller.memoryRequest) }}
             {{- end }}
             {{- toYaml $resources | nindent 12 }}
           securityContext:

@@ -128,6 +128,11 @@ class Pod:
             self._machine.proxy,
         )
 
+    @property
+    def pid(self) -> int:
+        assert self._running is not None, "the Pod has not started"
+        return self._running.pid
+
     def _here(self, word: str) -> str:
         """Replaces the path of a mount with its path on this machine. The folder of a released version stays."""
         if Path(word, "hooks", "__main__.py").exists():

@@ -41,7 +41,8 @@ DECORATORS = usual.COMPOSITES.replace("compositecontrollers", "decoratorcontroll
 class Site(usual.Installed):
     def __init__(self, **settings: str) -> None:
         super().__init__()
-        settings = {"default_service_account": "deployer", **settings}
+        closed = dict.fromkeys(("cross_namespace_sources", "cross_namespace_dependencies", "remote_clusters"), "false")
+        settings = {"default_service_account": "deployer", "http_sources": "none", **closed, **settings}
         env = [{"name": f"COMPONENT_{name.upper()}", "value": value} for name, value in settings.items() if value]
         hooks = usual.workload(
             ACCOUNT, NAMESPACE, "a/component-operator:1", {"app": "hooks"}, env=env, args=["--operator=component"]
@@ -132,7 +133,8 @@ async def test_what_the_chart_installs():
         f"{home}/services/https:{ACCOUNT}:{port}/proxy/readyz": usual.readiness(),
     }
     problems = (await site.problems()).splitlines()
-    assert [line for line in problems if "is missing, but Deployment" not in line] == []  # the Secrets of the user
+    expected = ("is missing, but Deployment", "Teams are not separated")  # the user's Secrets and choices
+    assert [line for line in problems if not any(text in line for text in expected)] == []
     settings, notes = await read_installed_settings(site.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
 
@@ -204,7 +206,8 @@ async def test_operators_and_settings_are_found():
     assert (operators, "Component operator not checked" in skipped.what) == (["aruba"], True)
     site.paths[f"{usual.COMPOSITES}/components.core.cs.sap.com"] = {}
     assert (await find_installed_operators(site.cluster))[0] == ["aruba", "component"]
-    assert await read_installed_settings(site.cluster) == ({"COMPONENT_DEFAULT_SERVICE_ACCOUNT": "deployer"}, [])
+    settings, notes = await read_installed_settings(site.cluster)
+    assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
     site.paths[usual.DEPLOYMENTS] = usual.status(403)
     assert "settings are unknown" in (await read_installed_settings(site.cluster))[1][0]
 

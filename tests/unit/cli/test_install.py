@@ -8,10 +8,11 @@ import yaml
 from hooks.__main__ import main
 from hooks.aruba.credentials.credential import Credential
 from hooks.cli import uninstall
+from hooks.cli.doctor.memory import SECRETS, KindSize
 from hooks.cli.install import api_key, metacontroller
 from hooks.cli.install.charts import ARUBA, COMPONENT
 from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
-from hooks.cli.install.helm import Release, effective_values
+from hooks.cli.install.helm import Release, effective_values, render_chart
 from hooks.cli.install.installations import ChartInstallation, find_installation
 from hooks.cli.install.installer import Installer, Request, select_installations
 from hooks.cli.install.rollout import describe_rollout
@@ -160,6 +161,74 @@ async def test_a_restriction_neither_stops_a_component_nor_includes_an_operator(
         await check_restriction(cluster, ["blog", "ops"], {"ops"})
 
 
+EMPTY = {"/deployments": [], "/statefulsets": []}
+CLOSED = {"crossNamespaceSources": False, "crossNamespaceDependencies": False, "httpSources": ["none"]}
+
+
+async def restricted(cluster, helm, **options):
+    request = Request((COMPONENT,), Choices({"options": options}, "registry.example", ("shop",)), "", None, 0)
+    [target] = await Installer(cluster, helm, request, print)._plan()
+    return target.values["options"]
+
+
+async def test_a_new_restricted_installation_closes_what_the_user_has_not_chosen():
+    options = await restricted(Cluster(EMPTY), Helm(), remoteClusters=True)
+    assert options == {"defaultServiceAccount": "deployer", "remoteClusters": True, **CLOSED}
+
+
+@pytest.mark.parametrize("status", ["deployed", "uninstalled"])
+async def test_a_restriction_keeps_the_options_of_an_earlier_installation(status):
+    release = RELEASE._replace(chart=COMPONENT.name, status=status, values={"hookAuth": {"mode": "none"}})
+    options = await restricted(Cluster({**EMPTY, f"/{COMPONENT.main_kind}": OWNED}), Helm(release))
+    assert options == {"defaultServiceAccount": "deployer"}
+
+
+@pytest.mark.parametrize(
+    ("spec", "option"),
+    [
+        ({"sourceRef": {"fluxGitRepository": {"name": "a", "namespace": "flux-system"}}}, "crossNamespaceSources"),
+        ({"dependencies": [{"name": "a"}, {"name": "b", "namespace": "blog"}]}, "crossNamespaceDependencies"),
+        ({"sourceRef": {"httpRepository": {"url": "https://charts.example/a.tgz"}}}, "httpSources"),
+        ({"kubeConfig": {"secretRef": {"name": "a"}}}, "remoteClusters"),
+    ],
+)
+async def test_closed_options_do_not_stop_the_components_of_another_operator(spec, option):
+    cluster = Cluster({**EMPTY, "/components": [{"metadata": {"name": "web", "namespace": "shop"}, "spec": spec}]})
+    with pytest.raises(CommandError, match=f"would stop the Components shop/web.* options.{option} "):
+        await restricted(cluster, Helm())
+    await restricted(cluster, Helm(), **{option: ["any"] if option == "httpSources" else True})
+
+
+@pytest.mark.parametrize(
+    ("megabytes", "chosen", "memory"),
+    [
+        (100, {}, {"memoryRequest": "256Mi"}),
+        (900, {}, {"memoryRequest": "1152Mi", "memoryLimit": "5Gi"}),
+        (900, {"memoryLimit": "3Gi"}, {"memoryLimit": "3Gi"}),
+        (900, {"resources": {"limits": {"cpu": 1}}}, {"resources": {"limits": {"cpu": 1}}}),
+    ],
+)
+async def test_the_memory_of_metacontroller_follows_the_secrets_of_the_cluster(monkeypatch, megabytes, chosen, memory):
+    async def measure(cluster, kind):
+        return KindSize(15_000, megabytes * 1e6) if kind == SECRETS else KindSize(0, 0)
+
+    monkeypatch.setattr("hooks.cli.doctor.memory._measure", measure)
+    aruba, component = await planned(Cluster(EMPTY), Helm(), Choices({"aruba": {"metacontroller": chosen}}))
+    assert aruba.values["metacontroller"] == {"enabled": True, **memory}
+    assert "memoryLimit" not in component.values["metacontroller"]
+    [server] = (item for item in render_chart(ARUBA, "a", "b", aruba.values) if item["kind"] == "StatefulSet")
+    limit = server["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"].get("memory")
+    assert limit == (None if "resources" in chosen else memory.get("memoryLimit", "2Gi"))
+
+
+async def test_values_that_both_charts_have_need_no_name_of_an_operator():
+    values = {"controller": {"replicas": 3}, "component": {"controller": {"replicas": 1}}}
+    assert [item.values["controller"] for item in await planned(Cluster(EMPTY), Helm(), Choices(values))] == [
+        {"replicas": 3},
+        {"replicas": 1},
+    ]
+
+
 async def test_a_workload_that_only_has_the_name_of_metacontroller_gets_no_permissions():
     planted, real = workload("metacontroller:v4.17.2", "team"), workload("metacontroller:v4.17.2")
     cluster = Cluster(allowed=["system:serviceaccount:metacontroller:default"])
@@ -220,7 +289,9 @@ async def test_uninstall_deletes_no_object_that_stands_for_data():
 
 def test_the_export_has_one_metacontroller_and_no_secret(capsys):
     assert main([*EXPORT, "--restrict-to", "shop", "--set", "aruba.enableGroups.databases=true"]) == 0
-    printed = capsys.readouterr().out
+    printed, notes = capsys.readouterr()
+    assert "they run only in shop, by default as the ServiceAccount deployer, which has the role admin" in notes
+    assert "Teams are not separated" not in notes
     objects = list(yaml.safe_load_all(printed))
     kinds = [item["kind"] for item in objects]
     assert (kinds[0], kinds.count("StatefulSet"), kinds.count("Deployment")) == ("Namespace", 1, 2)

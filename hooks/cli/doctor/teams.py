@@ -1,0 +1,204 @@
+"""Says how far the Components of different teams are separated, and what remains open.
+
+`doctor` and `install` describe the cluster, and `install --export` describes its manifests, all with `describe_teams`.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+from typing import NamedTuple
+
+from hooks.cli.doctor.finding import Finding, Level, not_checked
+from hooks.cli.doctor.permissions import Permission, review_access
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, meta, path_name
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.component.model.names import GROUP
+from hooks.component.settings import Settings
+from hooks.component.sources.untrusted_http import ANY_URL
+
+TOPIC = "teams"
+GUIDE = "docs/operate/teams-components.md"
+_QUOTA = f"count/components.{GROUP}"
+_RBAC_API = "/apis/rbac.authorization.k8s.io/v1"
+_COLLECTIONS = (f"{_RBAC_API}/rolebindings", f"{_RBAC_API}/clusterrolebindings", "/api/v1/resourcequotas")
+
+
+class TeamOption(NamedTuple):
+    """A value below `options` of the chart that closes one way from a team's Components to other teams."""
+
+    name: str
+    closed: bool | list[str]
+    feature: str
+    """What a Component may do while the option is open."""
+    is_open: Callable[[Settings], bool]
+    is_used_by: Callable[[Raw], bool]
+
+    def __str__(self) -> str:
+        """Returns the closed value as an argument of `--set`."""
+        value = "false" if self.closed is False else "{none}"
+        return f"options.{self.name}={value}"
+
+
+def _leaves_namespace(component: Raw, references: Sequence[Raw]) -> bool:
+    return any(dig(item, "namespace") not in (None, "", meta(component).get("namespace")) for item in references)
+
+
+TEAM_OPTIONS = (
+    TeamOption(
+        "crossNamespaceSources",
+        False,
+        "read sources in other Namespaces",
+        lambda settings: settings.cross_namespace_sources,
+        lambda item: _leaves_namespace(item, list((dig(item, "spec", "sourceRef") or {}).values())),
+    ),
+    TeamOption(
+        "crossNamespaceDependencies",
+        False,
+        "depend on Components in other Namespaces",
+        lambda settings: settings.cross_namespace_dependencies,
+        lambda item: _leaves_namespace(item, dig(item, "spec", "dependencies") or ()),
+    ),
+    TeamOption(
+        "httpSources",
+        ["none"],
+        "download from any URL",
+        lambda settings: settings.http_sources == ANY_URL,
+        lambda item: bool(dig(item, "spec", "sourceRef", "httpRepository")),
+    ),
+    TeamOption(
+        "remoteClusters",
+        False,
+        "connect to other clusters",
+        lambda settings: settings.remote_clusters,
+        lambda item: bool(dig(item, "spec", "kubeConfig")),
+    ),
+)
+
+
+class TeamSetup(NamedTuple):
+    """What decides the separation of teams."""
+
+    settings: Settings
+    operator: tuple[str, str]
+    """Namespace and name of the operator's ServiceAccount."""
+    is_cluster_wide: bool
+    """Whether the operator may impersonate the ServiceAccounts of all Namespaces."""
+    objects: Sequence[Raw]
+    """Bindings of roles, ResourceQuotas and Components. Others are ignored."""
+    has_cloud_kinds: bool
+
+
+async def check_teams(
+    cluster: ApiClient, settings: Settings, operator: tuple[str, str], components: Sequence[Raw]
+) -> list[Finding]:
+    """Reads the setup of a cluster, and describes it."""
+    is_cluster_wide = await review_access(cluster, operator, Permission("", "serviceaccounts", "impersonate"))
+    if not isinstance(is_cluster_wide, bool):
+        return [not_checked("the separation of teams", is_cluster_wide)._replace(topic=TOPIC)]
+    objects = [item | {"kind": "Component"} for item in components]
+    for path in _COLLECTIONS if settings.default_service_account else ():
+        listed = await cluster.list_items(path, slim=True)
+        if isinstance(listed, KubeFailure):
+            return [not_checked("the separation of teams", listed)._replace(topic=TOPIC)]
+        objects += listed or ()
+    has_cloud_kinds = await cluster.get(ARUBA_API) is not None
+    return describe_teams(TeamSetup(settings, operator, is_cluster_wide, objects, has_cloud_kinds))
+
+
+def describe_teams(setup: TeamSetup) -> list[Finding]:
+    """Returns what is in effect, and then what remains open. A way from one team to another is a warning."""
+    return [finding._replace(topic=TOPIC) for finding in _describe(setup)]
+
+
+def _describe(setup: TeamSetup) -> Iterator[Finding]:
+    if not setup.settings.default_service_account:
+        fix = f"run install with --restrict-to NAMESPACE, or set default-service-account ({GUIDE})"
+        rights = "all permissions in the cluster" if setup.is_cluster_wide else "the operator's permissions"
+        yield Finding(Level.WARN, f"Components are not restricted: anyone who can create a Component has {rights}", fix)
+        return
+    teams = _find_teams(setup)
+    place = f"only in {list_first(teams)}" if teams and not setup.is_cluster_wide else "in any Namespace"
+    identity = f"the ServiceAccount {setup.settings.default_service_account}{_describe_roles(setup, teams)}"
+    yield Finding(Level.OK, f"Components are restricted: they run {place}, by default as {identity}")
+    open_options = [option for option in TEAM_OPTIONS if option.is_open(setup.settings)]
+    if closed := [option.feature for option in TEAM_OPTIONS if option not in open_options]:
+        yield Finding(Level.OK, f"Components cannot {_join(closed, 'or')}")
+    if open_options:
+        features = _join([option.feature for option in open_options], "and")
+        values = ",".join(map(str, open_options))
+        fix = f"if no Component needs that, give install or Helm these values of the Component chart: --set '{values}'"
+        yield Finding(Level.WARN, f"Teams are not separated: Components can {features}", fix)
+    yield from _describe_open(setup, teams)
+
+
+def _describe_open(setup: TeamSetup, teams: list[str]) -> Iterator[Finding]:
+    """Yields what no setting of the operator closes."""
+    yield Finding(Level.OK, "Still open: a Component can use every ServiceAccount and Secret of its own Namespace")
+    if outside := sorted(set(_permissions_outside(setup.objects, teams))):
+        text = f"Still open: Components can use ServiceAccounts with permissions elsewhere: {list_first(outside)}"
+        yield Finding(Level.WARN, text, "delete these bindings, unless the team is meant to have them")
+    limited = {meta(item).get("namespace") for item in setup.objects if _QUOTA in (dig(item, "spec", "hard") or ())}
+    if unlimited := [team for team in teams if team not in limited]:
+        text = f"Still open: no quota limits the number of Components in {list_first(unlimited)}"
+        command = f"kubectl -n {unlimited[0]} create quota components --hard={_QUOTA}=200"
+        yield Finding(Level.OK, text, f"to add one, run: {command}")
+    if setup.has_cloud_kinds:
+        text = "Still open: these settings do not separate cloud objects, not even those inside Components"
+        yield Finding(Level.OK, text, "see docs/operate/teams-cloud.md")
+
+
+def _find_teams(setup: TeamSetup) -> list[str]:
+    """Returns the Namespaces in which the operator has the role for Components, or else those that seem to be used."""
+    bindings = [item for item in setup.objects if "roleRef" in item and meta(item).get("namespace")]
+    if setup.is_cluster_wide:
+        found = [item for item in bindings if _binds_default_account(setup, item)]
+        found += [item for item in setup.objects if item.get("kind") == "Component"]
+    else:
+        own = (item for item in bindings if setup.operator in _accounts_of(item))
+        found = [item for item in own if item["roleRef"]["name"].endswith("-components")]
+    return sorted({meta(item)["namespace"] for item in found})
+
+
+def _describe_roles(setup: TeamSetup, teams: list[str]) -> str:
+    """Names the roles that the default ServiceAccount has in its own Namespace."""
+    roles: dict[str, set[str]] = {team: set() for team in teams}
+    for item in (item for item in setup.objects if _binds_default_account(setup, item)):
+        roles.get(meta(item)["namespace"], set()).add(item["roleRef"]["name"])
+    groups: dict[str, list[str]] = {}
+    for team, names in roles.items():
+        text = f"the role{'s' * (len(names) > 1)} {_join(sorted(names), 'and')}" if names else "no role"
+        groups.setdefault(text, []).append(team)
+    if len(groups) == 1:
+        return f", which has {next(iter(groups))} in its Namespace"
+    parts = [f"{text} in {list_first(names)}" for text, names in groups.items()]
+    return f", which has {'; '.join(parts)}" if parts else ""
+
+
+def _binds_default_account(setup: TeamSetup, item: Raw) -> bool:
+    return (meta(item).get("namespace"), setup.settings.default_service_account) in _accounts_of(item)
+
+
+def _permissions_outside(objects: Sequence[Raw], teams: list[str]) -> Iterator[str]:
+    for item in objects:
+        scope = meta(item).get("namespace")
+        for namespace, name in _accounts_of(item):
+            if namespace in teams and namespace != scope:
+                yield f"{namespace}/{name} ({'' if scope else 'Cluster'}RoleBinding {path_name(item)})"
+
+
+def _accounts_of(binding: Raw) -> list[tuple[str, str]]:
+    """Returns the ServiceAccounts that a binding names in any way. The name is `*` for all those of a Namespace."""
+    found = []
+    for subject in binding.get("subjects") or ():
+        match subject["kind"], subject["name"].split(":"):
+            case "ServiceAccount", [name]:
+                found.append((subject.get("namespace") or meta(binding).get("namespace", ""), name))
+            case "User", ["system", "serviceaccount", namespace, name]:
+                found.append((namespace, name))
+            case "Group", ["system", "serviceaccounts", namespace]:
+                found.append((namespace, "*"))
+    return found
+
+
+def _join(words: Sequence[str], conjunction: str) -> str:
+    return f"{', '.join(words[:-1])} {conjunction} {words[-1]}" if len(words) > 1 else "".join(words)

@@ -1,0 +1,62 @@
+"""`doctor` estimates Metacontroller's memory from a sample of the objects that it caches."""
+
+import pytest
+
+from hooks.cli.doctor.memory import SAMPLE_SIZE, check_memory
+from hooks.cli.shared.workloads import Workload
+from hooks.common.kube_types.results import KubeFailure
+from tests.unit.cli.installed import engine
+
+WITH_TOKEN = {"spec": {"hooks": {"sync": {"webhook": {"authorization": {"secretRef": {"name": "token"}}}}}}}
+
+
+class Cluster:
+    """Has 5,000 small Secrets, and then as many Secrets of 60 kB in a later Namespace."""
+
+    def __init__(self, controller=WITH_TOKEN, failure=None):
+        self.controller, self.failure, self.reads = controller, failure, 0
+        self.names = [(namespace, f"s{number}") for namespace in ("a", "z") for number in range(5_000)]
+
+    async def get(self, path):
+        self.reads += 1
+        if path.endswith(f"?limit={SAMPLE_SIZE}"):
+            return {"metadata": {"continue": "more"}, "items": [{}] * SAMPLE_SIZE}
+        return self.failure or {"data": {"release": "x" * (80_000 if "/z/" in path else 10)}}
+
+    async def list_items(self, path, headers=None, slim=False):
+        if path.endswith("/secrets"):
+            assert "PartialObjectMetadataList" in headers["Accept"]
+            return [{"metadata": {"namespace": namespace, "name": name}} for namespace, name in self.names]
+        return [self.controller] if path.endswith("/compositecontrollers") else []
+
+
+def metacontroller(limit):
+    raw = engine()
+    containers = raw["spec"]["template"]["spec"]["containers"]
+    containers[0]["resources"] = {"limits": {"memory": limit}}
+    containers.insert(0, {"image": "mesh/proxy", "resources": {"limits": {"memory": "64Mi"}}})
+    return Workload("StatefulSet", raw)
+
+
+@pytest.mark.parametrize(
+    ("limit", "level", "text"),
+    [("2Gi", "ok", "2,048 MiB"), ("1.5Gi", "warn", "little is left"), ("1G", "warn", "may not start again")],
+)
+async def test_the_estimate_is_compared_with_the_limit(limit, level, text):
+    cluster = Cluster()
+    finding = await check_memory(cluster, metacontroller(limit))
+    assert "about 1,018 MiB at a start, mostly to cache the cluster's 10,000 secrets" in finding.what
+    assert (finding.level, text in finding.what, "limit to 2Gi" in finding.fix) == (level, True, level == "warn")
+    assert cluster.reads == SAMPLE_SIZE + 1
+
+
+@pytest.mark.parametrize(("controller", "limit"), [({"spec": {"parentResource": {}}}, "1Gi"), (WITH_TOKEN, None)])
+async def test_no_secret_is_read_without_a_reference_to_one_or_without_a_limit(controller, limit):
+    cluster = Cluster(controller | {"spec": controller["spec"] | {"resources": [{"resource": "in/valid"}]}})
+    assert (await check_memory(cluster, metacontroller(limit))).level == "ok"
+    assert cluster.reads == 0
+
+
+async def test_secrets_that_cannot_be_read_do_not_count_as_empty():
+    finding = await check_memory(Cluster(failure=KubeFailure("forbidden")), metacontroller("2Gi"))
+    assert (finding.level, finding.what) == ("warn", "Metacontroller's memory not checked: forbidden")

@@ -1,0 +1,56 @@
+"""`doctor` and `install` say how far teams are separated, from what the cluster has."""
+
+from hooks.cli.doctor.teams import TeamSetup, describe_teams
+from hooks.component.settings import Settings
+
+OPERATOR = ("component-system", "hooks")
+CLOSED = {"cross_namespace_sources": False, "cross_namespace_dependencies": False, "remote_clusters": False}
+
+
+def binding(namespace, role, kind, name, /, **subject):
+    metadata = {"name": role, "namespace": namespace}
+    return {"metadata": metadata, "roleRef": {"name": role}, "subjects": [{"kind": kind, "name": name, **subject}]}
+
+
+def team(namespace, role="admin"):
+    operator = binding(namespace, "hooks-components", "ServiceAccount", "hooks", namespace=OPERATOR[0])
+    return [operator, binding(namespace, role, "ServiceAccount", "deployer")]
+
+
+def lines(objects, cluster_wide=False, **settings):
+    chosen = Settings(**{"default_service_account": "deployer", "http_sources": (), **CLOSED, **settings})
+    return [str(item) for item in describe_teams(TeamSetup(chosen, OPERATOR, cluster_wide, objects, False))]
+
+
+def test_the_summary_has_the_namespaces_and_roles_that_are_bound():
+    key = binding(OPERATOR[0], "hooks-key", "ServiceAccount", "hooks")
+    objects = [key, *team("a"), *team("b", "edit"), team("c")[0]]
+    assert lines(objects)[0].endswith(
+        "they run only in a, b, c, by default as the ServiceAccount deployer, "
+        "which has the role admin in a; the role edit in b; no role in c"
+    )
+    assert "they run in any Namespace" in lines(objects, cluster_wide=True)[0]
+    assert not [line for line in lines(objects) if line.startswith("warn")]
+
+
+def test_an_open_setting_is_a_warning_with_the_value_that_closes_it():
+    _, closed, warning, *_ = lines(team("a"), http_sources=("any",), remote_clusters=True)
+    assert closed.endswith("cannot read sources in other Namespaces or depend on Components in other Namespaces")
+    assert warning.startswith("warn  Teams are not separated")
+    assert warning.endswith("--set 'options.httpSources={none},options.remoteClusters=false'")
+
+
+def test_every_way_to_bind_an_account_elsewhere_is_named():
+    others = [
+        binding("b", "edit", "ServiceAccount", "ci", namespace="a"),
+        binding(None, "view", "User", "system:serviceaccount:a:bot"),
+        binding("b", "view", "Group", "system:serviceaccounts:a"),
+        binding("b", "admin", "User", "somebody"),
+    ]
+    [warning] = (line for line in lines([*team("a"), *others]) if line.startswith("warn"))
+    assert "a/* (RoleBinding b/view), a/bot (ClusterRoleBinding view), a/ci (RoleBinding b/edit)  —" in warning
+
+
+def test_namespaces_without_a_quota_are_named():
+    quota = {"metadata": {"namespace": "a"}, "spec": {"hard": {"count/components.core.cs.sap.com": "9"}}}
+    assert "number of Components in b  —" in lines([*team("a"), *team("b"), quota])[-1]
