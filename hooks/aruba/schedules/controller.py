@@ -11,7 +11,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.decide import ScheduleRun, build_copy, due_run, reason_to_keep, surplus_copies
 from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_LABEL
-from hooks.aruba.schedules.observe import ScheduledCopy, ScheduleFacts, find_increment, find_user, observe_schedule
+from hooks.aruba.schedules.observe import ScheduledCopy, ScheduleFacts, find_user, observe_schedule
 from hooks.aruba.schedules.report import ScheduleOutcome, build_status, invalid_status
 from hooks.aruba.schedules.schedule import Schedule, read_schedule
 from hooks.common.deadline import Deadline
@@ -76,7 +76,7 @@ async def _run_pass(
     schedule, now = read_schedule(parent, catalog), kube.now()
     if isinstance(schedule, str):
         return SyncReply(status=invalid_status(parent, schedule, now))
-    facts = await observe_schedule(schedule, catalog, settings.default_policies, kube, deadline)
+    facts = await observe_schedule(schedule, catalog, settings, kube, deadline)
     if isinstance(facts, KubeFailure):
         return facts
 
@@ -115,7 +115,7 @@ async def _delete_copy(
 ) -> str | KubeFailure:
     """Deletes a copy, or returns the reason for keeping it."""
     obj = copy.object
-    user = await find_user(obj, catalog, kube, deadline) or await find_increment(copy, facts.source, kube, deadline)
+    user = await find_user(copy, facts, catalog, kube, deadline)
     if user is not None:
         return user if isinstance(user, KubeFailure) else f"used by {user}"
     result = await kube.delete(obj.kind.names.plural, obj.namespace, obj.name, obj.uid, deadline)

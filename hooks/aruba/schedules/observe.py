@@ -1,14 +1,16 @@
 """Reads the source and the copies of a schedule live, because a cache may not show a new copy or a new protection."""
 
-from collections.abc import Mapping
 from datetime import datetime
 from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
-from hooks.aruba.engine.read.policies import Policies, namespace_annotations, read_policies
-from hooks.aruba.model.annotations import CREATED_ID, OWNER_LABEL, RESOURCE_ID, SCHEDULED_FOR, is_copy, user_label
+from hooks.aruba.engine.read.policies import EngineSettings, Policies, namespace_annotations, read_policies
+from hooks.aruba.engine.read.relative_search import RelativeSearch
+from hooks.aruba.engine.read.relatives import RelativeFilter
+from hooks.aruba.engine.read.tenancy import Grants
+from hooks.aruba.model.annotations import CREATED_ID, RESOURCE_ID, RESOURCE_TENANT, SCHEDULED_FOR, is_copy
 from hooks.aruba.model.backup_chain import ChainLink, later_increments
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -62,6 +64,8 @@ class ScheduleFacts(NamedTuple):
     """The region of the source; empty if it is unknown."""
     copies: tuple[ScheduledCopy, ...]
     """The newest comes first. Those that are being deleted are included."""
+    relatives: RelativeFilter
+    """Decides which objects count as users of the source or of a copy, as it does for their deletion."""
 
     @property
     def source_problem(self) -> str:
@@ -73,9 +77,8 @@ class ScheduleFacts(NamedTuple):
 
 
 async def observe_schedule(
-    schedule: Schedule, catalog: Catalog, defaults: Mapping[str, str], kube: KubePort, deadline: Deadline
+    schedule: Schedule, catalog: Catalog, settings: EngineSettings, kube: KubePort, deadline: Deadline
 ) -> ScheduleFacts | KubeFailure:
-    """`defaults` are the policies in the settings."""
     namespace = await kube.get_namespace(schedule.namespace, deadline)
     if isinstance(namespace, KubeFailure):
         return namespace
@@ -89,7 +92,7 @@ async def observe_schedule(
     listed = await kube.list_in_namespace(schedule.kind.names.plural, schedule.namespace, selector, deadline)
     if isinstance(listed, KubeFailure):
         return listed
-    annotations = namespace_annotations(namespace)
+    annotations, defaults = namespace_annotations(namespace), settings.default_policies
     copies = [
         ScheduledCopy(
             copy, time, _state_of(copy), read_policies(copy.meta, annotations, defaults), _is_of(copy, source)
@@ -98,45 +101,52 @@ async def observe_schedule(
         if (time := parse_time(copy.annotation(SCHEDULED_FOR))) and not copy.handed_over
     ]
     copies.sort(key=lambda copy: (copy.time, copy.object.name), reverse=True)
-    return ScheduleFacts(read_policies(schedule.meta, annotations, defaults), source, region, tuple(copies))
+    tenant = source.spec.get("tenant") or source.recorded_value(RESOURCE_TENANT) or ""
+    relatives = RelativeFilter(source, tenant, settings.for_kind(schedule.kind), Grants(namespace).grants)
+    return ScheduleFacts(read_policies(schedule.meta, annotations, defaults), source, region, tuple(copies), relatives)
 
 
 async def find_user(
-    copy: OtherObject, catalog: Catalog, kube: KubePort, deadline: Deadline
+    copy: ScheduledCopy, facts: ScheduleFacts, catalog: Catalog, kube: KubePort, deadline: Deadline
 ) -> OtherObject | KubeFailure | None:
-    """Returns a restore or a new volume that uses the copy. One that has had no pass yet has no label."""
-    selectors = [(kind, f"{user_label(copy.uid)}=true") for kind in catalog.users(copy.kind)]
-    selectors += [(kind, f"{OWNER_LABEL}{copy.kind.names.singular}={copy.uid}") for kind in catalog.children(copy.kind)]
-    for kind, selector in selectors:
-        labelled = await kube.list_objects(kind.names.plural, selector, deadline)
+    """Returns an object that needs the copy."""
+    user = await _find_reference(copy.object, facts, catalog, kube, deadline)
+    return user or await _find_increment(copy, facts, kube, deadline)
+
+
+async def _find_reference(
+    copy: OtherObject, facts: ScheduleFacts, catalog: Catalog, kube: KubePort, deadline: Deadline
+) -> OtherObject | KubeFailure | None:
+    """Returns a restore or a new volume that uses the copy, or that waits for it in the same Namespace."""
+    search = RelativeSearch(facts.relatives, kube, deadline)
+    user_kinds, child_kinds = catalog.users(copy.kind), catalog.children(copy.kind)
+    if found := await search.users(copy, user_kinds) or await search.children([copy], child_kinds, only_blocking=True):
+        return found if isinstance(found, KubeFailure) else found[0]
+    for kind in (*user_kinds, *child_kinds):
         nearby = await kube.list_in_namespace(kind.names.plural, copy.namespace, "", deadline)
-        if isinstance(labelled, KubeFailure):
-            return labelled
         if isinstance(nearby, KubeFailure):
             return nearby
-        users = [wrap_object(kind, raw) for raw in labelled]
-        users += [other for raw in nearby if _waits_for(other := wrap_object(kind, raw), copy)]
-        if users:
-            return users[0]
+        if waiting := [other for raw in nearby if _waits_for(other := wrap_object(kind, raw), copy)]:
+            return waiting[0]
     return None
 
 
-async def find_increment(
-    copy: ScheduledCopy, source: OtherObject, kube: KubePort, deadline: Deadline
+async def _find_increment(
+    copy: ScheduledCopy, facts: ScheduleFacts, kube: KubePort, deadline: Deadline
 ) -> OtherObject | KubeFailure | None:
     """Returns a later incremental backup that may need the copy.
 
     If such a backup has no object, the copy's own deletion finds it in the cloud, and waits.
     """
-    kind = copy.object.kind
+    kind, source = copy.object.kind, facts.source
     increments = next((holder.increments for holder in kind.held_by if holder.increments), None)
     if increments is None or copy.state not in (CopyState.COMPLETE, CopyState.UNKNOWN):
         return None
-    listed = await kube.list_objects(kind.names.plural, f"{user_label(source.uid)}=true", deadline)
+    listed = await RelativeSearch(facts.relatives, kube, deadline).users(source, [kind]) if source.id else []
     if isinstance(listed, KubeFailure):
         return listed
     (field, incremental), links = increments, {}
-    for other in (wrap_object(kind, raw) for raw in listed):
+    for other in listed:
         if other.id and _is_of(other, source) and _state_of(other) not in (CopyState.FAILED, CopyState.GONE):
             created, complete = parse_time(other.metadata.get("creationTimestamp")), other.ready
             links[ChainLink(other.uid, created, other.spec.get(field) == incremental, complete)] = other

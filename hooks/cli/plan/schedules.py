@@ -7,6 +7,7 @@ from math import inf
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import API_VERSION, Phase
+from hooks.aruba.operator import engine_settings
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowObjects
 from hooks.aruba.planning.shadow_cluster import last_applied
 from hooks.aruba.planning.simulation import PlanVerb
@@ -72,14 +73,14 @@ class SchedulePlanner:
 
     async def _plan_retention(self, schedule: Schedule, now: datetime) -> None:
         catalog, objects = self._catalog, self._objects
-        facts = await observe_schedule(schedule, catalog, self._settings.policies, objects, _NO_DEADLINE)
+        facts = await observe_schedule(schedule, catalog, engine_settings(self._settings), objects, _NO_DEADLINE)
         assert not isinstance(facts, KubeFailure), "the objects are in memory"
         # A source that the same files create has no resource yet.
         missing = facts.source_problem if facts.source.raw is None or facts.source.deleting else ""
         problem, phase = missing or describe_short_retention(schedule), Phase.PENDING if missing else Phase.ACTIVE
         self.outcomes.append(FinalStatus(SCHEDULE.kind, schedule.meta.path, phase, not problem, problem))
         for copy in surplus_copies(schedule, facts, now):
-            if not (reason_to_keep(copy) or await find_user(copy.object, catalog, objects, _NO_DEADLINE)):
+            if not (reason_to_keep(copy) or await find_user(copy, facts, catalog, objects, _NO_DEADLINE)):
                 self.surplus.append(copy.object.raw or {})
 
     async def _list(self, manifests: Sequence[Raw]) -> dict[str, Raw]:

@@ -9,10 +9,11 @@ import pytest
 
 from hooks.aruba.model.annotations import user_label
 from hooks.common.times import format_time
-from tests.support import kinds
+from tests.support import kinds, schedules
 from tests.support.adoption import annotations_patch, orphaned_resources, with_resource_id
-from tests.support.manifests import ref
+from tests.support.manifests import make, ref
 from tests.support.running_system import running_system
+from tests.support.shop import annotate
 from tests.support.stacks import stack_of
 from tests.support.system import System
 from tests.support.tenants import OTHER, moved, say, tell, until_ready
@@ -176,3 +177,46 @@ async def test_records_without_a_status_count_only_if_their_author_may_adopt(all
         await asyncio.sleep(20)
         assert "phase" not in await system.status("Project", "shop", EVIL)
         assert bool(await system.resources()) is stops
+
+
+@pytest.mark.kinds(*schedules.KINDS)
+async def test_a_label_does_not_keep_an_old_copy_of_a_schedule() -> None:
+    async with running_system() as system:
+        await schedules.start(system, schedules.schedule(kind="Snapshot", keep=1))
+        await schedules.nights(system, 2)
+        [old] = await system.list("Snapshot")
+        stranger = moved(kinds.subject("BlockStorage"), EVIL)
+        stranger["metadata"] |= annotations_patch(suspend="true")["metadata"]
+        stranger["metadata"]["labels"] = {user_label(old["metadata"]["uid"]): "true"}
+        await system.apply(stranger)
+        await schedules.nights(system, 3)
+        assert await schedules.copies(system, "Snapshot") == schedules.named(3)
+
+
+async def test_a_rename_does_not_write_to_an_object_that_only_has_the_label() -> None:
+    async with running_system() as system:
+        await kinds.active(system, "ElasticIP")
+        await plant(system, "CloudServer", "ElasticIP")
+        before = (await system.get("CloudServer", "shop", EVIL))["metadata"]["labels"]
+        await system.apply(make("ElasticIP", "new", kinds.subject("ElasticIP")["spec"], moved_from="shop"))
+        await system.delete("ElasticIP", "shop")
+        await system.until(lambda: kinds.absent(system, "ElasticIP"))
+        assert (await system.get("CloudServer", "shop", EVIL))["metadata"]["labels"] == before
+
+
+@pytest.mark.parametrize("kind", ["BlockStorage", "VPC"])
+async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_not_adopt(kind: str) -> None:
+    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_DELETION_DELAY": "5m"}) as system:
+        await kinds.active(system, kind)
+        await system.apply(make("Project", "mine", {}, EVIL))
+        await system.until(system.all_active)
+        own = (await system.status("Project", "mine", EVIL))["resourceID"]
+        await annotate(system, "Namespace", EVIL, allow_adoption_in=own)
+        await system.delete(kind, "shop")
+        spec, messages = kinds.subject(kind)["spec"] | {"projectReference": ref("mine", EVIL)}, set()
+        for name in ("shop", "none"):
+            await system.apply(make(kind, f"guess-{name}", spec, EVIL, moved_from=f"default/{name}"))
+            await asyncio.sleep(10)
+            messages.add((await system.status(kind, f"guess-{name}", EVIL))["message"].replace(name, "NAME"))
+        [message] = messages
+        assert "does not exist or does not allow the move" in message

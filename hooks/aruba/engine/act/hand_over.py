@@ -5,12 +5,14 @@ deletes the resource. When the old object is deleted, it relabels its children a
 """
 
 from datetime import timedelta
+from functools import partial
 
 from hooks.aruba.engine.act.delete import BATCH_SIZE, TIME_TO_REPORT, has_go_finalizer, release
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.read.context import Goal
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.engine.read.status import ADOPTED
 from hooks.aruba.model.annotations import (
     ADOPTING,
@@ -131,22 +133,27 @@ def _is_successor_ready(assessment: Assessment, successor: OtherObject) -> bool:
 async def _relabel_dependents(
     assessment: Assessment, successor: OtherObject, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Points the labels of children and users to the new object, whose deletion finds them only by these labels."""
-    uid, kube = assessment.parent.metadata.uid, ports.kube
-    owner_label = f"{OWNER_LABEL}{assessment.kind.names.singular}"
-    as_child: dict[str, str | None] = {owner_label: successor.uid}
-    as_user: dict[str, str | None] = {user_label(uid): None, user_label(successor.uid): "true"}
-    groups = [(kind, f"{owner_label}={uid}", as_child) for kind in assessment.catalog.children(assessment.kind)]
-    groups += [(kind, f"{user_label(uid)}=true", as_user) for kind in assessment.catalog.users(assessment.kind)]
-    for kind, selector, labels in groups:
-        listed = await kube.list_objects(kind.names.plural, selector, deadline)
-        if isinstance(listed, KubeFailure):
-            return listed
-        for start in range(0, len(listed), BATCH_SIZE):
+    """Points the labels of children and users to the new object, whose deletion finds them only by these labels.
+
+    If another team's object cannot be written, its resource counts as one without an object, which is just as safe.
+    """
+    old, catalog, kube = assessment.as_object, assessment.catalog, ports.kube
+    search = RelativeSearch(assessment.relatives, kube, deadline, successor)
+    as_child: dict[str, str | None] = {f"{OWNER_LABEL}{old.kind.names.singular}": successor.uid}
+    as_user: dict[str, str | None] = {user_label(old.uid): None, user_label(successor.uid): "true"}
+    for find, labels in (
+        (partial(search.children, [old], catalog.children(old.kind)), as_child),
+        (partial(search.users, old, catalog.users(old.kind)), as_user),
+    ):
+        found = await find()
+        if isinstance(found, KubeFailure):
+            return found
+        for start in range(0, len(found), BATCH_SIZE):
             if deadline.remaining(ports.clock.monotonic()) < TIME_TO_REPORT:
                 return Done()
-            batch = [wrap_object(kind, raw) for raw in listed[start : start + BATCH_SIZE]]
-            for failure in await kube.gather(patch_other(other, {}, labels, kube, deadline) for other in batch):
-                if failure is not None:
+            batch = found[start : start + BATCH_SIZE]
+            failures = await kube.gather(patch_other(other, {}, labels, kube, deadline) for other in batch)
+            for other, failure in zip(batch, failures, strict=True):
+                if failure is not None and other.namespace in (old.namespace, successor.namespace):
                     return failure
     return Done(gone=True)

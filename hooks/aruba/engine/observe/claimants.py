@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.tenancy import Grants
+from hooks.aruba.engine.read.tenancy import may_adopt_from
 from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, MOVED_TO, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import raw_at
@@ -158,14 +158,8 @@ async def _may_claim(
     ctx: Context, target: OtherObject, other: OtherObject, kube: KubePort, deadline: Deadline
 ) -> bool | KubeFailure:
     """Whether the claim counts. An object in another Namespace must have the resource, a consent or a grant."""
-    scope = ctx.settings.for_kind(target.kind).adoption
-    if other.namespace == target.namespace or other.id.lower() == target.movable_id.lower() or scope == "any":
+    if other.namespace == target.namespace or other.id.lower() == target.movable_id.lower():
         return True
     if parse_name(target.annotation(MOVED_TO), target.namespace) == other.key:
         return True
-    if scope != "namespace":
-        return False
-    namespace = await kube.get_namespace(other.namespace, deadline)
-    if isinstance(namespace, KubeFailure):
-        return namespace
-    return str(target.status.get("projectID") or target.id).lower() in Grants(namespace).adoptable
+    return await may_adopt_from(target, other.namespace, ctx.settings, kube, deadline)

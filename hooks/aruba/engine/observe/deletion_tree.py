@@ -15,7 +15,6 @@ from hooks.aruba.engine.observe.dependents import (
     Dependents,
     has_cascade_started,
     list_descendants,
-    list_users,
 )
 from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.other_policies import (
@@ -29,6 +28,7 @@ from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.owners import read_source
 from hooks.aruba.engine.read.policies import Policies
+from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import INSTALLATION, create_attempt
 from hooks.aruba.model.kind import Kind
@@ -111,7 +111,7 @@ def _forecast(ctx: Context, lister: ObjectLister) -> UserForecast:
 async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts | KubeFailure:
     """Adds the outside users of the object itself, and the fates of all outside users."""
     kinds = ctx.catalog.peer_users(ctx.kind) if facts.deletes_resource and facts.may_exist else ()
-    listed = await list_users(ctx, ctx.as_object, kinds, lister.kube, lister.deadline)
+    listed = await RelativeSearch(ctx.relatives, lister.kube, lister.deadline).users(ctx.as_object, kinds)
     if isinstance(listed, KubeFailure):
         return listed
     inside = {descendant.object.uid for descendant in facts.descendants}

@@ -1,17 +1,16 @@
 """Finds the children and users of an object that is being deleted (protocol §9.1)."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.other_policies import as_parent
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.engine.read.status import is_reconcile_requested
 from hooks.aruba.engine.read.users import objects_of
-from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.catalog import refers
-from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
@@ -22,8 +21,6 @@ from hooks.common.reconcile.requeue import MAX_WAIT
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Related
 
-OWNERS_PER_LIST = 40
-"""Maximum number of owners in one label selector, which is part of a URL."""
 WAITING_FOR_OWNER, WAITING_FOR_SOURCE = "WaitingForOwner", "WaitingForSource"
 
 
@@ -133,49 +130,25 @@ def _cached_dependents(ctx: Context, related: Related) -> Dependents:
     """Returns the dependents in the webhook call, which may be stale."""
     children = [other for child in ctx.catalog.children(ctx.kind) for other in objects_of(child, related)]
     users = [other for user in ctx.catalog.users(ctx.kind) for other in objects_of(user, related)]
-    return _verify_dependents(ctx, children, users)
+    return _sort_dependents(ctx, filter(ctx.relatives.is_child, children), filter(ctx.relatives.is_user, users))
 
 
 async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> Dependents:
     """Lists the dependents live, as a DELETE requires."""
-    kind, catalog, uid = ctx.kind, ctx.catalog, ctx.parent.metadata.uid
-    by_owner, by_user = f"{OWNER_LABEL}{kind.names.singular}={uid}", f"{user_label(uid)}=true"
-    children: list[OtherObject] = []
-    users: list[OtherObject] = []
-    direct = [(child, by_owner, children) for child in catalog.children(kind)]
-    direct += [(user, by_user, users) for user in catalog.outside_users(kind)]
-    nested = [(user, by_user, users) for user in catalog.users(kind) if user not in catalog.outside_users(kind)]
-    for queries in (direct, nested):
-        requests = (kube.list_objects(other.names.plural, query, deadline) for other, query, _ in queries)
-        results = await kube.gather(requests)
-        for (other, _, target), found in zip(queries, results, strict=True):
-            if isinstance(found, KubeFailure):
-                return Dependents(failure=found)
-            target += [wrap_object(other, raw) for raw in found]
-        if any(ctx.relatives.is_child(child) and ctx.relatives.may_block(child) for child in children):
-            break  # users among the descendants matter only when the children are gone
-    return _verify_dependents(ctx, children, users)
+    search, outside_kinds = RelativeSearch(ctx.relatives, kube, deadline), ctx.catalog.outside_users(ctx.kind)
+    children = await search.children([ctx.as_object], ctx.catalog.children(ctx.kind))
+    if isinstance(children, KubeFailure):
+        return Dependents(failure=children)
+    # Users among the descendants matter only when the children are gone.
+    kinds = outside_kinds if any(map(ctx.relatives.may_block, children)) else ctx.catalog.users(ctx.kind)
+    users = await search.users(ctx.as_object, kinds)
+    return Dependents(failure=users) if isinstance(users, KubeFailure) else _sort_dependents(ctx, children, users)
 
 
-def _verify_dependents(ctx: Context, children: list[OtherObject], users: list[OtherObject]) -> Dependents:
-    """Returns only the objects that really depend on this object, because anybody can set a label."""
-    owned = sorted(filter(ctx.relatives.is_child, children), key=str)
-    using = sorted(filter(ctx.relatives.is_user, users), key=str)
+def _sort_dependents(ctx: Context, children: Iterable[OtherObject], users: Iterable[OtherObject]) -> Dependents:
+    using = sorted(users, key=str)
     outside = tuple(user for user in using if user.kind in ctx.catalog.outside_users(ctx.kind))
-    return Dependents(tuple(owned), tuple(using), outside)
-
-
-async def list_users(
-    ctx: Context, target: OtherObject, kinds: Sequence[Kind], kube: KubePort, deadline: Deadline
-) -> list[OtherObject] | KubeFailure:
-    """Lists the objects of these kinds that use the target."""
-    selector, users = f"{user_label(target.uid)}=true", list[OtherObject]()
-    results = await kube.gather(kube.list_objects(kind.names.plural, selector, deadline) for kind in kinds)
-    for kind, listed in zip(kinds, results, strict=True):
-        if isinstance(listed, KubeFailure):
-            return listed
-        users += [wrap_object(kind, raw) for raw in listed]
-    return list(filter(ctx.relatives.for_target(target).is_user, users))
+    return Dependents(tuple(sorted(children, key=str)), tuple(using), outside)
 
 
 async def list_descendants(
@@ -183,31 +156,14 @@ async def list_descendants(
 ) -> list[OtherObject] | KubeFailure:
     """Lists the whole subtree live, without the objects that may not block the deletion."""
     subtree: list[OtherObject] = []
-    level = list(filter(ctx.relatives.may_block, children))
+    search, level = RelativeSearch(ctx.relatives, kube, deadline), list(filter(ctx.relatives.may_block, children))
     while level:
         subtree += level
-        next_level = await _list_children(ctx, level, kube, deadline)
-        if isinstance(next_level, KubeFailure):
-            return next_level
-        level = next_level
+        parents, level = level, []
+        for kind in {str(other.kind): other.kind for other in parents}.values():
+            owners = [other for other in parents if other.kind is kind]
+            found = await search.children(owners, ctx.catalog.children(kind), only_blocking=True)
+            if isinstance(found, KubeFailure):
+                return found
+            level += found
     return subtree
-
-
-async def _list_children(
-    ctx: Context, level: list[OtherObject], kube: KubePort, deadline: Deadline
-) -> list[OtherObject] | KubeFailure:
-    """Lists the children of these objects that may block their deletion."""
-    children: list[OtherObject] = []
-    for kind in {other.kind.names.kind: other.kind for other in level}.values():
-        owners = {other.uid: other for other in level if other.kind is kind}
-        for child in ctx.catalog.children(kind):
-            for start in range(0, len(owners), OWNERS_PER_LIST):
-                batch = list(owners.values())[start : start + OWNERS_PER_LIST]
-                selector = f"{OWNER_LABEL}{kind.names.singular} in ({','.join(owner.uid for owner in batch)})"
-                listed = await kube.list_objects(child.names.plural, selector, deadline)
-                if isinstance(listed, KubeFailure):
-                    return listed
-                found = [wrap_object(child, raw) for raw in listed]
-                filters = [ctx.relatives.for_target(owner) for owner in batch]
-                children += [o for o in found if any(family.is_child(o) and family.may_block(o) for family in filters)]
-    return children

@@ -5,7 +5,8 @@ from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE, policies
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
-from hooks.aruba.model.annotations import OWNER_LABEL, PROTECTION
+from hooks.aruba.engine.read.relative_search import RelativeSearch
+from hooks.aruba.model.annotations import PROTECTION
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.common.deadline import Deadline
@@ -41,13 +42,12 @@ async def _list_by_ids(
     if not ids or field.to is None:
         return []
     kind = ctx.catalog[field.to.kind]
-    owner = _shared_owner(ctx, kind)
-    selector = f"{OWNER_LABEL}{owner.kind.names.singular}={owner.uid}" if owner else ""
-    listed = await kube.list_objects(kind.names.plural, selector, deadline)
-    if isinstance(listed, KubeFailure):
-        return listed
-    found = [other for other in (wrap_object(kind, raw) for raw in listed) if other.id.lower() in ids]
-    return found if owner is None else list(filter(ctx.relatives.for_target(owner).is_child, found))
+    if owner := _shared_owner(ctx, kind):
+        found = await RelativeSearch(ctx.relatives, kube, deadline).children([owner], [kind])
+    else:
+        listed = await kube.list_objects(kind.names.plural, "", deadline)
+        found = listed if isinstance(listed, KubeFailure) else [wrap_object(kind, raw) for raw in listed]
+    return found if isinstance(found, KubeFailure) else [other for other in found if other.id.lower() in ids]
 
 
 async def _find_protected(

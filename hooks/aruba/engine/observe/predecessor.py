@@ -44,15 +44,18 @@ def _may_still_get_id(ctx: Context, old: OtherObject) -> bool:
 
 def refuse_empty_move(ctx: Context) -> Observation | None:
     """Refuses to create an empty resource for an object that was meant to take over an existing resource."""
-    old = ctx.move.predecessor
-    return None if old is None or (old.raw is None and not ctx.kind.may_contain_data) else _refuse_unavailable(ctx, old)
+    if (old := ctx.move.predecessor) is None:
+        return None
+    is_hidden = old.namespace != ctx.parent.metadata.namespace and ctx.settings.adoption != "any"
+    # Creating only if the old object is missing would show whether another team has it.
+    return _refuse_unavailable(ctx, old) if old.raw is not None or ctx.kind.may_contain_data or is_hidden else None
 
 
 def _refuse_unavailable(ctx: Context, old: OtherObject) -> Observation:
     """Returns the refusal. It does not reveal whether an object in another Namespace is missing or has not agreed."""
     meta = ctx.parent.metadata
     if old.namespace != meta.namespace:
-        cause = f"does not exist or does not allow the move: delete that object, or set {MOVED_TO}: {meta.path} on it"
+        cause = f"does not exist or does not allow the move: set {MOVED_TO}: {meta.path} on it before you delete it"
     else:
         cause = "does not exist: correct the name" if old.raw is None else "has no resource yet: check that object"
     advice = "If you want a new, empty resource, remove the annotation"

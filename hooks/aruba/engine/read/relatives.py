@@ -47,6 +47,9 @@ class RelativeFilter(NamedTuple):
         """Whether a child may block the deletion, with a policy or by not being deleted."""
         return child.namespace == self.target.namespace or self._may_have_resource(child)
 
+    def is_blocking_child(self, other: OtherObject) -> bool:
+        return self.is_child(other) and self.may_block(other)
+
     def _refers_to(self, other: OtherObject, field: FieldSpec) -> bool:
         """Whether the reference is permitted, or took effect in the cloud before a grant or the spec changed."""
         if field.inherited is not None and not other.spec.get(field.name):

@@ -123,6 +123,19 @@ def adoptable_projects(meta: ObjectMeta, settings: EngineSettings, namespaces: M
     return namespaces.get(meta.namespace or "", Grants(None)).adoptable
 
 
+async def may_adopt_from(
+    owner: OtherObject, namespace: str, settings: EngineSettings, kube: KubePort, deadline: Deadline
+) -> bool | KubeFailure:
+    """Whether objects of a Namespace may adopt in the project that has the resource of another object."""
+    scope = settings.for_kind(owner.kind).adoption
+    if scope != "namespace":
+        return scope == "any"
+    raw = await kube.get_namespace(namespace, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    return str(owner.status.get("projectID") or owner.id).lower() in Grants(raw).adoptable
+
+
 def named_tenant(parent: Parent, references: ResolvedRefs) -> str:
     """Returns the tenant in the spec, else that of the Project, else an empty string."""
     project = _project_reference(references)

@@ -1,0 +1,56 @@
+"""The one search for children and users. Labels only find the candidates, and `RelativeFilter` verifies them."""
+
+from collections.abc import Callable, Sequence
+
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.relatives import RelativeFilter
+from hooks.aruba.model.annotations import OWNER_LABEL, user_label
+from hooks.aruba.model.kind import Kind
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.reconcile.ports import KubePort
+
+OWNERS_PER_LIST = 40
+"""Maximum number of owners in one label selector, which is part of a URL."""
+
+
+class RelativeSearch:
+    """Lists live. `renamed` is the new object of a rename, whose name the relatives may already use."""
+
+    def __init__(
+        self, relatives: RelativeFilter, kube: KubePort, deadline: Deadline, renamed: OtherObject | None = None
+    ) -> None:
+        self._relatives, self._kube, self._deadline = relatives, kube, deadline
+        self._renamed = [renamed] if renamed else []
+
+    async def users(self, target: OtherObject, kinds: Sequence[Kind]) -> list[OtherObject] | KubeFailure:
+        """Returns the objects of these kinds that use the target."""
+        tests = [self._relatives.for_target(other).is_user for other in (target, *self._renamed)]
+        return await self._find(kinds, f"{user_label(target.uid)}=true", tests)
+
+    async def children(
+        self, owners: Sequence[OtherObject], kinds: Sequence[Kind], *, only_blocking: bool = False
+    ) -> list[OtherObject] | KubeFailure:
+        """Returns the children of owners of one kind. `only_blocking` omits those that may not block a deletion."""
+        children: list[OtherObject] = []
+        for start in range(0, len(owners), OWNERS_PER_LIST):
+            batch = owners[start : start + OWNERS_PER_LIST]
+            label, uids = f"{OWNER_LABEL}{batch[0].kind.names.singular}", ",".join(owner.uid for owner in batch)
+            filters = [self._relatives.for_target(owner) for owner in (*batch, *self._renamed)]
+            tests = [item.is_blocking_child if only_blocking else item.is_child for item in filters]
+            found = await self._find(kinds, f"{label} in ({uids})" if batch[1:] else f"{label}={uids}", tests)
+            if isinstance(found, KubeFailure):
+                return found
+            children += found
+        return children
+
+    async def _find(
+        self, kinds: Sequence[Kind], selector: str, tests: Sequence[Callable[[OtherObject], bool]]
+    ) -> list[OtherObject] | KubeFailure:
+        requests = (self._kube.list_objects(kind.names.plural, selector, self._deadline) for kind in kinds)
+        candidates: list[OtherObject] = []
+        for kind, listed in zip(kinds, await self._kube.gather(requests), strict=True):
+            if isinstance(listed, KubeFailure):
+                return listed
+            candidates += (wrap_object(kind, raw) for raw in listed)
+        return [other for other in candidates if any(test(other) for test in tests)]
