@@ -11,6 +11,7 @@ from hooks.aruba.model.annotations import user_label
 from hooks.common.times import format_time
 from tests.support import kinds, schedules
 from tests.support.adoption import annotations_patch, orphaned_resources, with_resource_id
+from tests.support.kubernetes_faults import WRITES, FaultyKubernetes, refused, straight
 from tests.support.manifests import make, ref
 from tests.support.running_system import running_system
 from tests.support.shop import annotate
@@ -220,3 +221,19 @@ async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_
             messages.add((await system.status(kind, f"guess-{name}", EVIL))["message"].replace(name, "NAME"))
         [message] = messages
         assert "does not exist or does not allow the move" in message
+
+
+async def test_a_child_in_another_namespace_that_cannot_be_written_does_not_stop_a_rename() -> None:
+    too_large = refused(413, "RequestEntityTooLarge", WRITES)
+
+    async def refuse_theirs(app, scope, receive, send) -> None:
+        await (too_large if f"/namespaces/{EVIL}/" in scope["path"] else straight)(app, scope, receive, send)
+
+    async with running_system() as system:
+        await kinds.active(system, "Project")
+        await system.apply(make("VPC", "theirs", {"projectReference": ref("shop")}, EVIL))
+        await system.until(system.all_active)
+        FaultyKubernetes(system).begin(refuse_theirs)
+        await system.apply(make("Project", "renamed", kinds.subject("Project")["spec"], moved_from="shop"))
+        await system.delete("Project", "shop")
+        await system.until(lambda: kinds.absent(system, "Project"))
