@@ -2,7 +2,7 @@
 
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.phases import API_VERSION
-from hooks.aruba.schedules.cron import FIELD_RULES, FORM_RULE, ExpressionRule
+from hooks.aruba.schedules.cron import EXPRESSION_PATTERN, EXPRESSION_RULE
 from hooks.aruba.schedules.model import (
     SCHEDULE,
     SCHEDULE_GROUP,
@@ -31,16 +31,10 @@ _EXAMPLE_SPEC = {
 }
 
 
-def _to_cel(rule: ExpressionRule) -> Raw:
-    """An unchanged expression always passes, so that the status of an older, invalid schedule can be written."""
-    matches = f"{'!' * (not rule.is_required)}self.lowerAscii().matches(r'{rule.pattern}')"
-    unchanged = "(oldSelf.hasValue() && oldSelf.value() == self)"
-    return {"rule": f"{unchanged} || {matches}", "optionalOldSelf": True, "message": rule.message}
-
-
 def describe_schedule(crd_names: Raw) -> ServedKind:
     spec, status = structural_schema(BackupScheduleSpec), structural_schema(BackupScheduleStatus)
-    node_at(spec, "schedule")[VALIDATIONS] = [_to_cel(rule) for rule in (FORM_RULE, *FIELD_RULES)]
+    expression_rule = {"rule": f"self.matches('{EXPRESSION_PATTERN}')", "message": EXPRESSION_RULE}
+    node_at(spec, "schedule")[VALIDATIONS] = [expression_rule]
     node_at(spec, "template")[VALIDATIONS] = [_SOURCE_RULE]
     node_at(status, "conditions").update({"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]})
     columns = [

@@ -77,7 +77,7 @@ class BackupScheduleSpec(Schema):
     """Copies a volume or a database on a schedule, and deletes the old copies."""
 
     schedule: Annotated[str, Field(max_length=200)]
-    """A cron expression as in a CronJob, with a single minute, such as "30 2 * * *"; or a macro such as @daily."""
+    """A cron expression as in a CronJob, with a single minute, such as "30 2 * * *"; or @hourly, @daily, @weekly or @monthly."""  # noqa: E501 - one sentence, shown whole by kubectl explain
     timeZone: Annotated[str, Field(max_length=64)] = "UTC"
     """Time zone of spec.schedule, for example Europe/Rome."""
     keep: Annotated[int, Field(ge=1, le=1000)]

@@ -12,9 +12,9 @@ from itertools import islice
 from typing import NamedTuple
 from zoneinfo import ZoneInfo, available_timezones
 
-from cronsim import CronSim
+from cronsim import CronSim, CronSimError
 
-from hooks.aruba.schedules.cron import find_fault, to_debian
+from hooks.aruba.schedules.cron import EXPRESSION_PATTERN, EXPRESSION_RULE, to_debian
 
 _REFERENCE_TIME = datetime(2024, 1, 1, tzinfo=UTC)
 """Spans are measured from a fixed time, so that they do not change from pass to pass."""
@@ -66,9 +66,17 @@ def parse_timetable(expression: str, zone: str) -> Timetable | str:
     """Returns the timetable, or what is wrong with it."""
     if zone not in _zones():
         return f"spec.timeZone {zone!r} is unknown: {_suggest_zone(zone)}"
-    if fault := find_fault(expression):
-        return f"spec.schedule {expression!r} {fault}"
-    return Timetable(to_debian(expression), zone)
+    timetable = Timetable(to_debian(expression), zone)
+    if not (re.fullmatch(EXPRESSION_PATTERN, expression) and timetable.expression):
+        return f"spec.schedule {expression!r} {EXPRESSION_RULE}"
+    try:
+        timetable.next_after(_REFERENCE_TIME)
+    except CronSimError as error:
+        field = str(error).removeprefix("Bad ")
+        return f"spec.schedule {expression!r} has an invalid {field}: use minute, hour, day, month and day of the week"
+    except StopIteration:
+        return f"spec.schedule {expression!r} matches no date: correct its day or month"
+    return timetable
 
 
 def _suggest_zone(zone: str) -> str:

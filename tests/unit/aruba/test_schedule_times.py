@@ -5,9 +5,7 @@ from itertools import islice
 
 import pytest
 
-from hooks.aruba.manifests.schedule import describe_schedule
 from hooks.aruba.schedules.times import longest_span, parse_timetable
-from hooks.fakes.kubernetes.schema.cel import check_rules, compile_rules
 
 at = datetime.fromisoformat
 
@@ -77,9 +75,3 @@ def test_days_are_those_of_a_cronjob_or_of_an_extension(expression, days):
 )
 def test_the_advice_for_an_unknown_zone_keeps_its_offset(zone, advice):
     assert advice in parse_timetable("@daily", zone)
-
-
-def test_the_crd_lets_an_older_invalid_schedule_be_written_unchanged():
-    """Older API servers check the whole spec when the status is written."""
-    rules, spec = compile_rules(describe_schedule({}).spec), {"schedule": "0 25 * * *"}
-    assert [len(list(check_rules(rules, spec, old))) for old in (spec, {"schedule": "@daily"}, None)] == [0, 1, 1]

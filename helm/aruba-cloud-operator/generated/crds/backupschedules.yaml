@@ -70,48 +70,15 @@ spec:
               type: object
               properties:
                 schedule:
-                  description: A cron expression as in a CronJob, with a single minute, such as "30 2 * * *"; or a macro
-                    such as @daily.
+                  description: A cron expression as in a CronJob, with a single minute, such as "30 2 * * *"; or @hourly,
+                    @daily, @weekly or @monthly.
                   type: string
                   maxLength: 200
                   x-kubernetes-validations:
-                    - rule: (oldSelf.hasValue() && oldSelf.value() == self) || self.lowerAscii().matches(r'^ *([0-9]+( +[^
-                        ]+){4}|@hourly|@daily|@midnight|@weekly|@monthly|@yearly|@annually) *$')
-                      optionalOldSelf: true
-                      message: must be one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly, @annually, or have
-                        five fields between spaces and a single number as the minute, such as '30 2 * * *'. A schedule runs
-                        at most once an hour, and its time zone is in spec.timeZone
-                    - rule: (oldSelf.hasValue() && oldSelf.value() == self) || !self.lowerAscii().matches(r'^ *0*([6-9][0-9]|[1-9][0-9]{2,})
-                        ')
-                      optionalOldSelf: true
-                      message: 'has an invalid minute: use 0 to 59'
-                    - rule: (oldSelf.hasValue() && oldSelf.value() == self) || self.lowerAscii().matches(r'^ *([^ ]+( +[^
-                        ]+){0,3})? *$|^ *([^ ]+ +){5}[^ ]|^ *([^ ]+ +){1}[\t\r\n]*(([*?]|(0*[0-9]|0*1[0-9]|0*2[0123])(-(0*[0-9]|0*1[0-9]|0*2[0123]))?)(/0*[1-9][0-9]*)?)(,(([*?]|(0*[0-9]|0*1[0-9]|0*2[0123])(-(0*[0-9]|0*1[0-9]|0*2[0123]))?)(/0*[1-9][0-9]*)?))*[\t\r\n]*(
-                        |$)')
-                      optionalOldSelf: true
-                      message: 'has an invalid hour: use 0 to 23, with *, lists, ranges and steps above 0'
-                    - rule: (oldSelf.hasValue() && oldSelf.value() == self) || self.lowerAscii().matches(r'^ *([^ ]+( +[^
-                        ]+){0,3})? *$|^ *([^ ]+ +){5}[^ ]|^ *([^ ]+ +){2}[\t\r\n]*(([*?]|(0*[123456789]|0*1[0-9]|0*2[0-9]|0*3[01])(-(0*[123456789]|0*1[0-9]|0*2[0-9]|0*3[01]))?)(/0*[1-9][0-9]*)?|lw?(/0*[1-9][0-9]*)?)(,(([*?]|(0*[123456789]|0*1[0-9]|0*2[0-9]|0*3[01])(-(0*[123456789]|0*1[0-9]|0*2[0-9]|0*3[01]))?)(/0*[1-9][0-9]*)?|lw?(/0*[1-9][0-9]*)?))*[\t\r\n]*(
-                        |$)')
-                      optionalOldSelf: true
-                      message: 'has an invalid day-of-month: use 1 to 31, with *, lists, ranges and steps above 0'
-                    - rule: (oldSelf.hasValue() && oldSelf.value() == self) || self.lowerAscii().matches(r'^ *([^ ]+( +[^
-                        ]+){0,3})? *$|^ *([^ ]+ +){5}[^ ]|^ *([^ ]+ +){3}[\t\r\n]*(([*?]|(0*[123456789]|0*1[012]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0*[123456789]|0*1[012]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?)(,(([*?]|(0*[123456789]|0*1[012]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0*[123456789]|0*1[012]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?))*[\t\r\n]*(
-                        |$)')
-                      optionalOldSelf: true
-                      message: 'has an invalid month: use 1 to 12 or JAN to DEC, with *, lists, ranges and steps above 0'
-                    - rule: (oldSelf.hasValue() && oldSelf.value() == self) || self.lowerAscii().matches(r'^ *([^ ]+( +[^
-                        ]+){0,3})? *$|^ *([^ ]+ +){5}[^ ]|^ *([^ ]+ +){4}[\t\r\n]*(([*?]|(0*[01234567]|sun|mon|tue|wed|thu|fri|sat)(-(0*[01234567]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?|0*[0-7]l|(0*[01234567]|sun|mon|tue|wed|thu|fri|sat)#0*[1-5])(,(([*?]|(0*[01234567]|sun|mon|tue|wed|thu|fri|sat)(-(0*[01234567]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?|0*[0-7]l|(0*[01234567]|sun|mon|tue|wed|thu|fri|sat)#0*[1-5]))*[\t\r\n]*(
-                        |$)')
-                      optionalOldSelf: true
-                      message: 'has an invalid day-of-week: use 0 to 7 or SUN to SAT, with *, lists, ranges and steps above
-                        0'
-                    - rule: (oldSelf.hasValue() && oldSelf.value() == self) || !self.lowerAscii().matches(r'[\s,]((0*1)-(0*0)|(0*2)-(0*[01])|(0*3)-(0*[012])|(0*4)-(0*[0123])|(0*5)-(0*[01234])|(0*6)-(0*[012345])|(0*7)-(0*[0123456])|(0*8)-(0*[01234567])|(0*9)-(0*[012345678])|(0*10)-(0*[0-9])|(0*11)-(0*[0-9]|0*10)|(0*12)-(0*[0-9]|0*1[01])|(0*13)-(0*[0-9]|0*1[012])|(0*14)-(0*[0-9]|0*1[0123])|(0*15)-(0*[0-9]|0*1[01234])|(0*16)-(0*[0-9]|0*1[012345])|(0*17)-(0*[0-9]|0*1[0123456])|(0*18)-(0*[0-9]|0*1[01234567])|(0*19)-(0*[0-9]|0*1[012345678])|(0*20)-(0*[0-9]|0*1[0-9])|(0*21)-(0*[0-9]|0*1[0-9]|0*20)|(0*22)-(0*[0-9]|0*1[0-9]|0*2[01])|(0*23)-(0*[0-9]|0*1[0-9]|0*2[012])|(0*24)-(0*[0-9]|0*1[0-9]|0*2[0123])|(0*25)-(0*[0-9]|0*1[0-9]|0*2[01234])|(0*26)-(0*[0-9]|0*1[0-9]|0*2[012345])|(0*27)-(0*[0-9]|0*1[0-9]|0*2[0123456])|(0*28)-(0*[0-9]|0*1[0-9]|0*2[01234567])|(0*29)-(0*[0-9]|0*1[0-9]|0*2[012345678])|(0*30)-(0*[0-9]|0*1[0-9]|0*2[0-9])|(0*31)-(0*[0-9]|0*1[0-9]|0*2[0-9]|0*30)|(0*2|feb)-(0*1|jan)|(0*3|mar)-(0*[12]|jan|feb)|(0*4|apr)-(0*[123]|jan|feb|mar)|(0*5|may)-(0*[1234]|jan|feb|mar|apr)|(0*6|jun)-(0*[12345]|jan|feb|mar|apr|may)|(0*7|jul)-(0*[123456]|jan|feb|mar|apr|may|jun)|(0*8|aug)-(0*[1234567]|jan|feb|mar|apr|may|jun|jul)|(0*9|sep)-(0*[12345678]|jan|feb|mar|apr|may|jun|jul|aug)|(0*10|oct)-(0*[123456789]|jan|feb|mar|apr|may|jun|jul|aug|sep)|(0*11|nov)-(0*[123456789]|0*10|jan|feb|mar|apr|may|jun|jul|aug|sep|oct)|(0*12|dec)-(0*[123456789]|0*1[01]|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov)|(0*1|mon)-(0*0|sun)|(0*2|tue)-(0*[01]|sun|mon)|(0*3|wed)-(0*[012]|sun|mon|tue)|(0*4|thu)-(0*[0123]|sun|mon|tue|wed)|(0*5|fri)-(0*[01234]|sun|mon|tue|wed|thu)|(0*6|sat)-(0*[012345]|sun|mon|tue|wed|thu|fri)|(0*7)-(0*[0123456]|sun|mon|tue|wed|thu|fri|sat))([\s,/]|$)')
-                      optionalOldSelf: true
-                      message: 'has a range that ends before it begins: write two ranges, or a list'
-                    - rule: (oldSelf.hasValue() && oldSelf.value() == self) || !self.lowerAscii().matches(r'^\s*\S+\s+\S+\s+((0*3[01])([-/][-/0-9]+)?(,(0*3[01])([-/][-/0-9]+)?)*\s+(((0*2|feb)(-(0*2|feb))?|(0*2|feb)-(0*2|feb)/(0*1)|(0*2|feb)-(0*[23]|feb|mar)/(0*2)|(0*2|feb)-(0*[234]|feb|mar|apr)/(0*3)|(0*2|feb)-(0*[2345]|feb|mar|apr|may)/(0*4)|(0*2|feb)-(0*[23456]|feb|mar|apr|may|jun)/(0*5)|(0*2|feb)-(0*[234567]|feb|mar|apr|may|jun|jul)/(0*6)|(0*2|feb)-(0*[2345678]|feb|mar|apr|may|jun|jul|aug)/(0*7)|(0*2|feb)-(0*[23456789]|feb|mar|apr|may|jun|jul|aug|sep)/(0*8)|(0*2|feb)-(0*[23456789]|0*10|feb|mar|apr|may|jun|jul|aug|sep|oct)/(0*9)|(0*2|feb)-(0*[23456789]|0*1[01]|feb|mar|apr|may|jun|jul|aug|sep|oct|nov)/(0*10)|(0*2|feb)(-(0*[23456789]|0*1[012]|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?/(0*1[12]|0*(1[3-9]|[2-9][0-9]|[1-9][0-9]{2,})))(,|\s+))+|(0*31)([-/][-/0-9]+)?(,(0*31)([-/][-/0-9]+)?)*\s+(((0*2|feb)(-(0*2|feb))?|(0*2|feb)-(0*2|feb)/(0*1)|(0*2|feb)-(0*[234567]|feb|mar|apr|may|jun|jul)/(0*[26])|(0*2|feb)-(0*[234]|feb|mar|apr)/(0*3)|(0*2|feb)-(0*[23456789]|feb|mar|apr|may|jun|jul|aug|sep)/(0*[48])|(0*2|feb)-(0*[23456]|feb|mar|apr|may|jun)/(0*5)|(0*2|feb)(-(0*[23456789]|0*1[012]|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?/(0*[79]|0*1[12]|0*(1[3-9]|[2-9][0-9]|[1-9][0-9]{2,}))|(0*2|feb)-(0*[23456789]|0*1[01]|feb|mar|apr|may|jun|jul|aug|sep|oct|nov)/(0*10)|(0*4|apr)(-(0*4|apr))?|(0*4|apr)-(0*4|apr)/(0*1)|(0*4|apr)-(0*[4567]|apr|may|jun|jul)/(0*[24])|(0*4|apr)-(0*[456]|apr|may|jun)/(0*3)|(0*4|apr)(-(0*[456789]|0*1[012]|apr|may|jun|jul|aug|sep|oct|nov|dec))?/(0*[579]|0*1[012]|0*(1[3-9]|[2-9][0-9]|[1-9][0-9]{2,}))|(0*4|apr)-(0*[456789]|apr|may|jun|jul|aug|sep)/(0*6)|(0*4|apr)-(0*[456789]|0*1[01]|apr|may|jun|jul|aug|sep|oct|nov)/(0*8)|(0*6|jun)(-(0*6|jun))?|(0*6|jun)-(0*6|jun)/(0*1)|(0*6|jun)-(0*[67]|jun|jul)/(0*2)|(0*6|jun)-(0*[6789]|0*1[01]|jun|jul|aug|sep|oct|nov)/(0*[36])|(0*6|jun)-(0*[6789]|jun|jul|aug|sep)/(0*4)|(0*6|jun)(-(0*[6789]|0*1[012]|jun|jul|aug|sep|oct|nov|dec))?/(0*[5789]|0*1[012]|0*(1[3-9]|[2-9][0-9]|[1-9][0-9]{2,}))|(0*9|sep)(-(0*9|sep))?|(0*9|sep)-(0*9|sep)/(0*1)|(0*9|sep)(-(0*9|0*1[012]|sep|oct|nov|dec))?/(0*[2456789]|0*1[012]|0*(1[3-9]|[2-9][0-9]|[1-9][0-9]{2,}))|(0*9|sep)-(0*9|0*1[01]|sep|oct|nov)/(0*3)|(0*11|nov)(-(0*11|nov))?|(0*11|nov)-(0*11|nov)/(0*1)|(0*11|nov)(-(0*1[12]|nov|dec))?/(0*[23456789]|0*1[012]|0*(1[3-9]|[2-9][0-9]|[1-9][0-9]{2,})))(,|\s+))+)(\S*,)?[*?](/0*1)?(,\S*)?\s*$')
-                      optionalOldSelf: true
-                      message: 'matches no date: correct its day or month'
+                    - rule: self.matches('^ *([0-9]+( +[^ ]+){4}|@hourly|@daily|@weekly|@monthly) *$')
+                      message: 'must have five fields and a single number as the minute, such as ''30 2 * * *'', because
+                        a schedule runs at most once an hour. The only macros are @hourly, @daily, @weekly, @monthly: write
+                        @midnight as @daily, and @yearly as ''0 0 1 1 *''. A time zone belongs in spec.timeZone'
                 timeZone:
                   description: Time zone of spec.schedule, for example Europe/Rome.
                   type: string
