@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import gc
 import inspect
+import warnings
 from collections.abc import Generator, Iterator
 from typing import Any
 
@@ -129,3 +130,12 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
             # Since Python 3.12 the runner waits for threads with a timeout, which would expire at once in virtual time.
             runner.run(runner.get_loop().shutdown_default_executor())
     return True
+
+
+@pytest.fixture
+def failed_socks_handshake() -> Iterator[None]:
+    """The HTTP library leaves the socket of such a handshake to the garbage collector, which warns."""
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", ResourceWarning)
+        yield
+        gc.collect()

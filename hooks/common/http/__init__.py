@@ -4,7 +4,6 @@
 proxy variables. `tls` makes all TLS contexts, and `errors` describes all failed connections (docs/design.md#http).
 """
 
-from httpcore2 import AnyIOBackend, AsyncConnectionPool, AsyncNetworkStream
 from httpx2 import (
     URL,
     AsyncBaseTransport,
@@ -37,13 +36,10 @@ from httpx2 import (
 
 __all__ = [
     "URL",
-    "AnyIOBackend",
     "AsyncBaseTransport",
     "AsyncByteStream",
     "AsyncClient",
-    "AsyncConnectionPool",
     "AsyncHTTPTransport",
-    "AsyncNetworkStream",
     "ByteStream",
     "ConnectError",
     "ConnectTimeout",

@@ -9,6 +9,8 @@ from contextlib import suppress
 from ipaddress import ip_address, ip_network
 from typing import NamedTuple
 
+from socksio import SOCKSError
+
 from hooks.common.http import (
     URL,
     AsyncBaseTransport,
@@ -22,7 +24,6 @@ from hooks.common.http import (
     Response,
     TransportError,
 )
-from hooks.common.http.socks import SocksTransport
 from hooks.common.http.tls import system_context
 
 LOOPBACK_HOSTS = "localhost,127.0.0.0/8,::1"
@@ -82,12 +83,8 @@ class FixedProxyTransport(AsyncBaseTransport):
 
     def __init__(self, proxy: ProxyAddress, tls: ssl.SSLContext, limits: Limits) -> None:
         self._note = f"through the proxy {proxy.url.netloc.decode()} of {proxy.source}"
-        self._transport: AsyncBaseTransport
-        if proxy.url.scheme.startswith("socks"):
-            self._transport = SocksTransport(proxy.url, tls, limits)
-        else:
-            via = Proxy(proxy.url, ssl_context=tls if proxy.url.scheme == "https" else None)
-            self._transport = AsyncHTTPTransport(verify=tls, limits=limits, proxy=via)
+        via = Proxy(proxy.url, ssl_context=tls if proxy.url.scheme == "https" else None)
+        self._transport = AsyncHTTPTransport(verify=tls, limits=limits, proxy=via)
 
     async def handle_async_request(self, request: Request) -> Response:
         try:
@@ -97,6 +94,8 @@ class FixedProxyTransport(AsyncBaseTransport):
             error = (ConnectError if isinstance(cause, ProxyError) else type(cause))(str(cause))
             error.add_note(self._note)
             raise error from cause
+        except SOCKSError as cause:  # the library does not convert it
+            raise ConnectError(f"the proxy does not use SOCKS5 ({self._note})") from cause
 
     async def aclose(self) -> None:
         await self._transport.aclose()

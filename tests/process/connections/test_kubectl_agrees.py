@@ -121,7 +121,7 @@ VARIANTS = {
     "a proxy that refuses": through("http://you:made-up@$HTTP", "407 Proxy Authentication Required (through the proxy"),
     "a SOCKS proxy": through("socks5://$SOCKS"),
     "a SOCKS proxy with a password": Variant(kubeconfig({"proxy-url": f"socks5://{PROXY_LOGIN}@$SOCKS"})),
-    "a SOCKS proxy that refuses": through("socks5://you:made-up@$SOCKS", "valid user and password"),
+    "a SOCKS proxy that refuses": through("socks5://you:made-up@$SOCKS", "Invalid username/password"),
     "an invalid proxy": through("ftp://you:made-up@$HTTP", "proxy-url is not the address of a proxy"),
     "HTTPS_PROXY before https_proxy": with_variables(HTTPS_PROXY="socks5://$SOCKS", https_proxy=PROXY),
     "https_proxy without a scheme": with_variables(https_proxy=f"{PROXY_LOGIN}@$HTTP", NO_PROXY=f"{ANY_ADDRESS}:1"),
@@ -146,8 +146,10 @@ VARIANTS = {
 
 
 @pytest.mark.parametrize("name", VARIANTS)
-async def test_kubectl_agrees(name: str, tmp_path) -> None:
+async def test_kubectl_agrees(name: str, tmp_path, request) -> None:
     variant = VARIANTS[name]
+    if "SOCKS" in name and variant.refusal:
+        request.getfixturevalue("failed_socks_handshake")
     with workstation(
         tmp_path, {"config": variant.config, **dict(variant.files)}, variant.environ, variant.chain
     ) as here:

@@ -79,3 +79,18 @@ async def test_an_invalid_proxy_is_named(value):
     async with AsyncClient(transport=ProxyTransport({"HTTPS_PROXY": value})) as http:
         with pytest.raises(ConnectError, match="HTTPS_PROXY is not the address of a proxy"):
             await http.get("https://api.example")
+
+
+@pytest.mark.real_time
+async def test_a_proxy_that_does_not_use_socks_is_named(monkeypatch, failed_socks_handshake):
+    async def answer(reader, writer):
+        await reader.read(1)
+        writer.write(b"HTTP/1.1 400 Bad Request\r\n\r\n")
+        writer.close()
+
+    async with await asyncio.start_server(answer, "127.0.0.1", 0) as server:
+        monkeypatch.setenv("https_proxy", f"socks5://127.0.0.1:{server.sockets[0].getsockname()[1]}")
+        monkeypatch.setenv("no_proxy", "other")
+        async with outbound_client(90) as http:
+            with pytest.raises(ConnectError, match=r"does not use SOCKS5 .* of https_proxy"):
+                await http.post("https://api.example/projects")
