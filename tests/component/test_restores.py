@@ -37,7 +37,7 @@ async def test_only_the_secrets_and_the_lease_of_the_earlier_component_are_delet
         await user.apply(restored(history, name="a-copy"))
         for obj in (await stored()).values():
             await user.patch(obj["kind"], obj["metadata"]["name"], {"metadata": {"ownerReferences": None}})
-        kept = (await stored()).keys()
+        kept = await stored()
 
         await user.apply(*map(restored, backup.values()), restored(app))
         await user.until_ready()
@@ -45,4 +45,4 @@ async def test_only_the_secrets_and_the_lease_of_the_earlier_component_are_delet
         await user.delete("Component", "app")
         await user.until_gone("Component", "app")
         await asyncio.sleep(5)
-        assert (await stored()).keys() == kept
+        assert await stored() == kept
