@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+from uuid import UUID
 
+from hooks.component.model.names import STORED_FOR
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.running import running_components
@@ -12,7 +14,7 @@ from tests.support.component.user import Object, component, config_map
 from tests.support.rendering import chart
 
 
-def restored(obj: Object, **metadata: str) -> Object:
+def restored(obj: Object, **metadata) -> Object:
     kept = {field: obj["metadata"][field] for field in ("name", "namespace", "labels") if field in obj["metadata"]}
     return {field: value for field, value in obj.items() if field != "status"} | {"metadata": kept | metadata}
 
@@ -33,10 +35,11 @@ async def test_only_the_secrets_and_the_lease_of_the_earlier_component_are_delet
         await user.until_gone("Component", "app")
         await user.apply(component("other"))
         await asyncio.sleep(5)
-        history = next(obj for name, obj in backup.items() if "history" in name)
-        await user.apply(restored(history, name="a-copy"))
-        for obj in (await stored()).values():
-            await user.patch(obj["kind"], obj["metadata"]["name"], {"metadata": {"ownerReferences": None}})
+        (other,) = await stored()
+        history, lease = (next(obj for obj in backup.values() if obj["kind"] == kind) for kind in ("Secret", "Lease"))
+        await user.patch("Lease", other, {"metadata": {"labels": lease["metadata"]["labels"]}})
+        await user.apply(restored(history, name=f"component-history-{app['metadata']['uid']}-2") | {"type": "Opaque"})
+        await user.apply(restored(lease, name=f"component-{UUID(int=1)}", labels={STORED_FOR: "another-name"}))
         kept = await stored()
 
         await user.apply(*map(restored, backup.values()), restored(app))

@@ -210,7 +210,6 @@ narrow:
         - secrets
       verbs:
         - get
-        - list
         - create
         - update
         - delete

@@ -48,8 +48,8 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
         "key": [rule("", ["secrets"], ["get"]) | {"resourceNames": [KEY_SECRET]}, rule("", ["secrets"], ["create"])],
         "components": [
             rule("", ["serviceaccounts"], ["impersonate"]),
-            # It lists and writes only those with hooks and revisions.
-            rule("", ["secrets"], ["get", "list", "create", "update", "delete"]),
+            # It writes only those with hooks and revisions.
+            rule("", ["secrets"], ["get", "create", "update", "delete"]),
             rule("", ["configmaps"], ["get"]),
             # For the finalizer of a hook, when the deletion of the Namespace has removed the account's permissions.
             rule("batch", ["jobs"], ["get", "patch"]),

@@ -72,7 +72,7 @@ WAKE_LABELS = (WOKEN, HAS_DEPENDERS, DEPENDS_ON_PREFIX)
 WATCHES_DELETION = f"{PREFIX}watches-deletion"
 """Label of a Lease that shows when a workload is deleted, and annotation that names the Component and the workload."""
 STORED_FOR = f"{PREFIX}stored-for"
-"""Label of the Leases and Secrets that the operator keeps for a Component: the hashed name of that Component."""
+"""Label of the Leases that the operator keeps for a Component: the hashed name of that Component."""
 DISABLE_SUBSTITUTION = f"{PREFIX}disableSubstitution"
 DISABLE_EVENTS = f"{PREFIX}disable-events"
 """On a Component: no Events on its dependents."""

@@ -162,7 +162,7 @@ class Chaos:
         await app(scope, receive, send)
 
     def _check(self, observer: Observer, scope: Any) -> None:
-        if _NO_DEPENDENT.search(scope["path"]) or b"stored-for" in scope["query_string"]:
+        if _NO_DEPENDENT.search(scope["path"]):
             return
         name, request = CONTEXT_FIELDS.get()["name"], f"{scope['method']} {scope['path']}"
         if self._setup.upgrader and request == "POST /api/v1/namespaces/default/secrets":

@@ -55,7 +55,7 @@ async def _load_hooks(
     if stored is None and await namespace_is_terminating(component, ports, rollout.deadline):
         return _skip_hooks(component, event, component.namespace, ports)
     if stored is None:
-        secret = hooks_secret_name(component)
+        secret = hooks_secret_name(component.uid)
         return refused(f"the Secret {secret} with the {event} hooks is missing or changed: restore it")
     component.redactor.learn(stored)
     return await _validate_hooks(component, stored, event, rollout)

@@ -15,7 +15,6 @@ from hashlib import sha256
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.component.controllers.stores.leftovers import with_stored_for
 from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.names import SAP_OPERATOR_NAME
@@ -27,8 +26,8 @@ MAX_PACKED_BYTES = 500 * 2**10
 """The limit for one version of the manifests. A Secret has room for two versions."""
 
 
-def hooks_secret_name(component: Component) -> str:
-    return f"component-hooks-{component.uid}"
+def hooks_secret_name(component_uid: str) -> str:
+    return f"component-hooks-{component_uid}"
 
 
 def pack_hooks(hooks: Sequence[Raw]) -> bytes | Fault:
@@ -72,7 +71,7 @@ class HookStore:
         result = await self._put(component, found, data, deadline)
         if isinstance(result, dict):
             return digest
-        text = f"cannot store the hooks in the Secret {hooks_secret_name(component)}: {result.text}"
+        text = f"cannot store the hooks in the Secret {hooks_secret_name(component.uid)}: {result.text}"
         return KubeFailure(text) if isinstance(result, Stale) else result._replace(text=text)
 
     async def set_owner(self, component: Component, deadline: Deadline) -> None:
@@ -90,14 +89,12 @@ class HookStore:
         return result if isinstance(result, KubeFailure) else None
 
     async def _get(self, component: Component, deadline: Deadline) -> Raw | KubeFailure | None:
-        return await self._client.get(SECRET, component.namespace, hooks_secret_name(component), deadline)
+        return await self._client.get(SECRET, component.namespace, hooks_secret_name(component.uid), deadline)
 
     async def _put(self, component: Component, found: Raw | None, data: Raw, deadline: Deadline) -> WriteResult:
         if found:
-            return await self._client.replace(
-                SECRET, found | {"metadata": with_stored_for(found["metadata"], component), "data": data}, deadline
-            )
-        meta = {"name": hooks_secret_name(component), "namespace": component.namespace}
-        secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": with_stored_for(meta, component)}
+            return await self._client.replace(SECRET, found | {"data": data}, deadline)
+        meta = {"name": hooks_secret_name(component.uid), "namespace": component.namespace}
+        secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
         secret |= {"type": SECRET_TYPE, "data": data}
         return await self._client.create(SECRET, secret, deadline)

@@ -6,12 +6,22 @@ All have the label `stored-for`. So the one request with which a pass checks its
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.component.controllers.stores.leftovers import has_stored_for_label, stored_for_selector, with_stored_for
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.names import STORED_FOR
 from hooks.component.model.resources import LEASES, WORKLOAD_KINDS
 from hooks.kube.dynamic import DynamicClient
+
+
+def stored_for_selector(component: Component) -> str:
+    return f"{STORED_FOR}={_label_value(component)}"
+
+
+def _label_value(component: Component) -> str:
+    """It depends on neither the UID nor the Namespace, because a restore can change both."""
+    return short_digest(component.name)
 
 
 class LeaseStore:
@@ -31,11 +41,13 @@ class LeaseStore:
 
     async def ensure(self, manifest: Raw, deadline: Deadline, *, is_new: bool = False) -> Raw | KubeFailure:
         """Returns the Lease, which is created if it is missing. `is_new` says that it cannot exist yet."""
-        meta = with_stored_for(manifest["metadata"], self.component)
+        label = {STORED_FOR: _label_value(self.component)}
+        meta = manifest["metadata"] | {"labels": manifest["metadata"].get("labels", {}) | label}
         found = None if is_new else await self._find(meta["namespace"], meta["name"], deadline)
         result = found or await self.client.create(LEASES, manifest | {"metadata": meta}, deadline)
-        if isinstance(result, dict) and not has_stored_for_label(result, self.component):  # from an older release
-            await self.client.patch(LEASES, result, {"metadata": {"labels": meta["labels"]}}, deadline)
+        if isinstance(result, dict) and STORED_FOR not in (result["metadata"].get("labels") or {}):
+            # An older release has created it.
+            await self.client.patch(LEASES, result, {"metadata": {"labels": label}}, deadline)
         return KubeFailure(result.text) if isinstance(result, Stale) else result
 
     async def _find(self, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:

@@ -1,68 +1,65 @@
 """Deletes the Secrets and the Lease that were stored for an earlier Component of the same name.
 
 Their names contain the Component's UID. A restore from a backup gives the Component a new UID and drops all owner
-references, so nothing else would delete them. The label `stored-for` is kept, and names their Component.
+references, so nothing else would delete them. The restored Lease still has the label `stored-for`, and its name gives
+the earlier UID. The Secrets are then read by name, because the restricted role may not list them.
 """
 
-import re
+from collections.abc import Iterable
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.component.controllers.stores import helm_hooks, revisions
+from hooks.component.controllers.stores.cascade import uid_in_lease_name
+from hooks.component.controllers.stores.leases import stored_for_selector
+from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import short_digest
-from hooks.component.model.names import STORED_FOR
-from hooks.component.model.resources import LEASES
+from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from hooks.kube.dynamic import DynamicClient
 
-_STORED_NAME = re.compile(r"component-(?:hooks-|history-)?(?P<uid>[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(-\d+)?")
-
-
-def stored_for_selector(component: Component) -> str:
-    return f"{STORED_FOR}={short_digest(component.name)}"
-
-
-def has_stored_for_label(obj: Raw, component: Component) -> bool:
-    return (obj["metadata"].get("labels") or {}).get(STORED_FOR) == short_digest(component.name)
-
-
-def with_stored_for(metadata: Raw, component: Component) -> Raw:
-    """Returns the metadata with the label. It omits the Namespace, because a restore can change that."""
-    return metadata | {"labels": (metadata.get("labels") or {}) | {STORED_FOR: short_digest(component.name)}}
+_HISTORY_NUMBERS = range(1, 21)
+"""A history has at most ten Secrets and a few surplus ones, each with the first number that was free."""
 
 
 async def delete_leftovers(component: Component, client: DynamicClient, deadline: Deadline) -> KubeFailure | None:
-    """Runs at the end of a deletion. Until then, a restored status can still name these Secrets.
-
-    The Lease is deleted last, because it shows the next attempt that Secrets may be left.
-    """
-    leases = await _find_leftovers(LEASES, component, client, deadline)
-    if isinstance(leases, KubeFailure):
-        return leases
-    spec, status = component.spec, component.status
-    stores_secrets = status.history or (spec and spec.rollback) or (status.operation and status.operation.storedHooks)
-    secrets = await _find_leftovers(SECRET, component, client, deadline) if leases or stores_secrets else []
-    if isinstance(secrets, KubeFailure):
-        return secrets
-    for resource, leftovers in ((SECRET, secrets), (LEASES, leases)):
-        for obj in leftovers:
-            result = await client.delete(resource, obj, deadline)
-            if isinstance(result, Stale | KubeFailure):
-                return KubeFailure(result.text) if isinstance(result, Stale) else result
+    """Runs at the end of a deletion. Until then, a restored status can still name these Secrets."""
+    namespace = component.namespace
+    found = await client.search(LEASES, deadline, namespace=namespace, selector=stored_for_selector(component))
+    if isinstance(found, KubeFailure):
+        return found
+    leases = {uid: lease for lease in found if (uid := uid_in_lease_name(lease)) and uid != component.uid}
+    if not leases:
+        return None
+    # A label alone must not delete the Secrets of a Component that exists.
+    existing = await client.list(COMPONENT, deadline, namespace=namespace, metadata_only=True)
+    if isinstance(existing, KubeFailure):
+        return existing
+    for uid in sorted(leases.keys() - {raw["metadata"]["uid"] for raw in existing}):
+        failure = await _delete_secrets(namespace, uid, client, deadline)
+        if failure := failure or await _delete_all(LEASES, [leases[uid]], client, deadline):
+            return failure
     return None
 
 
-async def _find_leftovers(
-    resource: ApiResource, component: Component, client: DynamicClient, deadline: Deadline
-) -> list[Raw] | KubeFailure:
-    """Returns the labelled objects that have no owner, and the name that the operator would use for another UID."""
+async def _delete_secrets(namespace: str, uid: str, client: DynamicClient, deadline: Deadline) -> KubeFailure | None:
+    names = (helm_hooks.hooks_secret_name(uid), *(revisions.history_secret_name(uid, n) for n in _HISTORY_NUMBERS))
+    found = await gather_or_fail(client.get(SECRET, namespace, name, deadline) for name in names)
+    if isinstance(found, KubeFailure):
+        return found
+    own = (
+        secret for secret in found if secret and secret.get("type") in (helm_hooks.SECRET_TYPE, revisions.SECRET_TYPE)
+    )
+    return await _delete_all(SECRET, own, client, deadline)
 
-    def is_leftover(obj: Raw) -> bool:
-        match = _STORED_NAME.fullmatch(obj["metadata"]["name"])
-        return match is not None and match["uid"] != component.uid and not obj["metadata"].get("ownerReferences")
 
-    selector = stored_for_selector(component)
-    found = await client.search(resource, deadline, namespace=component.namespace, selector=selector)
-    return found if isinstance(found, KubeFailure) else list(filter(is_leftover, found))
+async def _delete_all(
+    resource: ApiResource, objects: Iterable[Raw], client: DynamicClient, deadline: Deadline
+) -> KubeFailure | None:
+    for obj in objects:
+        result = await client.delete(resource, obj, deadline)
+        if isinstance(result, Stale | KubeFailure):
+            return KubeFailure(result.text) if isinstance(result, Stale) else result
+    return None

@@ -15,7 +15,6 @@ from itertools import count
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.component.controllers.stores.leftovers import with_stored_for
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.stored_revision import DATA_KEY, StoredManifests, unpack_manifests, verified_content
 from hooks.component.model.faults import Fault, refused
@@ -75,19 +74,13 @@ class HistoryStore:
         if len(packed) + len(packed_values) <= MAX_PACKED_BYTES:
             data[_VALUES_KEY] = b64encode(packed_values).decode()
         meta = {"name": name, "namespace": component.namespace, "ownerReferences": [component.owner_reference]}
-        secret: Raw = {
-            "apiVersion": SECRET.api_version,
-            "kind": SECRET.kind,
-            "metadata": with_stored_for(meta, component),
-        }
+        secret: Raw = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
         secret |= {"type": SECRET_TYPE, "data": data}
         found = await self._client.get(SECRET, component.namespace, name, deadline)
         if isinstance(found, KubeFailure):
             return found
         if found:
-            result = await self._client.replace(
-                SECRET, found | {"metadata": with_stored_for(found["metadata"], component), "data": data}, deadline
-            )
+            result = await self._client.replace(SECRET, found | {"data": data}, deadline)
         else:
             result = await self._client.create(SECRET, secret, deadline)
         if isinstance(result, dict):
@@ -139,4 +132,8 @@ def _unpack_values(secret: Raw) -> dict[str, str] | None:
 
 def next_secret_name(component: Component) -> str:
     used = {entry.secret for entry in component.status.history}
-    return next(name for number in count(1) if (name := f"component-history-{component.uid}-{number}") not in used)
+    return next(name for number in count(1) if (name := history_secret_name(component.uid, number)) not in used)
+
+
+def history_secret_name(component_uid: str, number: int) -> str:
+    return f"component-history-{component_uid}-{number}"
