@@ -425,9 +425,8 @@ spec:
             name: component-hook-token
             namespace: component-system
           type: Bearer
-        responseUnMarshallMode: strict
         timeout: 5s
-        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize?decorated=36f63f7f1ccd
     finalize:
       version: v2
       webhook:
@@ -480,9 +479,8 @@ spec:
             name: component-hook-token
             namespace: component-system
           type: Bearer
-        responseUnMarshallMode: strict
         timeout: 5s
-        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize
+        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize?decorated=36f63f7f1ccd
     finalize:
       version: v2
       webhook:

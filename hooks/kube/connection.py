@@ -64,8 +64,8 @@ class ApiServerTransport(AsyncBaseTransport):
         if "Impersonate-User" not in request.headers:  # as in kubectl, a request's own user replaces that of `as`
             added += self._config.impersonation.headers()
         request.headers.update(Headers(added, encoding="utf-8"))
-        if self._config.server_name:
-            request.extensions = {**request.extensions, "sni_hostname": self._config.server_name}
+        name = tls.server_name_of(self._config.server_name or request.url.raw_host.decode())
+        request.extensions = {**request.extensions, "sni_hostname": name}
         return await self._transport.handle_async_request(request)
 
     async def aclose(self) -> None:

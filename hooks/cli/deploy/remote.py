@@ -19,7 +19,7 @@ from hooks.component.render.fault import BadInput
 PULL_TIMEOUT = 120
 """Seconds, as in Helm."""
 _URL = re.compile(r"(?i)(https?|oci)://")
-_REPOSITORY_AND_CHART = re.compile(r"[\w-][\w.-]*/[\w-][\w.+-]*")
+_REPOSITORY_AND_CHART = re.compile(r"[\w-][\w.@+-]*/[\w-][\w.+-]*")
 _FILE_SUFFIXES = (".yaml", ".yml", ".json", ".tgz", ".gz")
 _LOGIN_IN_URL = re.compile(r"(?<=://)[^/\s]*@")
 _QUERY = re.compile(r"""\?[^\s"]+""")

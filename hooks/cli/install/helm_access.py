@@ -78,7 +78,7 @@ class _LoginServer(UnixStreamServer):
         config, plugin = self._access.config, self._access.plugin
         if plugin is None:
             expiry = SystemClock().now() + TOKEN_FILE_TTL if isinstance(config.token, Path) else None
-            return Login(self._token.current(), config.certificate, config.key, expiry)
+            return Login(self._token.current(), config.certificate, config.certificate and config.key, expiry)
         self._last = plugin.log_in(rejected=self._last)
         return self._last
 

@@ -23,6 +23,7 @@ from httptools import HttpParserError, HttpParserUpgrade, HttpResponseParser
 
 from hooks.common.http import URL, ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, WriteError
 from hooks.common.http.errors import BROKEN_RESPONSE
+from hooks.common.http.tls import server_name_of
 
 MAX_HEADERS = 200
 """The most headers that are read of a response. Further ones are ignored."""
@@ -139,7 +140,7 @@ class ConnectionPool:
                     _Connection,
                     sock=await _dial(host, port),
                     ssl=self._tls,
-                    server_hostname=(self._server_name or host) if self._tls else None,
+                    server_hostname=server_name_of(self._server_name or host) if self._tls else None,
                 )
                 return (await opening)[1]
         except TimeoutError:

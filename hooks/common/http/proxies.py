@@ -24,7 +24,7 @@ from hooks.common.http import (
     Response,
     TransportError,
 )
-from hooks.common.http.tls import system_context
+from hooks.common.http.tls import server_name_of, system_context
 
 LOOPBACK_HOSTS = "localhost,127.0.0.0/8,::1"
 LIMITS = Limits(max_connections=100, max_keepalive_connections=50)
@@ -117,6 +117,7 @@ class ProxyTransport(AsyncBaseTransport):
             except ValueError as error:
                 raise ConnectError(str(error)) from None
             self._pools[variable] = FixedProxyTransport(proxy, self._tls, LIMITS)
+        request.extensions = {**request.extensions, "sni_hostname": server_name_of(request.url.raw_host.decode())}
         return await self._pools[variable].handle_async_request(request)
 
     async def aclose(self) -> None:

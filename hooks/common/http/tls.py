@@ -53,6 +53,11 @@ def server_context() -> ssl.SSLContext:
     return context
 
 
+def server_name_of(host: str) -> str:
+    """Returns the name to ask for and to verify. As in Go, it lacks the final dot of an absolute name."""
+    return host.removesuffix(".")
+
+
 def load_client_certificate(context: ssl.SSLContext, certificate: bytes, key: bytes) -> None:
     """Loads PEM through a temporary file, because the ssl module reads only files. Raises OSError or ValueError."""
     with TemporaryDirectory() as directory:

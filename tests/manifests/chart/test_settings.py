@@ -156,6 +156,8 @@ CHANGED = {
     "metacontroller.image.tag": (ALL, "other"),
     "metacontroller.args": (ALL, ["--workers=1"]),
     "metacontroller.requestLimit": (ALL, 50),
+    "metacontroller.memoryRequest": (ALL, "1Gi"),
+    "metacontroller.memoryLimit": (ALL, "3Gi"),
     "metacontroller.resources": (ALL, {"limits": {"memory": "1Gi"}}),
     "tls.certManager.issuerRef.name": (ALL, "other"),
     "tls.certManager.issuerRef.kind": (ALL, "other"),

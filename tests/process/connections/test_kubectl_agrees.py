@@ -79,6 +79,10 @@ VARIANTS = {
     "an expired server": Variant(refusal="has expired", chain=(issue("a", CA, hosts=HOSTS, years=(2020, 2021)),)),
     "another name": Variant(refusal="is for another name", chain=(BY_NAME,)),
     "tls-server-name": Variant(kubeconfig({"tls-server-name": "kube.test"}), chain=(BY_NAME,)),
+    "an absolute tls-server-name": Variant(kubeconfig({"tls-server-name": "kube.test."}), chain=(BY_NAME,)),
+    "a token and a key without a certificate": Variant(
+        kubeconfig(user={"token": "own", "client-key-data": encoded(CLIENT.key())})
+    ),
     "only a common name": Variant(
         kubeconfig({"tls-server-name": "kube.test"}), "is for another name", chain=(issue("kube.test", CA),)
     ),

@@ -102,7 +102,7 @@ PLANTED = {
         "engine.observe.dependents:list_dependents", lambda *_: Dependents(), "not all gone", "key"
     ),
     "users do not hold a deletion": Planted(
-        "engine.observe.dependents:_verify_dependents",
+        "engine.observe.dependents:_sort_dependents",
         lambda found, *_: found._replace(users=(), outside_users=()),
         "taken from its server",
         "deleted_in_use server",
