@@ -27,8 +27,9 @@ spec:
     customize:
       version: v2
       webhook:
-        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize?decorated=36f63f7f1ccd
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize
         timeout: 5s
+        responseUnMarshallMode: strict
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
@@ -57,8 +58,9 @@ spec:
     customize:
       version: v2
       webhook:
-        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize?decorated=36f63f7f1ccd
+        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize
         timeout: 5s
+        responseUnMarshallMode: strict
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: DecoratorController

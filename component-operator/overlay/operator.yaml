@@ -425,8 +425,9 @@ spec:
             name: component-hook-token
             namespace: component-system
           type: Bearer
+        responseUnMarshallMode: strict
         timeout: 5s
-        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize?decorated=36f63f7f1ccd
+        url: http://component-operator-hooks.component-system.svc:8080/v2/components/customize
     finalize:
       version: v2
       webhook:
@@ -479,8 +480,9 @@ spec:
             name: component-hook-token
             namespace: component-system
           type: Bearer
+        responseUnMarshallMode: strict
         timeout: 5s
-        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize?decorated=36f63f7f1ccd
+        url: http://component-operator-hooks.component-system.svc:8080/v2/blueprints/customize
     finalize:
       version: v2
       webhook:

@@ -45,4 +45,5 @@ def operator_names(base_url: str = BASE_URL, flux_plurals: tuple[str, ...] = ())
         own_interval=("components",),
         decorators=(*_DECORATORS, *map(flux_decorator, flux_plurals)),
         decorated=(*PLURALS, *(kind.plural for kind in WORKLOADS), *flux_plurals),
+        detected=flux_plurals,
     )

@@ -4,7 +4,6 @@ Called for the generated manifests, and by local mode with its own base URL. Nev
 finalizers contain them.
 """
 
-from hashlib import sha256
 from typing import Any, NamedTuple
 
 from hooks.common.webhook_api.controller import DECORATED
@@ -55,13 +54,13 @@ def all_controllers(
     composites = composite_controllers(names, resync_period=resync_period, auth=auth)
     for controller in composites if names.decorated else ():
         controller["metadata"]["annotations"] = {DECORATED: ",".join(names.decorated)}
-        # Only a change of the spec makes a running Metacontroller send the new annotation, and drop the watches of the
-        # earlier rules. The chart computes the same digest after it has added the kinds of Flux.
-        digest = sha256(",".join(sorted(names.decorated)).encode()).hexdigest()[:12]
+        # This is the default. But only a change of the spec makes a running Metacontroller send the annotation, and
+        # drop the watches of the earlier rules.
         webhook = controller["spec"]["hooks"]["customize"]["webhook"]
-        webhook["url"] = (
-            f"{webhook['url'].removesuffix(auth.query)}?decorated={digest}{auth.query.replace('?', '&', 1)}"
-        )
+        webhook["responseUnMarshallMode"] = "strict"
+        if names.detected:  # so the spec also changes when these kinds are installed or removed
+            query = f"?detected={','.join(sorted(names.detected))}{auth.query.replace('?', '&')}"
+            webhook["url"] = webhook["url"].removesuffix(auth.query) + query
     return [*composites, *(decorator_controller(names, decorator, auth) for decorator in names.decorators)]
 
 

@@ -42,6 +42,8 @@ class OperatorNames(NamedTuple):
     decorators: tuple[Decorator, ...] = ()
     decorated: tuple[str, ...] = ()
     """Plurals whose changes start the right passes without related rules, if the decorators are installed."""
+    detected: tuple[str, ...] = ()
+    """The decorated plurals that only some clusters have."""
 
     @property
     def aggregate_label(self) -> str:

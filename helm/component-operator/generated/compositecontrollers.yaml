@@ -28,8 +28,9 @@ items:
         customize:
           version: v2
           webhook:
-            url: /v2/components/customize?decorated=36f63f7f1ccd
+            url: /v2/components/customize
             timeout: 5s
+            responseUnMarshallMode: strict
   - apiVersion: metacontroller.k8s.io/v1alpha1
     kind: CompositeController
     metadata:
@@ -57,8 +58,9 @@ items:
         customize:
           version: v2
           webhook:
-            url: /v2/blueprints/customize?decorated=36f63f7f1ccd
+            url: /v2/blueprints/customize
             timeout: 5s
+            responseUnMarshallMode: strict
   - apiVersion: metacontroller.k8s.io/v1alpha1
     kind: DecoratorController
     metadata:

@@ -69,24 +69,21 @@
 
 {{- define "component.controllers" -}}
 {{- $items := (.Files.Get "generated/compositecontrollers.yaml" | fromYaml).items }}
-{{- $name := "component-operator.cs.sap.com/decorated" }}
+{{- $detected := list }}
 {{- /* A DecoratorController cannot start without its kind. The webhooks use related rules for the other sources. */}}
 {{- range $kind, $decorator := .Files.Get "generated/flux.yaml" | fromYaml }}
 {{- if $.Capabilities.APIVersions.Has $kind }}
-{{- range $items }}
-{{- with .metadata.annotations }}
-{{- $_ := set . $name (printf "%s,%s" (get . $name) (first $decorator.spec.resources).resource) }}
-{{- end }}
-{{- end }}
+{{- $detected = append $detected (first $decorator.spec.resources).resource }}
 {{- $items = append $items $decorator }}
 {{- end }}
 {{- end }}
-{{- /* Metacontroller reads the annotation again only when the spec changes, so a URL has its digest. */}}
+{{- /* Metacontroller reads the annotation again only when the spec changes, so a URL has these kinds too. */}}
 {{- range $controller := $items }}
-{{- with .metadata.annotations }}
-{{- $digest := get . $name | splitList "," | sortAlpha | join "," | sha256sum | trunc 12 }}
+{{- with and $detected .metadata.annotations }}
+{{- $name := "component-operator.cs.sap.com/decorated" }}
+{{- $_ := set . $name (printf "%s,%s" (get . $name) (join "," $detected)) }}
 {{- $webhook := $controller.spec.hooks.customize.webhook }}
-{{- $_ := set $webhook "url" (regexReplaceAll "decorated=.*" $webhook.url (print "decorated=" $digest)) }}
+{{- $_ := set $webhook "url" (printf "%s?detected=%s" $webhook.url (sortAlpha $detected | join ",")) }}
 {{- end }}
 {{- end }}
 {{ toYaml (dict "items" $items) }}
