@@ -12,7 +12,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 import yaml
-from starlette.responses import JSONResponse
+from starlette.responses import JSONResponse, RedirectResponse
 
 from hooks.component.controllers.search import depends_on_label
 from hooks.component.engine.decide.dependencies import ComponentName
@@ -201,3 +201,28 @@ async def test_the_restricted_role_allows_the_whole_life_of_a_component() -> Non
         await user.until_gone("Component", "db")
         await asyncio.sleep(REST)
         assert (refused, await cluster.list(LEASES)) == ([], [])
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    "path",
+    [
+        "{theirs}",
+        "{own}/../../..{theirs}",
+        "{own}/..%2F..%2F..{theirs}",
+        "{theirs}?{own}/a.tar.gz",
+        "{own}/redirect.tar.gz",
+    ],
+)
+async def test_the_status_of_an_own_flux_source_does_not_lead_to_the_artifact_of_another_team(path: str) -> None:
+    own, theirs, data = "/gitrepository/default/app", "/gitrepository/team-a/app/v1.tar.gz", version("theirs")
+    async with two_teams(**SEPARATED) as cluster:
+        user, artifacts = cluster.user(), Artifacts(cluster.net)
+        flux = await Flux(user, artifacts).install()
+        await flux.publish("app", data, namespace="team-a")
+        ref = await flux.publish("app", data)
+        artifacts.answers[f"{own}/redirect.tar.gz"] = RedirectResponse(artifacts.url + theirs)
+        await flux.set_status("app", artifact={"url": artifacts.url + path.format(own=own, theirs=theirs)})
+        await user.apply(component("app", sourceRef=ref))
+        await user.until_shown("Error/Error", "cross-namespace-sources")
+        assert not [path for path in artifacts.downloads if "team-a" in path]

@@ -44,6 +44,11 @@ spec: {sourceRef: {blueprint: {name: shop}}}
 """
 READY = "kubectl wait --for=condition=Ready vpc/first component/shop --timeout=90s"
 PODS = "kubectl get pods -A -o jsonpath='{.items[*].metadata.uid}'"
+BREAK_TEAMS = """
+kubectl delete namespace shop --timeout=90s
+kubectl delete rolebinding component-operator-hooks-components
+kubectl create rolebinding component-operator-hooks-components --clusterrole=view --user=somebody
+"""
 RELEASES = "helm list -A -q"
 
 
@@ -114,6 +119,18 @@ async def test_install_again_uninstall_and_install(tmp_path: Path) -> None:
         for account in ("default:deployer", "component-system:component-operator-hooks"):
             await here.sh(admin + account, fails=True)
         await assert_teams_are_separated(here)
+        await here.sh(BREAK_TEAMS)
+        refusal = await here.sh("aruba-hooks install --operator component", fails=True)
+        assert (
+            "add --restrict-to shop. To give it up, add --operator component --set 'rbac.namespaces={default}'"
+            in refusal
+        )
+        repaired = await here.sh("aruba-hooks install --operator component --restrict-to shop")
+        assert "Replacing the RoleBinding default/component-operator-hooks-components" in repaired
+        assert (
+            "they run only in default, shop, by default as the ServiceAccount deployer, which has the role admin in its"
+            in repaired
+        )
 
         pods, stored, writes = await here.sh(PODS), await secrets(here), await here.writes()
         again = await here.sh("ARUBA_CLIENT_ID=another ARUBA_CLIENT_SECRET=example aruba-hooks install")

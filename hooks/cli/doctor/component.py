@@ -88,7 +88,7 @@ async def _check_impersonation(
     if not accounts:
         return []
     required = [Permission("", "serviceaccounts", "impersonate", name, namespace) for namespace, name in accounts]
-    fix = "add these Namespaces to rbac.namespaces of the chart (docs/operate/teams-components.md)"
+    fix = "run install with --restrict-to for these Namespaces, or add them to rbac.namespaces of the chart"
     findings = await check_permissions(cluster, "the operator (for impersonation)", account, required, fix)
     path = "/api/v1/namespaces/{}/serviceaccounts/{}"
     live = await run_concurrently(cluster.get(path.format(*item)) for item in accounts)

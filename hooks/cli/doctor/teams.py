@@ -19,6 +19,8 @@ from hooks.component.sources.untrusted_http import ANY_URL
 TOPIC = "teams"
 GUIDE = "docs/operate/teams-components.md"
 _QUOTA = f"count/components.{GROUP}"
+_GROUPS_OF_ALL = frozenset({"system:serviceaccounts", "system:authenticated"})
+_USER_ROLES = ("view", "edit", "admin", "cluster-admin")
 _RBAC_API = "/apis/rbac.authorization.k8s.io/v1"
 _COLLECTIONS = (f"{_RBAC_API}/rolebindings", f"{_RBAC_API}/clusterrolebindings", "/api/v1/resourcequotas")
 
@@ -61,7 +63,7 @@ TEAM_OPTIONS = (
     TeamOption(
         "httpSources",
         ["none"],
-        "download from any URL",
+        "use an arbitrary httpRepository",
         lambda settings: settings.http_sources == ANY_URL,
         lambda item: bool(dig(item, "spec", "sourceRef", "httpRepository")),
     ),
@@ -181,9 +183,14 @@ def _binds_default_account(setup: TeamSetup, item: Raw) -> bool:
 def _permissions_outside(objects: Sequence[Raw], teams: list[str]) -> Iterator[str]:
     for item in objects:
         scope = meta(item).get("namespace")
+        binding = f"{'' if scope else 'Cluster'}RoleBinding {path_name(item)}"
         for namespace, name in _accounts_of(item):
             if namespace in teams and namespace != scope:
-                yield f"{namespace}/{name} ({'' if scope else 'Cluster'}RoleBinding {path_name(item)})"
+                yield f"{namespace}/{name} ({binding})"
+        groups = {subject["name"] for subject in item.get("subjects") or () if subject["kind"] == "Group"}
+        # Every cluster grants these groups some harmless roles of its own.
+        if groups & _GROUPS_OF_ALL and item["roleRef"]["name"] in _USER_ROLES and set(teams) - {scope}:
+            yield f"all ({binding})"
 
 
 def _accounts_of(binding: Raw) -> list[tuple[str, str]]:

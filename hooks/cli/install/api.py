@@ -29,11 +29,16 @@ async def read_all(cluster: ApiClient, path: str, selector: str = "") -> list[Ra
     return found or []
 
 
+def object_path(item: Raw) -> str:
+    """Returns the path of an object whose plural is its kind with an s."""
+    api = CORE_API if item["apiVersion"] == "v1" else f"/apis/{item['apiVersion']}"
+    collection = path_of(api, f"{item['kind'].lower()}s", item["metadata"].get("namespace", ""))
+    return f"{collection}/{item['metadata']['name']}"
+
+
 async def create_if_missing(cluster: ApiClient, item: Raw) -> bool:
     """Creates an object and returns True, unless it exists. It never changes an existing object."""
-    api = CORE_API if item["apiVersion"] == "v1" else f"/apis/{item['apiVersion']}"
-    name, namespace = item["metadata"]["name"], item["metadata"].get("namespace", "")
-    collection = path_of(api, f"{item['kind'].lower()}s", namespace)
+    collection, _, name = object_path(item).rpartition("/")
     if await read(cluster, f"{collection}/{name}") is not None:
         return False
     created = await cluster.post(collection, item)
@@ -59,9 +64,13 @@ async def write_secret(cluster: ApiClient, namespace: str, name: str, data: Mapp
 
 
 async def delete_secret(cluster: ApiClient, namespace: str, name: str) -> None:
-    response = await cluster.request("DELETE", secret_path(namespace, name))
+    await delete(cluster, secret_path(namespace, name), f"Secret {namespace}/{name}")
+
+
+async def delete(cluster: ApiClient, path: str, title: str) -> None:
+    response = await cluster.request("DELETE", path)
     if isinstance(response, KubeFailure) or not (response.is_success or response.status_code == 404):
-        raise CommandError(f"cannot delete the Secret {namespace}/{name}: run the command again")
+        raise CommandError(f"cannot delete the {title}: run the command again")
 
 
 async def is_allowed(cluster: ApiClient, verb: str, resource: str, user: Raw | None = None) -> bool:

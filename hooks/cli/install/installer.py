@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from hooks.aruba.credentials.credential import Credential
 from hooks.cli.doctor.memory import estimate_memory
-from hooks.cli.install import api, metacontroller
+from hooks.cli.install import api, metacontroller, team_namespaces
 from hooks.cli.install.api_key import choose_key, from_secret, to_secret
 from hooks.cli.install.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
@@ -115,6 +115,9 @@ class Installer:
         objects = [
             obj for item, values in targets for obj in render_chart(item.chart, item.name, item.namespace, values)
         ]
+        for _, values in targets:
+            listed = dig(values, "rbac", "namespaces") or ()
+            await team_namespaces.check_namespaces_exist(self._cluster, listed, request.choices.restrict_to)
         await metacontroller.check_crd(self._cluster)
         return [await self._with_memory(target, chosen_by[target.installation.chart], objects) for target in targets]
 
@@ -190,10 +193,19 @@ class Installer:
             await api.write_secret(self._cluster, namespace, api_key_secret(values), to_secret(key))
             self._report(f"Stored the API key in the Secret {namespace}/{api_key_secret(values)}")
         if installation.chart is COMPONENT:
-            allowed_before = dig(installation.release and installation.release.values, "rbac", "namespaces") or ()
-            for team in self._request.choices.restrict_to:
-                if team not in allowed_before:  # an administrator may have narrowed the permissions since
-                    await self._create(*team_objects(team, values["options"]["defaultServiceAccount"]))
+            await self._prepare_teams(target)
+
+    async def _prepare_teams(self, target: PlannedInstallation) -> None:
+        installation, values = target
+        allowed_before = dig(installation.release and installation.release.values, "rbac", "namespaces") or ()
+        for team in self._request.choices.restrict_to:
+            account = values["options"]["defaultServiceAccount"]
+            # An administrator may have narrowed the permissions of an existing ServiceAccount.
+            if team not in allowed_before or not await team_namespaces.has_account(self._cluster, team, account):
+                await self._create(*team_objects(team, account))
+        rendered = render_chart(COMPONENT, installation.name, installation.namespace, values) if allowed_before else ()
+        for name in await team_namespaces.delete_changed_roles(self._cluster, rendered, allowed_before):
+            self._report(f"Replacing the {name}, which somebody has changed")
 
     async def _create(self, *objects: Raw) -> None:
         for item in objects:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from hooks.cli.doctor.memory import MemoryEstimate
+from hooks.cli.doctor.memory import HEADROOM, MemoryEstimate
 from hooks.cli.doctor.teams import TEAM_OPTIONS, TeamOption
 from hooks.cli.install.charts import API_KEY_SECRET, ARUBA, CHARTS, COMPONENT, DEPLOYER, OperatorChart
 from hooks.cli.shared.cluster import dig
@@ -88,7 +88,8 @@ def raise_memory(effective: Raw, chosen: Raw, estimate: MemoryEstimate) -> Raw:
     if any(dig(chosen, "metacontroller", key) for key in needed):
         return {}
     present = {key: parse_quantity(effective["metacontroller"][key]) or 0 for key in needed}
-    return {key: value for key, value in needed.items() if (parse_quantity(value) or 0) > present[key]}
+    least = {"memoryRequest": estimate.peak / 2, "memoryLimit": HEADROOM * estimate.peak}
+    return {key: value for key, value in needed.items() if present[key] < least[key]}
 
 
 def api_key_secret(values: Raw) -> str:

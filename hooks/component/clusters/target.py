@@ -23,6 +23,8 @@ from hooks.kube.kubeconfig import KubeconfigError
 
 T = TypeVar("T")
 
+_NO_REMOTE_CLUSTERS = "the operator's setting remote-clusters is false, so a kubeconfig cannot be used"
+
 
 class TargetCluster(NamedTuple):
     client: DynamicClient
@@ -77,6 +79,8 @@ class ClusterResolver(NamedTuple):
             if isinstance(cluster_id, KubeFailure):
                 return cluster_id
             return TargetCluster(local, local, ClusterLocation(LOCAL, cluster_id), {})
+        if not self.options().remote_clusters:
+            return refused(f"spec.kubeConfig is set, but {_NO_REMOTE_CLUSTERS}")
         ref = spec.kubeConfig.secretRef
         found = await read_kubeconfig(component.namespace, ref, secrets or self.own_client, deadline)
         if isinstance(found, Fault | KubeFailure):
@@ -101,7 +105,7 @@ class ClusterResolver(NamedTuple):
     async def connect(self, kubeconfig: str, namespace: str) -> RemoteCluster:
         """Returns the connections for the kubeconfig of a user. Raises `KubeconfigError`."""
         if not self.options().remote_clusters:
-            raise KubeconfigError("the operator's setting remote-clusters is false, so a kubeconfig cannot be used")
+            raise KubeconfigError(_NO_REMOTE_CLUSTERS)
         return await self.remotes.get(kubeconfig, namespace)
 
     def slot(self, component: Component, target: TargetCluster) -> AbstractAsyncContextManager[bool]:

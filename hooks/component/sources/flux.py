@@ -4,6 +4,7 @@ import re
 from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
+from hooks.common.http import URL
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
@@ -12,6 +13,7 @@ from hooks.component.model.faults import Fault, missing
 from hooks.component.model.spec import SourceRef
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.source import FailingSource, source_status
+from hooks.component.sources.untrusted_http import is_allowed, is_url
 from hooks.kube.dynamic import DynamicClient
 
 GROUP = "source.toolkit.fluxcd.io"
@@ -45,7 +47,18 @@ class FluxSource(NamedTuple):
 
     def owns_artifact(self, url: str) -> bool:
         """Returns whether an artifact is one of this source. Flux keeps those of each source in one folder."""
-        return f"/{self.kind.lower()}/{self.namespace}/{self.name}/" in url
+        return self._folder in url
+
+    def own_folder(self, url: str) -> str | None:
+        """Returns the URL of the folder that has this file, if that is certainly the folder of this source."""
+        if not is_url(url) or not f"{URL(url).path.rpartition('/')[0]}/".endswith(self._folder):
+            return None
+        folder = str(URL(url).join("./"))
+        return folder if is_allowed(url, (folder,)) else None
+
+    @property
+    def _folder(self) -> str:
+        return f"/{self.kind.lower()}/{self.namespace}/{self.name}/"
 
 
 def source_of(namespace: str, ref: SourceRef) -> FluxSource | None:

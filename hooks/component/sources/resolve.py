@@ -174,6 +174,14 @@ class SourceResolver:
         address = ArchiveAddress(artifact.url or "", artifact.digest or "")
         if repository:
             address = address._replace(header=http.digest_header(repository), allowed=self._http_sources())
+        elif (source := flux.source_of(namespace, spec.sourceRef)) and not self.cross_namespace():
+            # Flux lets the role edit write the status of a source, and serves all artifacts without credentials.
+            if (folder := source.own_folder(address.url)) is None:
+                return refused(
+                    f"{source}: status.artifact.url is not in the folder of this source, but the operator's setting "
+                    "cross-namespace-sources is false: let Flux write that status"
+                )
+            address = address._replace(allowed=(folder,))
         if throttle := self.throttles.check(namespace, spec.sourceRef):
             cached = self._cache.get_cached(address)
             return throttle if cached is None else FetchedSource(version, cached)

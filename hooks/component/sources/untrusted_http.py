@@ -65,7 +65,7 @@ async def send_request(
         if not is_url(url):
             raise InvalidURL("the address or a redirect target is not an HTTP URL")
         if not is_allowed(url, allowed):
-            message = "the server redirects to a URL that the operator's setting http-sources does not allow"
+            message = "the server redirects to a URL that the setting http-sources or cross-namespace-sources forbids"
             raise ForbiddenUrlError(message)
         headers = {"Accept-Encoding": "identity", "User-Agent": client.headers["User-Agent"]}
         request = Request(method, url, headers=headers, extensions={"timeout": Timeout(None).as_dict()})

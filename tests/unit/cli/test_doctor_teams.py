@@ -46,9 +46,12 @@ def test_every_way_to_bind_an_account_elsewhere_is_named():
         binding(None, "view", "User", "system:serviceaccount:a:bot"),
         binding("b", "view", "Group", "system:serviceaccounts:a"),
         binding("b", "admin", "User", "somebody"),
+        binding("b", "admin", "Group", "system:serviceaccounts"),
+        binding(None, "system:discovery", "Group", "system:authenticated"),
     ]
     [warning] = (line for line in lines([*team("a"), *others]) if line.startswith("warn"))
-    assert "a/* (RoleBinding b/view), a/bot (ClusterRoleBinding view), a/ci (RoleBinding b/edit)  —" in warning
+    assert "a/* (RoleBinding b/view), a/bot (ClusterRoleBinding view), a/ci (RoleBinding b/edit), all" in warning
+    assert "all (RoleBinding b/admin)  —" in warning
 
 
 def test_namespaces_without_a_quota_are_named():

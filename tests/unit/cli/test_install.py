@@ -8,7 +8,7 @@ import yaml
 from hooks.__main__ import main
 from hooks.aruba.credentials.credential import Credential
 from hooks.cli import uninstall
-from hooks.cli.doctor.memory import SECRETS, KindSize
+from hooks.cli.doctor.memory import SECRETS, KindSize, MemoryEstimate
 from hooks.cli.install import api_key, metacontroller
 from hooks.cli.install.charts import ARUBA, COMPONENT
 from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
@@ -16,7 +16,7 @@ from hooks.cli.install.helm import Release, effective_values, render_chart
 from hooks.cli.install.installations import ChartInstallation, find_installation
 from hooks.cli.install.installer import Installer, Request, select_installations
 from hooks.cli.install.rollout import describe_rollout
-from hooks.cli.install.values import Choices, choose_values
+from hooks.cli.install.values import Choices, choose_values, raise_memory
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure
@@ -219,6 +219,11 @@ async def test_the_memory_of_metacontroller_follows_the_secrets_of_the_cluster(m
     [server] = (item for item in render_chart(ARUBA, "a", "b", aruba.values) if item["kind"] == "StatefulSet")
     limit = server["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"].get("memory")
     assert limit == (None if "resources" in chosen else memory.get("memoryLimit", "2Gi"))
+
+
+def test_a_sufficient_memory_limit_is_kept():
+    effective = {"metacontroller": {"memoryRequest": "64Mi", "memoryLimit": "512Mi"}}
+    assert raise_memory(effective, {}, MemoryEstimate({})) == {}
 
 
 async def test_values_that_both_charts_have_need_no_name_of_an_operator():

@@ -1,0 +1,45 @@
+"""Prepares the Namespaces of restricted Components, so that the state of one of them does not fail the release."""
+
+from collections.abc import Sequence
+
+from hooks.cli.install import api
+from hooks.cli.shared.cluster import ApiClient, meta, path_name
+from hooks.cli.shared.object_client import CommandError
+from hooks.common.kube_types.objects import Raw
+
+_CONTENT_FIELDS = frozenset({"f:rules", "f:subjects", "f:roleRef"})
+
+
+async def check_namespaces_exist(cluster: ApiClient, listed: Sequence[str], created: Sequence[str]) -> None:
+    """Raises `CommandError` if the chart would put a Role into a Namespace that is gone, and is not `created`."""
+    missing = [name for name in listed if name not in created and not await api.read(cluster, _namespace_path(name))]
+    if not missing:
+        return
+    advice = f"To create it, add --restrict-to {missing[0]}"
+    if remaining := ",".join(name for name in listed if name not in missing):
+        advice += f". To give it up, add --operator component --set 'rbac.namespaces={{{remaining}}}'"
+    raise CommandError(f"the value rbac.namespaces lists the Namespace {missing[0]}, which does not exist. {advice}")
+
+
+async def has_account(cluster: ApiClient, namespace: str, account: str) -> bool:
+    return await api.read(cluster, f"{_namespace_path(namespace)}/serviceaccounts/{account}") is not None
+
+
+async def delete_changed_roles(cluster: ApiClient, rendered: Sequence[Raw], namespaces: Sequence[str]) -> list[str]:
+    """Deletes the chart's Roles and bindings that a team has changed, and returns their names. Helm creates them again.
+
+    A team with the role admin can change them. Helm would then report a conflict, and upgrade for no team.
+    """
+    deleted = []
+    for item in rendered:
+        if item["kind"] in ("Role", "RoleBinding") and meta(item).get("namespace") in namespaces:
+            live = await api.read(cluster, api.object_path(item)) or {}
+            others = (entry for entry in meta(live).get("managedFields") or () if entry.get("manager") != "helm")
+            if any(_CONTENT_FIELDS & (entry.get("fieldsV1") or {}).keys() for entry in others):
+                await api.delete(cluster, api.object_path(item), f"{item['kind']} {path_name(item)}")
+                deleted.append(f"{item['kind']} {path_name(item)}")
+    return deleted
+
+
+def _namespace_path(name: str) -> str:
+    return f"{api.CORE_API}/namespaces/{name}"
