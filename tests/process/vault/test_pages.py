@@ -110,7 +110,7 @@ def test_every_message_of_the_table_exists_in_the_code() -> None:
     rooms = (HOOKS / "aruba" / room for room in ("credentials", "cloud"))
     code = "".join(path.read_text() for room in rooms for path in room.glob("*.py"))
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")
-    code += (HOOKS / "common/parsing/files.py").read_text()
+    code += "".join((HOOKS / "common" / name).read_text() for name in ("parsing/files.py", "http/errors.py"))
     vaults = ("Vault is sealed", "invalid role or secret ID")
     table = (
         (TOP / "docs/reference/outages.md")

@@ -17,12 +17,11 @@ from hooks.aruba.engine.observe.dependents import (
 from hooks.aruba.engine.observe.holders import Hold, HoldFinder
 from hooks.aruba.engine.observe.leftovers import find_leftovers, find_presets
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
-from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents, find_unmanaged
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.references import reference_uri
-from hooks.aruba.engine.read.status import History
+from hooks.aruba.engine.read.status import History, read_status, recorded_parents
 from hooks.aruba.model.annotations import USED_BY
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.common.deadline import Deadline
@@ -127,9 +126,15 @@ async def _read_descendants_in_cloud(
     if not (lost and ctx.path) or ctx.tenant_violations:
         return facts
     unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
-    held = {other: reference_uri(other) for other in lost.values() if other.id and not ctx.as_object.allows_deletion}
-    holds = await _find_holds(ctx, facts, held, cloud, deadline)
+    uris = {other: uri for other in lost.values() if other.kind.held_by and (uri := _recorded_uri(other))}
+    holds = () if ctx.as_object.allows_deletion else await _find_holds(ctx, facts, uris, cloud, deadline)
     return facts._replace(holds=holds, unmanaged=tuple(found for found in unmanaged if found.container.uid in lost))
+
+
+def _recorded_uri(other: OtherObject) -> str:
+    """Returns an empty string if the status lacks an ID. The object's own deletion then looks for its copies."""
+    parents = recorded_parents(other.kind, read_status(as_parent(other)))
+    return f"{other.kind.collection.at(parents)}/{other.id}" if parents and other.id else ""
 
 
 async def _find_holds(

@@ -136,13 +136,20 @@ def _cached_dependents(ctx: Context, related: Related) -> Dependents:
 async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> Dependents:
     """Lists the dependents live, as a DELETE requires."""
     search, outside_kinds = RelativeSearch(ctx.relatives, kube, deadline), ctx.catalog.outside_users(ctx.kind)
-    children = await search.children([ctx.as_object], ctx.catalog.children(ctx.kind))
+    own = ctx.as_object
+    children, users = await kube.gather(
+        [search.children([own], ctx.catalog.children(ctx.kind)), search.users(own, outside_kinds)]
+    )
     if isinstance(children, KubeFailure):
         return Dependents(failure=children)
+    if isinstance(users, KubeFailure):
+        return Dependents(failure=users)
     # Users among the descendants matter only when the children are gone.
-    kinds = outside_kinds if any(map(ctx.relatives.may_block, children)) else ctx.catalog.users(ctx.kind)
-    users = await search.users(ctx.as_object, kinds)
-    return Dependents(failure=users) if isinstance(users, KubeFailure) else _sort_dependents(ctx, children, users)
+    nested_kinds = [kind for kind in ctx.catalog.users(ctx.kind) if kind not in outside_kinds]
+    nested = [] if any(map(ctx.relatives.may_block, children)) else await search.users(own, nested_kinds)
+    if isinstance(nested, KubeFailure):
+        return Dependents(failure=nested)
+    return _sort_dependents(ctx, children, users + nested)
 
 
 def _sort_dependents(ctx: Context, children: Iterable[OtherObject], users: Iterable[OtherObject]) -> Dependents:
