@@ -65,8 +65,10 @@ async def send_request(
         if not is_url(url):
             raise InvalidURL("the address or a redirect target is not an HTTP URL")
         if not is_allowed(url, allowed):
-            message = "the server redirects to a URL that the setting http-sources or cross-namespace-sources forbids"
-            raise ForbiddenUrlError(message)
+            raise ForbiddenUrlError(
+                "the server redirects to a URL that the operator's setting http-sources does not allow, or for a Flux "
+                "source, cross-namespace-sources"
+            )
         headers = {"Accept-Encoding": "identity", "User-Agent": client.headers["User-Agent"]}
         request = Request(method, url, headers=headers, extensions={"timeout": Timeout(None).as_dict()})
         async with aclosing(await client.send(request, stream=True, follow_redirects=False)) as response:
