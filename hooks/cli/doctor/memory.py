@@ -23,7 +23,7 @@ from hooks.kube.transport import path_of
 MIB, GIB = 2**20, 2**30
 BASE = 64 * MIB
 """The memory of Metacontroller with empty caches."""
-SECRET_FACTOR, OBJECT_FACTOR = 2.5, 16
+SECRET_FACTOR, OBJECT_FACTOR = 3.5, 16
 """Bytes of memory during a start for each byte of JSON (measured). Only Secrets are cached in a compact form."""
 HEADROOM = 2
 """The recommended limit, as a multiple of the estimate."""

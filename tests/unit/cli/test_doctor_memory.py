@@ -40,13 +40,13 @@ def metacontroller(limit):
 
 @pytest.mark.parametrize(
     ("limit", "level", "text"),
-    [("2Gi", "ok", "2,048 MiB"), ("1.5Gi", "warn", "little is left"), ("1G", "warn", "may not start again")],
+    [("3Gi", "ok", "3,072 MiB"), ("2Gi", "warn", "little is left"), ("1G", "warn", "may not start again")],
 )
 async def test_the_estimate_is_compared_with_the_limit(limit, level, text):
     cluster = Cluster()
     finding = await check_memory(cluster, metacontroller(limit))
-    assert "about 1,018 MiB at a start, mostly to cache the cluster's 10,000 secrets" in finding.what
-    assert (finding.level, text in finding.what, "limit to 2Gi" in finding.fix) == (level, True, level == "warn")
+    assert "about 1,400 MiB at a start, mostly to cache the cluster's 10,000 secrets" in finding.what
+    assert (finding.level, text in finding.what, "limit to 3Gi" in finding.fix) == (level, True, level == "warn")
     assert cluster.reads == SAMPLE_SIZE + 1
 
 

@@ -203,7 +203,7 @@ async def test_closed_options_do_not_stop_the_components_of_another_operator(spe
     ("megabytes", "chosen", "memory"),
     [
         (100, {}, {"memoryRequest": "256Mi"}),
-        (900, {}, {"memoryRequest": "1152Mi", "memoryLimit": "5Gi"}),
+        (900, {}, {"memoryRequest": "1536Mi", "memoryLimit": "6Gi"}),
         (900, {"memoryLimit": "3Gi"}, {"memoryLimit": "3Gi"}),
         (900, {"resources": {"limits": {"cpu": 1}}}, {"resources": {"limits": {"cpu": 1}}}),
     ],
