@@ -32,7 +32,7 @@ def run_gh(state: dict, *words: str) -> str:
         case ("release", "download", _, pattern, "--output=-"):
             return page["files"][pattern.removeprefix("--pattern=")]
         case _:
-            raise NotImplementedError(words)
+            raise AssertionError(f"unexpected call of gh: {words}")
     return ""
 
 

@@ -142,7 +142,10 @@ class UserForecast:
         return None
 
     async def _fate_of_copy(self, copy: OtherObject, source: OtherObject) -> UserFate | KubeFailure:
-        """Another copy counts only if it cannot be deleted. A person who has seen the source wait may go one by one."""
+        """Another copy is an obstacle only if it cannot be deleted.
+
+        A deletion that was requested after the source began to wait is deliberate, so only a blocked copy holds it.
+        """
         ctx, source_deleted_at = self._ctx, source.meta.deletionTimestamp or self._ctx.now
         if copy.reason == "DeletionBlocked":
             return UserFate.WAITS

@@ -76,8 +76,8 @@ async def read_source(
         if not (field.source and field.to):
             continue
         for resource_id in copy.recorded_ids(field):
-            stub = OtherObject(catalog[field.to.kind], *ref, None)
-            source = await _read_by_id(stub, resource_id, copy, kube, deadline)
+            named = OtherObject(catalog[field.to.kind], *ref, None)
+            source = await _read_by_id(named, resource_id, copy, kube, deadline)
             if isinstance(source, KubeFailure):
                 return source
             sources += [source] if source.verified else []
