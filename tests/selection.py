@@ -12,7 +12,9 @@ CORE = ("BlockStorage", "Project")
 """One kind that keeps data, and one without a parent."""
 FEW = 3
 """Kinds on which a test of the engine runs, outside of `make all-kinds`."""
-WHOLE_SYSTEM = tuple(f"tests/{name}/" for name in "behaviour component kinds process promise properties".split())
+WHOLE_SYSTEM = tuple(
+    f"tests/{name}/" for name in "advice/follow behaviour component kinds process promise properties".split()
+)
 """The folders of which `make test` runs only the tests with the marker `quick`."""
 LONGEST = "tests/properties/test_no_dead_ends.py"
 

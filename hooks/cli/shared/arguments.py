@@ -66,7 +66,7 @@ def report_errors(command: str, action: Callable[[], int]) -> int:
     try:
         return action()
     except CommandError as error:
-        print_stderr(command, str(error))
+        print_stderr(command, error.message)
         return 1
     except KeyboardInterrupt:
         print_stderr(command, "interrupted. Run the command again to finish it")

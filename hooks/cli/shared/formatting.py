@@ -9,12 +9,13 @@ from collections.abc import Container, Iterator, Sequence
 from contextlib import suppress
 from typing import TextIO
 
+from hooks.common.advice import Message
+from hooks.common.advice.message import MAX_MESSAGE_LENGTH
 from hooks.common.text import one_line
 
 PIPE_WIDTH = 120
 MIN_WIDTH = 40
 MIN_CELL_WIDTH = 12
-MAX_MESSAGE_LENGTH = 4096
 MAX_CELL_LENGTH = 300
 
 _PREAMBLE = re.compile(
@@ -42,10 +43,17 @@ def terminal_width(stream: TextIO | None = None) -> int | None:
     return max(MIN_WIDTH, columns or PIPE_WIDTH)
 
 
-def print_message(text: str, stream: TextIO | None = None) -> None:
+def print_message(message: Message | str, stream: TextIO | None = None) -> None:
     """Prints a message without control characters, but with its indentation. A terminal gets it wrapped."""
-    indent = " " * (len(text) - len(text.lstrip(" ")))
-    print_line(indent + one_line(text, MAX_MESSAGE_LENGTH), stream)
+    message = Message(message) if isinstance(message, str) else message
+    indent = " " * (len(message.cause) - len(message.cause.lstrip(" ")))
+    message = message.fitted()
+    if terminal_width(stream) is None:
+        print_line(indent + str(message), stream)
+        return
+    print_line(indent + message.cause, stream)
+    for line in wrap_message(message.with_cause(""), f"{indent}  "):
+        print(line, file=stream, flush=True)
 
 
 def print_line(line: str, stream: TextIO | None = None) -> None:
@@ -55,10 +63,11 @@ def print_line(line: str, stream: TextIO | None = None) -> None:
     print(*(wrap_line(line, width, indent) if width else [line]), sep="\n", file=stream, flush=True)
 
 
-def print_stderr(command: str, *messages: str) -> None:
+def print_stderr(command: str, *messages: Message | str) -> None:
     """Prints errors, warnings or notes, each after the name of the command."""
-    for message in messages:
-        print_message(f"{command}: {message}", sys.stderr)
+    for item in messages:
+        message = Message(item) if isinstance(item, str) else item
+        print_message(message.with_cause(f"{command}: {message.cause}"), sys.stderr)
 
 
 def wrap_line(line: str, width: int, indent: str) -> list[str]:
@@ -66,10 +75,15 @@ def wrap_line(line: str, width: int, indent: str) -> list[str]:
     return [line] if len(line) <= width else list(_wrap(line, width, indent, indent))
 
 
-def wrap_message(text: str, indent: str = "  ") -> list[str]:
-    """Returns a message as a paragraph, also for a pipe. A command has its own line, so that it can be copied."""
+def wrap_message(message: Message | str, indent: str = "  ") -> list[str]:
+    """Returns a message as paragraphs, also for a pipe. A command has its own line, so that it can be copied."""
+    message = (Message(message) if isinstance(message, str) else message).fitted()
     width = max(_output_width(), len(indent) + MIN_WIDTH)
-    return list(_wrap(indent + one_line(text, MAX_MESSAGE_LENGTH), width, indent, f"{indent}  "))
+    lines = list(_wrap(indent + message.cause, width, indent, f"{indent}  "))
+    for advice in message.advice:
+        lines += _wrap(f"{indent}{advice.action}{':' if advice.command else '.'}", width, indent, f"{indent}  ")
+        lines += [f"{indent}  {advice.command_line}"] if advice.command else []
+    return lines
 
 
 def _wrap(line: str, width: int, indent: str, command_indent: str) -> Iterator[str]:

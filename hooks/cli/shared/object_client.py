@@ -8,6 +8,7 @@ from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig
 from hooks.cli.shared.views import ObjectKey, ObjectView, OwnerIndex, parse_object
+from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.times import format_precise
@@ -22,7 +23,11 @@ MAX_ATTEMPTS = 10
 
 
 class CommandError(Exception):
-    """Ends a command with this text and the exit code 1."""
+    """Ends a command with this message and the exit code 1."""
+
+    def __init__(self, cause: Message | str, *advice: Advice) -> None:
+        self.message = (Message(cause) if isinstance(cause, str) else cause).with_advice(*advice)
+        super().__init__(str(self.message))
 
 
 class ObjectClient:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any, TypedDict
 
+from hooks.common.kube_types.tool_keys import TOOL_KEYS
+
 
 class SlimMetadata(TypedDict, total=False):
     """All metadata but `managedFields`, so that the parser skips those."""
@@ -39,12 +41,13 @@ class SlimObject(TypedDict, total=False):
 def trim_metadata(raw: Any, group: str) -> Any:
     """Removes what no pass reads from another object, and returns it.
 
-    These are `managedFields`, and the labels and annotations outside of the operator's API group and its subdomains.
+    These are `managedFields`, and the labels and annotations outside of the operator's API group and its subdomains,
+    except those that say which tool applies the object.
     """
     meta = raw.get("metadata") if isinstance(raw, dict) else None
     if isinstance(meta, dict):
         meta.pop("managedFields", None)
         for field in ("labels", "annotations"):
             if isinstance(found := meta.get(field), dict):
-                meta[field] = {key: value for key, value in found.items() if group in key}
+                meta[field] = {key: value for key, value in found.items() if group in key or key in TOOL_KEYS}
     return raw

@@ -1,0 +1,90 @@
+"""`status.details`: the parts of a status message, so that no program has to take its text apart."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from pydantic import BaseModel, ConfigDict, ValidationError
+
+from hooks.common.advice.message import Advice, Message, ObjectName
+from hooks.common.kube_types.objects import Raw
+
+
+class _Model(BaseModel):
+    model_config = ConfigDict(frozen=True, extra="ignore", use_attribute_docstrings=True)
+
+
+class StoredAdvice(_Model):
+    """One thing that a person can do."""
+
+    name: str
+    """Name in the reference of advice."""
+    action: str
+    """What to do."""
+    command: tuple[str, ...] = ()
+    """Words of the command."""
+    destroysData: bool = False  # noqa: N815 - the name in the API
+    """Following it deletes or overwrites data."""
+
+
+class StoredObject(_Model):
+    """Another object."""
+
+    group: str = ""
+    """API group."""
+    kind: str
+    """Kind."""
+    namespace: str = ""
+    """Namespace."""
+    name: str
+    """Name."""
+
+
+class Details(_Model):
+    """The parts of the message, for programs."""
+
+    cause: str = ""
+    """The message without its advice. It is omitted if there is no advice."""
+    advice: tuple[StoredAdvice, ...] = ()
+    """What a person can do. Advice that destroys data is last."""
+    objects: tuple[StoredObject, ...] = ()
+    """Other objects that the message is about, such as those that are waited for."""
+
+
+def advice_as_json(advice: Advice) -> Raw:
+    """Returns advice as a status and the JSON output of commands have it."""
+    optional = {"command": list(advice.command), "destroysData": advice.destroys_data}
+    return {"name": advice.name, "action": advice.action} | _without_empty(optional)
+
+
+def details_of(message: Message) -> Raw | None:
+    """Returns `status.details` for a fitted message, or None if its text says everything."""
+    details = {
+        "cause": message.cause if message.advice else "",
+        "advice": [advice_as_json(advice) for advice in message.advice],
+        "objects": [_without_empty(name._asdict()) for name in message.objects],
+    }
+    return _without_empty(details) or None
+
+
+def read_message(status: Mapping[str, Any], text: str) -> Message:
+    """Returns the stored message whose text is `text`.
+
+    An older release writes no details, and after a downgrade it keeps those of an earlier message. The result then has
+    the whole text as its cause.
+    """
+    try:
+        details = Details.model_validate(stored) if (stored := status.get("details")) else None
+    except ValidationError:
+        details = None
+    if details is None:
+        return Message(text)
+    advice = tuple(Advice(item.name, item.action, item.command, item.destroysData) for item in details.advice)
+    objects = tuple(ObjectName(item.kind, item.namespace, item.name, item.group) for item in details.objects)
+    message = Message(details.cause, advice, objects)
+    return message if advice and str(message) == text else Message(text, (), objects)
+
+
+def _without_empty(fields: Raw) -> Raw:
+    return {name: value for name, value in fields.items() if value}

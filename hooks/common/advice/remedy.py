@@ -1,0 +1,94 @@
+"""`Remedy`, the declaration of one kind of advice. The reference is generated from these, and a test follows each."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+
+from hooks.common.advice.message import Advice
+from hooks.common.advice.subject import Subject, Tool
+
+
+@dataclass(frozen=True, eq=False)
+class Remedy:
+    """One kind of advice. `action`, `first`, `command` and `annotations` are templates for `str.format`.
+
+    Besides the values that `advise` gets, a subject provides `{target}` (`VPC shop/main`), `{name}`, `{namespace}`,
+    `{object}` (its words in a command) and `{manifests}` (where a lasting change of it is made).
+    """
+
+    name: str
+    """Identifies the advice in a status, in JSON output and in the reference."""
+    when: str
+    """The situation in which it applies, for the reference."""
+    action: str
+    """With a command, its purpose, such as `To keep the resource`. Otherwise the whole sentence."""
+    command: str = ""
+    """It is split at spaces before the values are inserted, so that a value cannot add words. A tuple can."""
+    annotations: Mapping[str, str | None] = field(default_factory=dict)
+    """Instead of `command`: the annotations to set on the subject. None removes one."""
+    once: bool = False
+    """The annotations are an instruction for this moment, and do not belong in a manifest."""
+    first: str = ""
+    """A step before the command."""
+    destroys_data: bool = False
+    shown_for: tuple[Tool, ...] = (Tool.HAND, Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD)
+    """The tools that can apply its subject. It matters only if the advice depends on the tool."""
+
+    def advise(self, subject: Subject | None = None, /, **values: object) -> Advice:
+        """Returns the advice for one case."""
+        if subject is not None:
+            values = _values_of(subject) | values
+        steps, command = [self.first.format_map(values)], tuple(_words(self.command, values))
+        if self.annotations:
+            assert subject is not None, "annotations need an object"
+            changes = {key.format_map(values): new and new.format_map(values) for key, new in self.annotations.items()}
+            steps += self._manifest_steps(subject, changes)
+            command = (*_annotate_command(subject, changes), *command)
+        action = self.action.format_map(values)
+        if command:
+            before = ", ".join(filter(None, steps))
+            action = f"{action}, {before}, and run" if before else f"{action}, run"
+        return Advice(self.name, action, command, self.destroys_data)
+
+    @property
+    def depends_on_applier(self) -> bool:
+        """Whether the advice differs with the tool that applies its subject."""
+        return bool(self.annotations) or "{manifests}" in self.action + self.first
+
+    def _manifest_steps(self, subject: Subject, changes: Mapping[str, str | None]) -> Iterator[str]:
+        """Yields what to change in the manifests, without which their next apply would undo the command.
+
+        The command is needed too: it works at once, and also if somebody has set the annotation on the live object.
+        """
+        tool, place = subject.applier.tool, subject.applier.manifests
+        if tool is Tool.HAND or subject.deleting:
+            return
+        for key, new in changes.items():
+            if key in subject.annotations and (new is None or self.once or tool is Tool.HELM):
+                yield f"remove {key} of {subject.key} from {place} if it is set there"
+            elif new is not None and not self.once and tool is not Tool.HELM:  # Helm keeps what its chart does not set
+                yield f"give {subject.key} the annotation {key}={new} in {place}"
+
+
+def _values_of(subject: Subject) -> dict[str, object]:
+    return {
+        "target": subject.key,
+        "name": subject.key.name,
+        "namespace": subject.key.namespace,
+        "object": subject.arguments,
+        "manifests": subject.applier.manifests,
+    }
+
+
+def _words(template: str, values: Mapping[str, object]) -> Iterator[str]:
+    for word in template.split():
+        whole = values.get(word[1:-1]) if word.startswith("{") else None
+        yield from whole if isinstance(whole, tuple) else (word.format_map(values),)
+
+
+def _annotate_command(subject: Subject, changes: Mapping[str, str | None]) -> tuple[str, ...]:
+    words = (f"{key}-" if new is None else f"{key}={new}" for key, new in changes.items())
+    sets = any(new is not None for new in changes.values())
+    flags = ("--overwrite", *subject.applier.kubectl_flags) if sets else ()
+    return ("kubectl", "annotate", *subject.arguments, *flags, *words)

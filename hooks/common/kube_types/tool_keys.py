@@ -1,0 +1,16 @@
+"""The labels, annotations and field managers by which delivery tools mark the objects that they apply."""
+
+COMPONENT_OWNER = "component-operator.cs.sap.com/owner-id"
+FLUX_KUSTOMIZATION = ("kustomize.toolkit.fluxcd.io/namespace", "kustomize.toolkit.fluxcd.io/name")
+FLUX_RELEASE = ("helm.toolkit.fluxcd.io/namespace", "helm.toolkit.fluxcd.io/name")
+HELM_RELEASE = ("meta.helm.sh/release-namespace", "meta.helm.sh/release-name")
+ARGO_TRACKING_ID = "argocd.argoproj.io/tracking-id"
+ARGO_INSTANCE = "argocd.argoproj.io/instance"
+TOOL_KEYS = frozenset(
+    (COMPONENT_OWNER, *FLUX_KUSTOMIZATION, *FLUX_RELEASE, *HELM_RELEASE, ARGO_TRACKING_ID, ARGO_INSTANCE)
+)
+
+KEPT_MANAGER = "kept-by-hand"
+"""A field manager whose fields a Component does not remove."""
+FLUX_KEPT_MANAGER = "flux-client-side-apply"
+"""The field manager that Flux documents for fields that a Kustomization must not remove."""

@@ -1,0 +1,1 @@
+"""Follows each piece of advice: `harness` says how, and `follow` has the tables of cases."""

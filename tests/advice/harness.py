@@ -1,0 +1,95 @@
+"""Produces a problem, does what the product prints, and checks that the problem ends and that no data is lost.
+
+Each module in `follow` has a table `CASES`, and runs it with `follow`. `test_catalog` fails if a remedy has no case.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Awaitable, Callable, Iterable, Sequence
+from contextlib import AbstractAsyncContextManager
+from typing import Any, NamedTuple, Protocol
+
+import pytest
+
+from hooks.common.advice import Advice, Message, ObjectName, Remedy, Tool
+
+_SET = re.compile(r"give (?P<kind>\w+) (?P<path>\S+) the annotation (?P<key>[^=\s]+)=(?P<value>\S*) in the ")
+_REMOVE = re.compile(r"remove (?P<key>\S+) of (?P<kind>\w+) (?P<path>\S+) from the ")
+
+
+class Problem(Protocol):
+    """A running system that has the problem, or is about to have it."""
+
+    async def message(self) -> Message:
+        """Returns what the product says now."""
+
+    async def data(self) -> set[str]:
+        """Returns the identities of all things that hold data, such as the IDs of volumes and the UIDs of PVCs."""
+
+    async def edit_manifest(self, key: ObjectName, annotation: str, value: str | None) -> None:
+        """Sets or removes an annotation where the tool keeps the manifest, without applying it."""
+
+    async def take_other_steps(self, advice: Advice) -> None:
+        """Does what the sentence asks for besides its command, such as an edit of the spec."""
+
+    async def run(self, line: str) -> None:
+        """Runs a command line as it is printed."""
+
+    async def apply_again(self) -> None:
+        """Lets the tool apply its manifests, as it does after each change and at intervals."""
+
+    async def is_solved(self) -> bool:
+        """Whether the purpose of the advice is reached."""
+
+    async def until(self, condition: Callable[[], Awaitable[Any]]) -> None:
+        """Waits until the condition holds, or fails with the state of the system."""
+
+
+class Case(NamedTuple):
+    """One situation in which a remedy is shown."""
+
+    remedy: Remedy
+    title: str
+    start: Callable[[Tool], AbstractAsyncContextManager[Problem]]
+    tools: Sequence[Tool] = (Tool.HAND,)
+    """The tools that apply the objects, each in a run of its own."""
+    only_way: bool = False
+    """The remedy destroys data, and there is no safe one."""
+
+
+def parameters(cases: Iterable[Case]) -> list[Any]:
+    """Returns the values of the parameters `case` and `tool`."""
+    return [
+        pytest.param(case, tool, id=f"{case.remedy.name}-{case.title.replace(' ', '-')}-{tool}")
+        for case in cases
+        for tool in case.tools
+    ]
+
+
+async def follow(case: Case, tool: Tool) -> None:
+    """Runs one case."""
+    async with case.start(tool) as problem:
+
+        async def shown() -> list[Advice]:
+            return [advice for advice in (await problem.message()).advice if advice.name == case.remedy.name]
+
+        await problem.until(shown)
+        advice, message, data = (await shown())[0], await problem.message(), await problem.data()
+        assert not await problem.is_solved(), "the case has no problem"
+        assert case.only_way or not message.advice[0].destroys_data, f"no safe way is offered first: {message}"
+
+        for step in (*_REMOVE.finditer(advice.action), *_SET.finditer(advice.action)):
+            namespace, _, name = step["path"].rpartition("/")
+            key = ObjectName(step["kind"], namespace, name)
+            await problem.edit_manifest(key, step["key"], step.groupdict().get("value"))
+        await problem.take_other_steps(advice)
+        if advice.command:
+            await problem.run(advice.command_line)
+
+        for _ in range(2):  # a tool must not undo the advice, and the problem must not return
+            await problem.apply_again()
+            await problem.until(problem.is_solved)
+        assert not await shown(), f"the advice is repeated: {await problem.message()}"
+        lost = data - await problem.data()
+        assert advice.destroys_data or not lost, f"following {advice} has lost {sorted(lost)}"

@@ -1,0 +1,106 @@
+"""Advice exists only as a declared remedy, and a test follows each remedy."""
+
+from __future__ import annotations
+
+import ast
+import re
+from collections import Counter
+from collections.abc import Iterator
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+
+from tests.advice.catalog import PAGE, TOP, cases, page, remedies
+
+NO_ADVICE = (
+    "hooks/fakes",
+    "hooks/manifests",
+    "hooks/aruba/manifests",
+    "hooks/component/manifests",
+    "hooks/cli/demo",
+    "hooks/common/advice",
+)
+"""Simulated servers, generators of manifests and pages, and the demos, which run the commands that they print."""
+MENTIONS = {
+    "hooks/__main__.py": ("kubectl ", "aruba-hooks "),
+}
+"""Texts that name a command or an annotation, but are no advice for a problem: the beginnings or parts, by file."""
+PENDING = ("aruba", "component", "cli", "kube")
+_COMMAND = re.compile(r"\b(kubectl|aruba-hooks|helm|flux) (-|\{|(?!and |or |does |is |has |would |can)[a-z]+\b)")
+_ANNOTATION = re.compile(
+    r"\b(set|remove|add|give|change|annotate|patch|with the annotation)\b[^.:;]*<annotation>", re.IGNORECASE
+)
+
+
+def test_each_remedy_is_followed_by_a_test():
+    followed = {case.remedy for case in cases()}
+    assert [remedy.name for remedy in remedies() if remedy not in followed] == []
+
+
+def test_advice_that_depends_on_the_tool_is_followed_for_each_tool():
+    followed = {(case.remedy, tool) for case in cases() for tool in case.tools}
+    wanted = {(remedy, tool) for remedy in remedies() if remedy.depends_on_applier for tool in remedy.shown_for}
+    assert sorted((remedy.name, tool) for remedy, tool in wanted - followed) == []
+
+
+def test_names_are_unique():
+    assert [name for name, count in Counter(remedy.name for remedy in remedies()).items() if count > 1] == []
+
+
+def test_advice_that_destroys_data_says_so_first():
+    for remedy in remedies():
+        says_so = re.match(r"To (delete|overwrite|discard)\b[^,]*\bdata\b", remedy.action)
+        assert says_so or not remedy.destroys_data, remedy.name
+
+
+def test_the_reference_is_fresh():
+    assert PAGE.read_text() == page(), "run python -m tests.advice.catalog --write"
+
+
+@pytest.mark.parametrize("package", sorted(path.parent.name for path in TOP.glob("hooks/*/__init__.py")))
+def test_no_advice_is_written_outside_of_the_remedies(package):
+    if package in PENDING:
+        pytest.xfail("not converted yet")
+    assert [found for path in sorted(TOP.glob(f"hooks/{package}/**/*.py")) for found in undeclared_advice(path)] == []
+
+
+def undeclared_advice(path: Path) -> Iterator[str]:
+    """Yields the texts of a module that name a command or tell the reader to change an annotation."""
+    file = str(path.relative_to(TOP))
+    if file.startswith(NO_ADVICE) or path.name == "remedies.py":
+        return
+    tree, names = ast.parse(path.read_text()), vars(import_module(file.removesuffix(".py").replace("/", ".")))
+    skipped = {id(inner) for node in ast.walk(tree) for part in _documentation(node) for inner in ast.walk(part)}
+    skipped |= {id(part) for node in ast.walk(tree) if isinstance(node, ast.JoinedStr) for part in node.values}
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Call) and getattr(node.func, "id", "") in ("Advice", "Remedy"):
+            yield f"{file}:{node.lineno}: declare a Remedy in a module named remedies, and call its advise"
+        text = "" if id(node) in skipped else _text_of(node, names)
+        is_mention = any(part in text for part in MENTIONS.get(file, ()))
+        if (_COMMAND.search(text) or _ANNOTATION.search(text)) and not is_mention:
+            yield f"{file}:{node.lineno}: {text}"
+
+
+def _documentation(node: ast.AST) -> Iterator[ast.AST]:
+    """Yields the parts of a node that are docstrings, help texts or examples."""
+    if (
+        (isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant))
+        or (isinstance(node, ast.keyword) and node.arg in ("help", "description", "epilog"))
+        or (isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") == "EXAMPLES")
+    ):
+        yield node
+
+
+def _text_of(node: ast.AST, names: dict[str, object]) -> str:
+    """Returns the text of a literal, with `<annotation>` for each key of an annotation."""
+    if isinstance(node, ast.JoinedStr):
+        return "".join(_text_of(part, names) for part in node.values)
+    if isinstance(node, ast.FormattedValue):
+        first, *attributes = ast.unparse(node.value).split(".")
+        value = names.get(first)
+        for name in attributes:
+            value = getattr(value, name, None)
+        return "<annotation>" if isinstance(value, str) and re.fullmatch(r"[a-z.-]+\.\w+/[\w-]+", value) else "{}"
+    is_text = isinstance(node, ast.Constant) and isinstance(node.value, str)
+    return re.sub(r"(arubacloud|sap)\.com/[a-z]+-[a-z-]+", "<annotation>", node.value) if is_text else ""

@@ -1,0 +1,68 @@
+"""Messages, remedies and their stored form."""
+
+import shlex
+
+import pytest
+
+from hooks.common.advice import Advice, Applier, Message, ObjectName, Remedy, Subject, Tool
+from hooks.common.advice.details import details_of, read_message
+
+KEEP = Remedy("keep", "", "To keep {target}", annotations={"a.b/policy": "orphan"})
+FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux"}
+HELM = {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "team"}
+SAFE, UNSAFE = (
+    Advice("safe", "To keep it, run", ("keep", "a b")),
+    Advice("unsafe", "To delete data, run", ("rm",), True),
+)
+
+
+@pytest.mark.parametrize(
+    ("labels", "annotations", "applier"),
+    [
+        ({"app.kubernetes.io/managed-by": "Helm"}, {}, Applier()),
+        ({}, HELM, Applier(Tool.HELM, "team/shop")),
+        (FLUX, {}, Applier(Tool.FLUX, "flux/apps")),
+        (FLUX, {"component-operator.cs.sap.com/owner-id": "1234/team/shop"}, Applier(Tool.COMPONENT, "team/shop")),
+        ({}, {"argocd.argoproj.io/tracking-id": "shop:apps/Deployment:team/web"}, Applier(Tool.ARGO_CD, "shop")),
+    ],
+)
+def test_the_tool_is_known_from_its_marks(labels, annotations, applier):
+    assert Applier.of(labels, annotations) == applier
+
+
+def test_an_annotation_of_a_flux_object_is_also_set_in_its_source():
+    subject = Subject.of("x.io", "Disk", {"namespace": "team", "name": "data", "labels": FLUX})
+    assert str(KEEP.advise(subject)) == (
+        "To keep Disk team/data, give Disk team/data the annotation a.b/policy=orphan in the source of the Flux "
+        "Kustomization flux/apps, and run `kubectl annotate disk.x.io/data -n team --overwrite "
+        "--field-manager=flux-client-side-apply a.b/policy=orphan`"
+    )
+    assert KEEP.advise(subject._replace(deleting=True)).action == "To keep Disk team/data, run"
+
+
+def test_a_value_stays_one_word_and_is_no_template():
+    advice = Remedy("show", "", "To see it", "cat {file} | head").advise(file="a b; {rm} $(x)")
+    assert shlex.split(advice.command_line) == ["cat", "a b; {rm} $(x)", "|", "head"]
+
+
+def test_advice_that_destroys_data_is_last_and_no_advice_is_repeated():
+    joined = Message.join([Message("a", (UNSAFE,)), Message("b", (SAFE, UNSAFE))])
+    assert str(joined) == "a; b. To keep it, run `keep 'a b'`. To delete data, run `rm`"
+
+
+def test_a_long_message_loses_its_cause_or_whole_advice_but_no_part_of_a_command():
+    assert str(Message("x" * 9000, (SAFE,)).fitted()).endswith("…. To keep it, run `keep 'a b'`")
+    fitted = Message("cause", (SAFE, UNSAFE._replace(command=("y" * 9000,)))).fitted()
+    assert fitted == Message("cause", (SAFE,))
+
+
+def test_advice_that_destroys_data_is_omitted_with_the_safe_advice_before_it():
+    assert Message("cause", (SAFE._replace(command=("y" * 9000,)), UNSAFE)).fitted().advice == ()
+
+
+def test_a_stored_message_is_read_whole_unless_an_older_release_has_replaced_its_text():
+    message = Message("cause", (SAFE, UNSAFE), (ObjectName("Disk", "team", "data"),))
+    status = {"details": details_of(message)}
+    assert read_message(status, str(message)) == message
+    assert read_message(status, "other").advice == ()
+    assert read_message({"details": {"advice": 1}}, "text") == Message("text")
