@@ -9,7 +9,7 @@ from hooks.common import text as meta_text
 from hooks.common.http import Response
 from hooks.common.json_depth import parse_any_depth
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
 from hooks.common.kube_types.slim import SlimObject
 
 MAX_EVENT_BYTES = 1024
@@ -47,13 +47,15 @@ def is_precondition_failed(response: Response) -> bool:
     """Returns whether the object has another uid or resourceVersion than the request (protocol §4.3)."""
     if response.status_code != 422:
         return response.status_code == 409
-    return "metadata.uid" in _causes(response, "field") or "metadata.uid" in str(json_body(response).get("message", ""))
+    failure = to_failure(response)
+    return any(cause.field == "metadata.uid" for cause in failure.causes) or "metadata.uid" in failure.server_message
 
 
-def _causes(response: Response, part: str) -> set[Any]:
-    """Returns one part of each cause that the server names: `field` or `reason`."""
-    causes = (json_body(response).get("details") or {}).get("causes") or []
-    return {cause.get(part) for cause in causes if isinstance(cause, dict)}
+def _causes(status: Raw) -> tuple[StatusCause, ...]:
+    details = status.get("details")
+    causes = details.get("causes") if isinstance(details, dict) else None
+    entries = (cause for cause in causes if isinstance(cause, dict)) if isinstance(causes, list) else ()
+    return tuple(StatusCause(*(str(cause.get(part) or "") for part in StatusCause._fields)) for cause in entries)
 
 
 PATCH_MISMATCH = "the server rejected our request due to an error in our request"
@@ -78,14 +80,13 @@ MAX_MESSAGE_LENGTH = 900
 
 def to_failure(response: Response) -> KubeFailure:
     """Returns the failure for any other error, with the server's message and `Retry-After`."""
-    status = response.status_code
-    refused = 400 <= status < 500 and status not in TEMPORARY_STATUSES
-    text = _message(response)
-    # A Namespace that is being deleted can soon be created again.
-    is_schema_error = any(phrase in text for phrase in SCHEMA_ERRORS)
-    permanent = (refused and TERMINATING_CAUSE not in _causes(response, "reason")) or is_schema_error
-    message = event_text(f"the Kubernetes API answered {status}: {text}")
-    return KubeFailure(message, retry_after(response), permanent, throttled=status == 429)
+    code, status = response.status_code, json_body(response)
+    reason, message, causes = str(status.get("reason") or ""), str(status.get("message") or ""), _causes(status)
+    refused = 400 <= code < 500 and code not in TEMPORARY_STATUSES
+    is_terminating = any(cause.reason == TERMINATING_CAUSE for cause in causes)  # the Namespace can soon be back
+    permanent = (refused and not is_terminating) or any(phrase in message for phrase in SCHEMA_ERRORS)
+    text = event_text(f"the Kubernetes API answered {code}: {_message(response)}")
+    return KubeFailure(text, retry_after(response), permanent, code, reason, message, causes)
 
 
 def _message(response: Response) -> str:

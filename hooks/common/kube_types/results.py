@@ -15,12 +15,31 @@ class Stale(NamedTuple):
     text: str
 
 
+class StatusCause(NamedTuple):
+    """An entry of `details.causes` in the API server's Status."""
+
+    reason: str
+    field: str = ""
+    message: str = ""
+
+
 class KubeFailure(NamedTuple):
     """The call failed, or its outcome is unknown. `retry_after` is the server's `Retry-After` in seconds."""
 
     text: str
+    """For people. Code decides from the other fields."""
     retry_after: float | None = None
     permanent: bool = False
     """The server will refuse the same call again: because of permissions, admission or a schema."""
-    throttled: bool = False
-    """The server has too many requests (429). Nothing is wrong with the call, and nothing was changed."""
+    code: int = 0
+    """The HTTP status code, or 0 if the server has not answered with an error."""
+    reason: str = ""
+    """The reason of the Status, such as `Forbidden` or `Invalid`."""
+    server_message: str = ""
+    """The server's own words, for errors that no code, reason or cause tells apart. It is not redacted."""
+    causes: tuple[StatusCause, ...] = ()
+
+    @property
+    def throttled(self) -> bool:
+        """The server has too many requests. Nothing is wrong with the call, and nothing was changed."""
+        return self.code == 429

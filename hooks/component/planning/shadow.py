@@ -136,7 +136,7 @@ class ShadowCluster(DynamicClient):
 
     async def try_create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         result = await self.real.try_create(resource, obj, deadline)
-        explanation = isinstance(result, KubeFailure) and await self._explain_refusal(resource, result.text, deadline)
+        explanation = isinstance(result, KubeFailure) and await self._explain_refusal(resource, result, deadline)
         return obj if explanation else result
 
     async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
@@ -208,7 +208,7 @@ class ShadowCluster(DynamicClient):
             version = stored["metadata"]["resourceVersion"]
             result = await send(resource, _with_metadata(obj, resourceVersion=version), deadline)
         if not isinstance(result, dict):
-            if not (explanation := await self._explain_refusal(resource, result.text, deadline)):
+            if not (explanation := await self._explain_refusal(resource, result, deadline)):
                 return result
             self.state.unchecked[key], result = explanation, body
         uid = result["metadata"].get("uid") or str(UUID(int=0))
@@ -221,7 +221,8 @@ class ShadowCluster(DynamicClient):
         remaining = self.state.managers.get(Key.of(obj))
         if remaining is not None and isinstance(result, KubeFailure):
             stored = await self._get_real(resource, Key.of(obj), deadline)
-            if REMOVED_VERSION_ERROR in result.text or (isinstance(stored, dict) and find_displaced(obj, stored)):
+            has_displaced = isinstance(stored, dict) and find_displaced(obj, stored)
+            if REMOVED_VERSION_ERROR in result.server_message or has_displaced:
                 self.state.unchecked[Key.of(obj)] = "its managedFields must change first, so a replacement was tried"
                 return await self.real.replace(resource, obj, deadline)
         if remaining is None or not isinstance(result, dict):
@@ -245,8 +246,9 @@ class ShadowCluster(DynamicClient):
         text = json.dumps(result).replace(temp_name, name)  # a Job has its name and UID in its selector and labels
         return dict(json.loads(text.replace(result["metadata"]["uid"], stored["metadata"]["uid"])))
 
-    async def _explain_refusal(self, resource: ApiResource, refusal: str, deadline: Deadline) -> str:
+    async def _explain_refusal(self, resource: ApiResource, result: Stale | KubeFailure, deadline: Deadline) -> str:
         """Returns an explanation if the dry run was refused only because the earlier writes were dry runs too."""
+        refusal = result.server_message if isinstance(result, KubeFailure) else result.text
         names = {found[1] or found[2] for found in _NOT_FOUND_ERROR.finditer(refusal)}
         for key, obj in self.state.objects.items():
             if obj and key.name in names and key.kind.lower().removeprefix("cluster") in refusal.lower():
@@ -254,7 +256,7 @@ class ShadowCluster(DynamicClient):
         if any(phrase in refusal for phrase in HELD_BY_PREDECESSOR):
             was_deleted = any(key.kind == resource.kind for key in self.state.deleted)
             return f"the old {resource.kind} still exists" if was_deleted else ""
-        if "answered 403" in refusal:
+        if isinstance(result, KubeFailure) and result.code == 403:
             return ""
         if await self._served_version(resource, deadline) != resource:
             return "its kind does not exist yet"

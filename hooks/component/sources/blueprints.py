@@ -154,7 +154,7 @@ async def _store_version(
     if not isinstance(result, KubeFailure | Stale):
         return None
     name = f"Blueprint {version.namespace}/{version.blueprint}"
-    if TOO_LARGE_ERROR.search(result.text):
+    if isinstance(result, KubeFailure) and TOO_LARGE_ERROR.search(result.server_message):
         return refused(f"{name} is too large to store a copy of this version: use several Blueprints ({result.text})")
     text = f"cannot store a copy of this version of {name}: {result.text}"
     return result._replace(text=text) if isinstance(result, KubeFailure) else KubeFailure(text)

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 from starlette.responses import JSONResponse, Response
 
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
 from tests.unit.kube.server import PATH, PREFIX, World, status, vpc
 
 
@@ -115,26 +115,24 @@ async def test_another_422_is_a_failure_with_the_servers_message():
     causes = [{"field": "metadata.annotations", "message": "Too long"}]
     world.api.answers = [status(422, "Invalid", "metadata.annotations: Too long", causes=causes)]
     answer = await annotate(world, {"a": "1"})
-    assert answer == KubeFailure("the Kubernetes API answered 422: metadata.annotations: Too long", permanent=True)
+    expected = failure(422, "metadata.annotations: Too long", "Invalid", permanent=True)
+    assert answer == expected._replace(causes=(StatusCause("", "metadata.annotations", "Too long"),))
+
+
+def failure(code, text, reason="", **fields):
+    """Without a `reason`, the response is no Status, and so has no message."""
+    whole = f"the Kubernetes API answered {code}: {text}"
+    return KubeFailure(whole, code=code, reason=reason, server_message=text if reason else "", **fields)
 
 
 REFUSALS = [
-    (
-        lambda: status(403, "Forbidden", "vpcs is forbidden"),
-        KubeFailure("the Kubernetes API answered 403: vpcs is forbidden", permanent=True),
-    ),
-    (lambda: status(401, "Unauthorized", "Unauthorized"), KubeFailure("the Kubernetes API answered 401: Unauthorized")),
-    (
-        lambda: Response("slow down", 429, headers={"Retry-After": "7"}),
-        KubeFailure("the Kubernetes API answered 429: Too Many Requests", 7.0, throttled=True),
-    ),
-    (
-        lambda: Response("<html>", 503, headers={"Retry-After": "soon"}),
-        KubeFailure("the Kubernetes API answered 503: Service Unavailable"),
-    ),
-    (lambda: status(404, "NotFound", "no such kind"), KubeFailure("the Kubernetes API answered 404: no such kind")),
-    (lambda: Response("404 page not found", 404), KubeFailure("the Kubernetes API answered 404: Not Found")),
-    (lambda: JSONResponse([1], 500), KubeFailure("the Kubernetes API answered 500: Internal Server Error")),
+    (lambda: status(403, "Forbidden", "no vpcs"), failure(403, "no vpcs", "Forbidden", permanent=True)),
+    (lambda: status(401, "Unauthorized", "Unauthorized"), failure(401, "Unauthorized", "Unauthorized")),
+    (lambda: Response("slow", 429, headers={"Retry-After": "7"}), failure(429, "Too Many Requests", retry_after=7.0)),
+    (lambda: Response("<html>", 503, headers={"Retry-After": "soon"}), failure(503, "Service Unavailable")),
+    (lambda: status(404, "NotFound", "no such kind"), failure(404, "no such kind", "NotFound")),
+    (lambda: Response("404 page not found", 404), failure(404, "Not Found")),
+    (lambda: JSONResponse([1], 500), failure(500, "Internal Server Error")),
 ]
 
 
@@ -197,7 +195,7 @@ async def test_a_list_that_fails_on_a_later_page_is_a_failure():
     first = JSONResponse({"items": [vpc()], "metadata": {"continue": "t"}})
     world.api.answers = [first, status(410, "Expired", "the list is too old")]
     answer = await world.kube.list_objects("vpcs", "a=b", world.soon())
-    assert answer == KubeFailure("the Kubernetes API answered 410: the list is too old")
+    assert answer == failure(410, "the list is too old", "Expired")
 
 
 async def test_the_wait_for_a_small_page_ends_at_the_deadline():

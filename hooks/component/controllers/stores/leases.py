@@ -66,10 +66,10 @@ class LeaseStore:
 
 def describe_refusal(effect: str, namespace: str, refusal: KubeFailure) -> str:
     """Returns the message of the Event `NoLease`. Only the API server's text tells its reasons for a 403 apart."""
-    if "exceeded quota" in refusal.text:
+    if "exceeded quota" in refusal.server_message:
         cause = "a ResourceQuota allows no further Lease"
         advice = "Raise count/leases.coordination.k8s.io by one for each Component and each workload"
-    elif 'resource "leases"' in refusal.text:
+    elif 'resource "leases"' in refusal.server_message:
         cause = "the operator has no permission for Leases"
         advice = "Allow it to get, list, create, patch and delete Leases there, as the chart's rbac.namespaces does"
     else:

@@ -41,17 +41,17 @@ async def add_advice(
     """Returns the failure of a creation or an update, with advice if there is any."""
     assert step.dependent is not None
     body, is_update, advice = step.dependent.body, step.action is WriteAction.UPDATE, ""
-    if denial := _ADMISSION_DENIAL.search(failure.text):  # its own text can look like any of the other errors
+    if denial := _ADMISSION_DENIAL.search(failure.server_message):  # its own text can look like any of the other errors
         advice = (
             f"the {denial[0]} forbids this: change the manifest as it demands, or ask an administrator for an exception"
         )
-    elif DUPLICATE_KEY_ERROR in failure.text:
+    elif DUPLICATE_KEY_ERROR in failure.server_message:
         advice = DUPLICATE_KEY_ADVICE
-    elif ALLOCATED_ERROR in failure.text and (resource.group, resource.kind) == ("", "Service"):
+    elif ALLOCATED_ERROR in failure.server_message and (resource.group, resource.kind) == ("", "Service"):
         advice = await _allocation_advice(body, resource, owner, client, deadline)
-    elif is_update and any(phrase in failure.text for phrase in IMMUTABLE_ERRORS):
+    elif is_update and any(phrase in failure.server_message for phrase in IMMUTABLE_ERRORS):
         advice = _immutable_field_advice(step)
-    elif is_update and "answered 422" in failure.text and step.dependent.update is not UpdatePolicy.REPLACE:
+    elif is_update and failure.code == 422 and step.dependent.update is not UpdatePolicy.REPLACE:
         advice = LEFTOVER_FIELD_ADVICE if isinstance(await client.try_create(resource, body, deadline), Stale) else ""
     return failure._replace(text=f"{advice}. {capitalize(failure.text)}") if advice else failure
 

@@ -144,7 +144,7 @@ class DependentWriter:
             assert step.dependent is not None
             result = await self._update(step.dependent, step.live, resource)
             replaces = step.item.updatePolicy is UpdatePolicy.REPLACE
-            if replaces and isinstance(result, KubeFailure) and DUPLICATE_KEY_ERROR in result.text:
+            if replaces and isinstance(result, KubeFailure) and DUPLICATE_KEY_ERROR in result.server_message:
                 # Drift is corrected with server-side apply, which rejects such a manifest.
                 return await self._update(step.dependent._replace(update=UpdatePolicy.REPLACE), step.live, resource)
             return result
@@ -175,7 +175,7 @@ class DependentWriter:
         if dependent.update is UpdatePolicy.REPLACE:
             return await self._client.replace(resource, build_replacement(body, live), self._deadline)
         result = await self._apply(body, live, dependent.update, resource)
-        if not isinstance(result, KubeFailure) or REMOVED_VERSION_ERROR not in result.text:
+        if not isinstance(result, KubeFailure) or REMOVED_VERSION_ERROR not in result.server_message:
             return result
         served = await self._client.resources(self._deadline, fresh=True)
         if isinstance(served, KubeFailure):
@@ -222,7 +222,9 @@ class DependentWriter:
         item = step.item
         if step.dependent is not None:
             dry_run = await self._client.try_create(resource, self._with_ownership(step.dependent), self._deadline)
-            if isinstance(dry_run, KubeFailure) and not any(phrase in dry_run.text for phrase in HELD_BY_PREDECESSOR):
+            if isinstance(dry_run, KubeFailure) and not any(
+                phrase in dry_run.server_message for phrase in HELD_BY_PREDECESSOR
+            ):
                 text = f"it is kept, because its new manifest failed a dry run: {dry_run.text}"
                 return dry_run._replace(text=text)
         if item.managedTypes:

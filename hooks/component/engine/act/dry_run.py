@@ -64,7 +64,8 @@ async def apply_with_null_retry(
     A create drops such nulls, but server-side apply does not. Many charts render them for empty values.
     """
     result = await apply(resource, body, deadline)
-    if isinstance(result, KubeFailure) and _NULL_ERROR in result.text and (cleaned := _without_nulls(body)) != body:
+    refuses_null = isinstance(result, KubeFailure) and _NULL_ERROR in result.server_message
+    if refuses_null and (cleaned := _without_nulls(body)) != body:
         return await apply(resource, cleaned, deadline)
     return result
 

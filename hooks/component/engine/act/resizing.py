@@ -116,7 +116,7 @@ def _describe_claim_error(pvc: Raw, failure: KubeFailure) -> str:
     key, size = Key.of(pvc), value_at(pvc, "spec", "resources", "requests", "storage")
     if value_at(pvc, "status", "phase") == "Pending":
         return f"{key} has no volume yet: set the size back to {size} until it is bound"
-    if _NO_EXPANSION_ERROR in failure.text:
+    if _NO_EXPANSION_ERROR in failure.server_message:
         return (
             f"the StorageClass {value_at(pvc, 'spec', 'storageClassName') or '(none)'} of {key} does not allow it: "
             f"set the size back to {size}, or set allowVolumeExpansion in the class if its driver supports that"
