@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from datetime import datetime
 from typing import Any
 
@@ -90,6 +90,7 @@ def kind(
     *,
     plural: str = "",
     frozen: str = "",
+    also_check: Callable[[Object, Object | None], Iterable[FieldError]] = lambda *_: (),
     **options: Any,
 ) -> Resource:
     """Returns a built-in kind. `frozen` are the paths of fields that an update cannot change.
@@ -108,15 +109,16 @@ def kind(
         short_names=tuple(short.split()),
         status="status" in schema["properties"],
         columns=columns,
-        **{"namespaced": True, "check": _immutability_validator(frozen.split()), **options},
+        **{"namespaced": True, "check": _immutability_validator(frozen.split(), also_check), **options},
     )
 
 
-def _immutability_validator(paths: Iterable[str]) -> Any:
+def _immutability_validator(paths: Iterable[str], also_check: Callable[..., Iterable[FieldError]]) -> Any:
     finders = [(path, compile_path(f".{path}")) for path in paths]
 
     def check(new: Object, old: Object | None) -> Iterable[FieldError]:
         yield from validate_ready_after(new)
+        yield from also_check(new, old)
         for path, find in finders if old is not None else ():
             if find(new) != find(old):
                 yield immutable_error(path, next(iter(find(new)), None))

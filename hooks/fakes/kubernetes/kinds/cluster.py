@@ -22,6 +22,7 @@ from hooks.fakes.kubernetes.kinds.builders import (
 from hooks.fakes.kubernetes.kinds.pods import PVC_SPEC
 from hooks.fakes.kubernetes.kinds.resources import Column, Resource
 from hooks.fakes.kubernetes.kinds.table import AGE
+from hooks.fakes.kubernetes.kinds.volumes import check_claim_size, normalize_claim
 from hooks.fakes.kubernetes.objects import Object, metadata
 
 CREATED_AT = Column("Created At", "date", lambda obj, now: metadata(obj).get("creationTimestamp"))
@@ -146,6 +147,8 @@ def _storage_kinds() -> list[Resource]:
             required("spec", record(spec=PVC_SPEC, status=STATUS)),
             pvc_columns,
             frozen="spec.accessModes spec.storageClassName spec.volumeMode",
+            also_check=check_claim_size,
+            normalize=normalize_claim,
             generations=False,
             returns_deleted=True,
         ),

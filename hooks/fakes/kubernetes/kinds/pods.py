@@ -54,7 +54,8 @@ POD_SPEC: Object = fields(
 _METADATA = fields("name generateName namespace", labels=TEXT_MAP, annotations=TEXT_MAP, creationTimestamp=TIME)
 POD_TEMPLATE: Object = record(metadata={**_METADATA, **ANY}, spec=POD_SPEC)
 PVC_SPEC: Object = fields(
-    "storageClassName volumeAttributesClassName volumeMode volumeName",
+    "storageClassName volumeAttributesClassName volumeName",
     untyped="accessModes dataSource dataSourceRef resources",
     selector=ATOMIC,
+    volumeMode=default_to("Filesystem", TEXT),
 )

@@ -57,6 +57,8 @@ class Resource:
     write: Callable[[Object], Object] | None = None
     prepare: Callable[[Object], Object] | None = None
     """Sets fields of a new object in addition to the schema's defaults."""
+    normalize: Callable[[Object], Object] | None = None
+    """Gives values their canonical form, in every write."""
     check: Callable[[Object, Object | None], Iterable[FieldError]] | None = None
     """Yields errors that the schema cannot detect; receives the new and the old object."""
 

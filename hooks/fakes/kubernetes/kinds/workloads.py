@@ -5,19 +5,23 @@ from typing import Any
 
 from hooks.fakes.kubernetes.kinds.ages import human_duration
 from hooks.fakes.kubernetes.kinds.builders import (
+    ANY,
     ATOMIC,
     STATUS,
+    TEXT,
     column,
     default_to,
     fields,
     kind,
+    list_of,
     record,
     required,
     sum_column,
 )
-from hooks.fakes.kubernetes.kinds.pods import POD_SPEC, POD_TEMPLATE
+from hooks.fakes.kubernetes.kinds.pods import POD_SPEC, POD_TEMPLATE, PVC_SPEC
 from hooks.fakes.kubernetes.kinds.resources import Column, Resource
 from hooks.fakes.kubernetes.kinds.table import AGE
+from hooks.fakes.kubernetes.kinds.volumes import normalize_stateful_set
 from hooks.fakes.kubernetes.objects import Object
 
 _CATEGORY_ALL = ("all",)
@@ -39,6 +43,26 @@ _JOB = required(
         parallelism=default_to(1),
         **_POD_FIELDS,
     ),
+)
+_CLAIM_TEMPLATE = fields(
+    untyped="metadata",
+    apiVersion=default_to("v1", TEXT),
+    kind=default_to("PersistentVolumeClaim", TEXT),
+    spec=PVC_SPEC,
+    status=default_to({}, record(phase=default_to("Pending", TEXT)) | ANY),
+)
+_RETAIN = default_to("Retain", TEXT)
+_STATEFUL_SET = fields(
+    "serviceName",
+    "minReadySeconds",
+    ordinals=fields(numbers="start"),
+    persistentVolumeClaimRetentionPolicy=default_to({}, record(whenDeleted=_RETAIN, whenScaled=_RETAIN)),
+    podManagementPolicy=default_to("OrderedReady", TEXT),
+    replicas=default_to(1),
+    revisionHistoryLimit=default_to(10),
+    updateStrategy=default_to({"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, ANY),
+    volumeClaimTemplates=list_of(_CLAIM_TEMPLATE),
+    **_POD_FIELDS,
 )
 
 
@@ -107,17 +131,10 @@ def workload_kinds() -> list[Resource]:
             "apps/v1",
             "StatefulSet",
             "sts",
-            _workload_schema(
-                fields(
-                    "podManagementPolicy serviceName",
-                    "minReadySeconds revisionHistoryLimit",
-                    untyped="ordinals persistentVolumeClaimRetentionPolicy updateStrategy volumeClaimTemplates",
-                    replicas=default_to(1),
-                    **_POD_FIELDS,
-                )
-            ),
+            _workload_schema(_STATEFUL_SET),
             (_READY, AGE, *_WIDE_COLUMNS),
             frozen="spec.selector spec.serviceName spec.podManagementPolicy spec.volumeClaimTemplates",
+            normalize=normalize_stateful_set,
             categories=_CATEGORY_ALL,
         ),
         kind(

@@ -37,7 +37,8 @@ class Decoder:
         meta = {name: value for name, value in meta.items() if value not in (None, "", [], {})}
         pruned, unknown_fields = resource.schema.prune({**body, "metadata": meta})
         _report_unknown(resource, [*unknown, *unknown_fields], strictness, warnings)
-        return resource.schema.apply_defaults(pruned, applied and resource.custom)
+        filled = resource.schema.apply_defaults(pruned, applied and resource.custom)
+        return resource.normalize(filled) if resource.normalize else filled
 
     def _check_metadata(self, resource: Resource, meta: Object) -> None:
         problems = find_errors(self._metadata, {"metadata": meta})
