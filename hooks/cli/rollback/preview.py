@@ -8,15 +8,19 @@ from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, may_delete
+from hooks.component.engine.decide.stateful_sets import find_protected_fields, reconstruct_predecessor
+from hooks.component.engine.decide.volume_growth import size_changes
 from hooks.component.engine.observe.ownership import has_owner, owner_of
+from hooks.component.engine.observe.remains import UNKNOWN_REMAINS, find_remains
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import ONCE_DIGEST, digest
 from hooks.component.engine.read.gitops_annotations import is_create_only, is_skipped
 from hooks.component.engine.read.helm_hooks import events_of, split_hooks
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
+from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of
 from hooks.component.model.helm import ROLLBACK_EVENTS, annotations_of
-from hooks.component.model.kinds import CRD, DATA_KINDS, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
+from hooks.component.model.kinds import CRD, DATA_KINDS, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
 from hooks.component.model.names import MOVED
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.redaction import is_secret
@@ -85,9 +89,11 @@ class _Preview:
         unchanged = item is not None and item.digest.partition("@")[0] in (digest(body), ONCE_DIGEST)
         if unchanged and item and (item.phase is Phase.COMPLETED or has_ttl(body)):
             return None
-        live = await self._read(key, body["apiVersion"].rpartition("/")[2], whole=is_secret(body) and not unchanged)
+        whole = key[:2] == STATEFUL_SET or (is_secret(body) and not unchanged)
+        live = await self._read(key, body["apiVersion"].rpartition("/")[2], whole=whole)
+        kept = await self._describe_kept(key, body, item, live) if key[:2] == STATEFUL_SET else ""
         if live is None or not (live or item):
-            return _describe_creation(key, is_certain=live is None)
+            return _describe_creation(key, kept, is_certain=live is None)
         if live and self._belongs_to_another(live):
             return Effect("skip", str(key), "it now belongs to another Component")
         if unchanged or is_create_only(body):
@@ -97,7 +103,20 @@ class _Preview:
         if is_secret(body):
             return Effect("restore", str(key), _describe_secret(body, live))
         remarks = {PVC: "it keeps its size and its data", CRD: "it keeps its newer schema"}
-        return Effect("restore", str(key), remarks.get(key[:2], ""))
+        return Effect("restore", str(key), remarks.get(key[:2], kept))
+
+    async def _describe_kept(self, key: Key, body: Raw, item: Item | None, live: Raw | None) -> str:
+        """Says what a StatefulSet keeps, although the revision has other values."""
+        remains = UNKNOWN_REMAINS
+        if not live and self._is_local:
+            pods, pvcs = [await self._reader.list_kind(kind, key.namespace) for kind in (POD, PVC)]
+            remains = find_remains(body, pods, pvcs)
+        before = live or reconstruct_predecessor(body, item, remains, rolls_back=True)
+        protected, ordinals = find_protected_fields(body, before, None, rolls_back=True), ordinals_of(before)
+        kept = [f"its {len(ordinals)} replicas"] if REPLICAS in protected else []
+        kept += [f"its first ordinal {ordinals.start}"] if FIRST_ORDINAL in protected else []
+        kept += (f"the size {size.old} of {size.template}" for size in size_changes(body, before))
+        return f"it keeps {' and '.join(kept)}" if kept else ""
 
     async def _read(self, key: Key, version: str, *, whole: bool) -> Raw | None:
         """Returns the live object, None if it does not exist, and an empty dict if that is unknown."""
@@ -111,13 +130,13 @@ class _Preview:
         return bool(live) and has_owner(live) and not owner_of(live).endswith(name)
 
 
-def _describe_creation(key: Key, *, is_certain: bool) -> Effect:
+def _describe_creation(key: Key, kept: str, *, is_certain: bool) -> Effect:
     condition = "" if is_certain else "if it does not exist, "
     if key[:2] in RUN_KINDS:
         return Effect("run", str(key), f"{condition}it runs again")
     if key[:2] in DATA_KINDS - {STATEFUL_SET}:
         return Effect("create", str(key), f"{condition}it comes back EMPTY, without its earlier data")
-    return Effect("create", str(key), condition.rstrip(", "))
+    return Effect("create", str(key), f"{condition}{kept}".rstrip(", "))
 
 
 def _describe_secret(body: Raw, live: Raw) -> str:

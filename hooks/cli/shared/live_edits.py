@@ -178,7 +178,7 @@ class LiveEditFinder:
     async def _is_autoscaled(self, key: Key, live: Raw, manifest: Raw | None) -> bool:
         if not dig(live, "spec", "replicas") or dig(manifest, "spec", "replicas") == 0:  # zero stops an autoscaler
             return False
-        return key in scale_targets(await self._reader.list_kind(HPA, key.namespace))
+        return key in scale_targets(await self._reader.list_kind(HPA, key.namespace) or ())
 
 
 def _find_field_edits(component: Component, item: Item, live: Raw, manifest: Raw | None) -> list[FieldEdit]:

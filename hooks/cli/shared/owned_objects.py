@@ -47,12 +47,12 @@ class OwnedObjectReader:
         path = await self._path(key, version, key.namespace, key.name)
         return await self._cluster.get(path) if isinstance(path, str) else path
 
-    async def list_kind(self, kind: tuple[str, str], namespace: str) -> list[Raw]:
-        """Returns the whole objects of a group and kind, with any owner. Returns none if they cannot be read."""
+    async def list_kind(self, kind: tuple[str, str], namespace: str) -> list[Raw] | None:
+        """Returns the whole objects of a group and kind, with any owner, or None if they cannot be read."""
         path = await self._path(Key(*kind, namespace, ""), "", namespace)
         found = await self._cluster.list_items(path) if isinstance(path, str) else None
-        typed = {"apiVersion": f"{kind[0]}/v1", "kind": kind[1]}
-        return [typed | raw for raw in found] if isinstance(found, list) else []
+        typed = {"apiVersion": f"{kind[0]}/v1".lstrip("/"), "kind": kind[1]}
+        return [typed | raw for raw in found] if isinstance(found, list) else None
 
     async def served_kinds(self) -> list[ApiResource]:
         """Returns the kinds of the cluster, or none if discovery fails."""

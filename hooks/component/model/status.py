@@ -151,6 +151,21 @@ class CarriedFields(ApiModel):
     """Annotations of the Pod template."""
 
 
+class StatefulSetRecord(ApiModel):
+    """A StatefulSet as it was last seen."""
+
+    replicas: int
+    """Number of replicas."""
+    start: int = 0
+    """First ordinal."""
+    sizes: dict[str, str] | None = None
+    """Volume sizes."""
+    manifestReplicas: int | None = None
+    """Replicas in the applied manifest."""
+    manifestStart: int | None = None
+    """First ordinal in that manifest."""
+
+
 class Item(ApiModel):
     """One dependent: an object that this Component manages or is about to create."""
 
@@ -203,7 +218,9 @@ class Item(ApiModel):
     failedIn: str | None = None
     """Digest of the Component when this Job or hook failed. It runs again when the digest changes."""
     carried: CarriedFields | None = None
-    """Set while a StatefulSet is replaced because its volumes grow."""
+    """Set while a StatefulSet is replaced."""
+    statefulSet: StatefulSetRecord | None = None
+    """A StatefulSet as last seen."""
 
     @property
     def is_test(self) -> bool:

@@ -88,8 +88,8 @@ TRANSITION_FAULTS = {
         "controllers.deletion.finalize:_await_confirmation", lambda *_: None, "--cascade=orphan keeps it", "24"
     ),
     "every manifest may scale a StatefulSet down": Planted(
-        "engine.decide.protection:with_protected_replicas",
-        lambda *_: None,
+        "engine.decide.stateful_sets:find_protected_fields",
+        lambda *_: (),
         "PVC data-.*(has not scaled it down|only asked for a rollback)",
         "48",
     ),

@@ -897,7 +897,7 @@ spec:
                           changes.
                         type: string
                       carried:
-                        description: Set while a StatefulSet is replaced because its volumes grow.
+                        description: Set while a StatefulSet is replaced.
                         type: object
                         properties:
                           replicas:
@@ -909,6 +909,33 @@ spec:
                             type: object
                             additionalProperties:
                               type: string
+                      statefulSet:
+                        description: A StatefulSet as last seen.
+                        type: object
+                        properties:
+                          replicas:
+                            description: Number of replicas.
+                            type: integer
+                            format: int64
+                          start:
+                            description: First ordinal.
+                            type: integer
+                            format: int64
+                          sizes:
+                            description: Volume sizes.
+                            type: object
+                            additionalProperties:
+                              type: string
+                          manifestReplicas:
+                            description: Replicas in the applied manifest.
+                            type: integer
+                            format: int64
+                          manifestStart:
+                            description: First ordinal in that manifest.
+                            type: integer
+                            format: int64
+                        required:
+                          - replicas
                     required:
                       - group
                       - version

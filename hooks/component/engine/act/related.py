@@ -14,12 +14,13 @@ from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, Wr
 from hooks.component.engine.decide.volume_growth import VolumeGrowth, needs_growth_check
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
+from hooks.component.engine.observe.remains import Remains, find_remains
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.workloads import claim_names, config_sources, value_at, values_at
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import HPA, POD, PVC, STATEFUL_SET, STORAGE_CLASS
+from hooks.component.model.kinds import HPA, POD, PVC, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
 from hooks.component.model.names import RESTART_POLICY
-from hooks.component.model.status import Key
+from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import DynamicClient
 
 _SELECTED_NODE = "volume.kubernetes.io/selected-node"
@@ -32,17 +33,19 @@ class RelatedReader:
     def __init__(
         self,
         dependents: Mapping[Key, Dependent],
+        inventory: Iterable[Item],
         custom_kinds: Container[tuple[str, str]],
         resources: ApiResources,
         client: DynamicClient,
         deadline: Deadline,
     ) -> None:
         self._dependents = dependents
+        self._items = {item.key: item for item in inventory if item.key[:2] == STATEFUL_SET}
         self._resources = resources
         self._client = client
         self._deadline = deadline
         self._objects: dict[Key, Raw | KubeFailure | None] = {}
-        self._lists: dict[tuple[tuple[str, str], str, str], list[Raw]] = {}
+        self._lists: dict[tuple[tuple[str, str], str, str, bool], list[Raw] | None] = {}
         self._growth: dict[tuple[Key, str], VolumeGrowth | None] = {}
         self._sources = {key for obj in dependents.values() if obj.restarts for key in config_sources(obj.body)}
         self._declared_targets = scale_targets(obj.body for obj in dependents.values())
@@ -51,6 +54,8 @@ class RelatedReader:
 
     def note_writes(self, written: Mapping[Key, Raw | None]) -> None:
         self._objects |= {key: obj for key, obj in written.items() if key in self._objects}
+        if any(key[:2] == STATEFUL_SET for key in written):
+            self._lists = {query: found for query, found in self._lists.items() if query[0] not in (POD, PVC)}
 
     async def read(self, snapshot: Snapshot, plan: Plan | None) -> RelatedState | KubeFailure:
         """Returns the state that every plan needs, and what the steps and waits of this plan need in addition."""
@@ -62,15 +67,20 @@ class RelatedReader:
         if isinstance(late_claims, KubeFailure):
             return late_claims
         growing = [obj for obj in self._stateful_sets if current_rules and _may_grow(obj, snapshot)]
-        updated = (step.item.key for step in (plan.steps if plan else ()) if step.action is WriteAction.UPDATE)
-        targets = await self._find_scale_targets([*updated, *(obj.key for obj in growing)], snapshot)
+        steps = plan.steps if plan else ()
+        created = (step.item.key for step in steps if step.action is WriteAction.CREATE)
+        remains = await self._find_remains(filter(self._needs_remains, created))
+        if isinstance(remains, KubeFailure):
+            return remains
+        updated = (step.item.key for step in steps if step.action is WriteAction.UPDATE)
+        targets = await self._find_scale_targets([*updated, *remains, *(obj.key for obj in growing)], snapshot)
         if isinstance(targets, KubeFailure):
             return targets
         unschedulable = await self._find_unschedulable(find_successors(plan, snapshot) if plan and plan.waits else ())
         if isinstance(unschedulable, KubeFailure):
             return unschedulable
         related = RelatedState(
-            config, related.scale_targets | targets, late_claims, related.unschedulable | unschedulable
+            config, related.scale_targets | targets, late_claims, related.unschedulable | unschedulable, remains=remains
         )
         growth = await self._check_growth(growing, snapshot._replace(related=related))
         return growth if isinstance(growth, KubeFailure) else related._replace(growth=growth)
@@ -109,16 +119,35 @@ class RelatedReader:
                 late.add(key)
         return frozenset(late)
 
+    def _needs_remains(self, key: Key) -> bool:
+        """The first StatefulSet of its name needs no lists, unless it would delete the PVCs that it finds."""
+        item, dependent = self._items.get(key), self._dependents.get(key)
+        return dependent is not None and bool(
+            (item and item.lastAppliedAt) or deletes_pvcs(dependent.body, "whenScaled")
+        )
+
+    async def _find_remains(self, keys: Iterable[Key]) -> dict[Key, Remains] | KubeFailure:
+        remains = {}
+        for key in keys:
+            pods = await self._list(POD, key.namespace, metadata_only=True)
+            if isinstance(pods, KubeFailure):
+                return pods
+            pvcs = await self._list(PVC, key.namespace)
+            if isinstance(pvcs, KubeFailure):
+                return pvcs
+            remains[key] = find_remains(self._dependents[key].body, pods, pvcs)
+        return remains
+
     async def _find_scale_targets(self, keys: Iterable[Key], snapshot: Snapshot) -> frozenset[Key] | KubeFailure:
         """Also looks for autoscalers outside the manifests. Those that the manifests have dropped do not count."""
         targets = self._declared_targets
         for key in keys:
             live, dependent = snapshot.live.get(key), self._dependents.get(key)
-            if live and dependent and key not in targets and changes_replicas(dependent.body, live):
+            if dependent and key not in targets and (live is None or changes_replicas(dependent.body, live)):
                 found = await self._list(HPA, key.namespace)
                 if isinstance(found, KubeFailure):
                     return found
-                targets |= scale_targets(obj for obj in found if not is_owned_by(obj, snapshot.owner))
+                targets |= scale_targets(obj for obj in found or () if not is_owned_by(obj, snapshot.owner))
         return targets
 
     async def _find_unschedulable(self, workloads: Iterable[Raw]) -> frozenset[Key] | KubeFailure:
@@ -140,7 +169,7 @@ class RelatedReader:
             live, resource = snapshot.live[manifest.key], self._resources.find(*STATEFUL_SET, manifest.version)
             version = manifest.key, live["metadata"]["resourceVersion"]
             if resource and version not in self._growth:
-                update = with_kept_fields(manifest, snapshot).dependent
+                update = with_kept_fields(manifest, self._items.get(manifest.key), snapshot).dependent
                 result = await resizer.check(manifest, update, live, resource, self._dependents)
                 if isinstance(result, KubeFailure):
                     return result
@@ -155,14 +184,19 @@ class RelatedReader:
             self._objects[key] = resource and await self._client.get(resource, key.namespace, key.name, self._deadline)
         return self._objects[key]
 
-    async def _list(self, kind: tuple[str, str], namespace: str, selector: str = "") -> list[Raw] | KubeFailure:
-        """Returns no objects if the Component may not list them: the manifests alone then decide."""
-        if (kind, namespace, selector) not in self._lists and (resource := self._resources.find(*kind)):
-            found = await self._client.list(resource, self._deadline, namespace=namespace, selector=selector)
+    async def _list(
+        self, kind: tuple[str, str], namespace: str, selector: str = "", metadata_only: bool = False
+    ) -> list[Raw] | KubeFailure | None:
+        """Returns None if the Component may not list the objects."""
+        query = kind, namespace, selector, metadata_only
+        if query not in self._lists and (resource := self._resources.find(*kind)):
+            found = await self._client.list(
+                resource, self._deadline, namespace=namespace, selector=selector, metadata_only=metadata_only
+            )
             if isinstance(found, KubeFailure) and not found.permanent:
                 return found
-            self._lists[kind, namespace, selector] = found if isinstance(found, list) else []
-        return self._lists.get((kind, namespace, selector), [])
+            self._lists[query] = found if isinstance(found, list) else None
+        return self._lists.get(query)
 
 
 def _may_grow(dependent: Dependent, snapshot: Snapshot) -> bool:

@@ -9,7 +9,6 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.act.deletion_guards import Blocked
 from hooks.component.engine.act.dry_run import try_update
-from hooks.component.engine.decide.autoscaling import REPLICAS
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.volume_growth import (
     VolumeGrowth,
@@ -20,7 +19,7 @@ from hooks.component.engine.decide.volume_growth import (
 )
 from hooks.component.engine.observe.ownership import OwnerId, is_deleting, is_foreign
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import CLAIM_SIZES, POD_ANNOTATIONS, value_at
+from hooks.component.engine.read.workloads import CLAIM_SIZES, POD_ANNOTATIONS, REPLICAS, requested_size, value_at
 from hooks.component.model.kinds import deletes_pvcs
 from hooks.component.model.resources import PVCS
 from hooks.component.model.status import Key
@@ -74,7 +73,7 @@ class VolumeResizer:
             return (
                 _refusal(key, f"its PersistentVolumeClaims cannot be listed: {pvcs.text}") if pvcs.permanent else pvcs
             )
-        own = (pvc for pvc in pvcs if not (Key.of(pvc) in wanted or is_foreign(pvc, self._owner) or is_deleting(pvc)))
+        own = [pvc for pvc in pvcs if not (Key.of(pvc) in wanted or is_foreign(pvc, self._owner) or is_deleting(pvc))]
         claims = []
         for pvc, size in claims_to_expand(live, size_changes(update.body, live), own):
             result = await self._client.try_patch(PVCS, pvc, _size_patch(size), self._deadline)
@@ -113,7 +112,7 @@ def _size_patch(size: Any) -> Raw:
 
 
 def _describe_claim_error(pvc: Raw, failure: KubeFailure) -> str:
-    key, size = Key.of(pvc), value_at(pvc, "spec", "resources", "requests", "storage")
+    key, size = Key.of(pvc), requested_size(pvc)
     if value_at(pvc, "status", "phase") == "Pending":
         return f"{key} has no volume yet: set the size back to {size} until it is bound"
     if _NO_EXPANSION_ERROR in failure.server_message:

@@ -138,7 +138,7 @@ class Rollout(NamedTuple):
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
         writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline)
         pvc_finder = PvcFinder(owner, dependents, resources, client, deadline)
-        related = RelatedReader({} if for_hooks else dependents, custom_kinds, resources, client, deadline)
+        related = RelatedReader({} if for_hooks else dependents, inventory, custom_kinds, resources, client, deadline)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         snapshot = Snapshot(dependents, live, owner, component.deleting, component.additional_types, now)
         settled = find_settled(existing, find_owned(inventory, live, owner), now)

@@ -4,12 +4,11 @@ from collections.abc import Iterable
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import value_at
+from hooks.component.engine.read.workloads import REPLICAS, value_at
 from hooks.component.model.kinds import HPA
 from hooks.component.model.status import Key
 
 _SCALED_OBJECT = ("keda.sh", "ScaledObject")
-REPLICAS = ("spec", "replicas")
 
 
 def scale_targets(objects: Iterable[Raw]) -> frozenset[Key]:

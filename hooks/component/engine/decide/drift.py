@@ -23,7 +23,7 @@ from hooks.component.engine.decide.managed_fields import (
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_owned_by
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME, WANTED_REPLICAS
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Item
 
@@ -50,7 +50,8 @@ def drift_correction(dependent: Dependent, live: Raw) -> Dependent | None:
     manifest = {name: value for name, value in dependent.body.items() if name != "status"}
     body = detector.compare(manifest, live, own, foreign)
     merges = dependent.update is UpdatePolicy.SSA_MERGE
-    if not detector.drifted and (merges or not any(map(_is_added_by_hand, entries))):
+    drifted = [path for path in detector.drifted if f"f:{WANTED_REPLICAS}" not in path]  # it is only a note
+    if not drifted and (merges or not any(map(_is_added_by_hand, entries))):
         return None
     return dependent._replace(body=body, update=dependent.update if merges else UpdatePolicy.SSA_OVERRIDE)
 

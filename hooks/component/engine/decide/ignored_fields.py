@@ -13,7 +13,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.managed_fields import is_own_entry, merge_fields, reclaim_fields
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.engine.read.workloads import CLAIM_SIZES
+from hooks.component.engine.read.workloads import CLAIM_SIZES, value_at, values_at
 from hooks.component.model.kinds import CRD, STATEFUL_SET
 from hooks.component.model.policies import UpdatePolicy
 
@@ -51,6 +51,12 @@ def ignore_irreversible(dependent: Dependent) -> Dependent:
     return dependent._replace(ignored=(*dependent.ignored, pointer)) if pointer else dependent
 
 
+def drops_stored_version(dependent: Dependent, live: Raw) -> bool:
+    """Says whether the manifest of a CRD lacks a version that a rollback has kept. The API server would refuse it."""
+    stored = values_at(live, "status", "storedVersions", "*") if dependent.key[:2] == CRD else ()
+    return any(name not in values_at(dependent.body, "spec", "versions", "*", "name") for name in stored)
+
+
 def _copy_live(wanted: Any, live: Any, pointer: Pointer) -> Any:
     """Returns the wanted value with the live value at the pointer. Without a live value, the manifest's is kept."""
     if live is None or not pointer:
@@ -78,7 +84,7 @@ def _matching_item(wanted: list[Any], index: int, live: list[Any]) -> Any:
 
 
 def _item_name(item: Any) -> Any:
-    return item.get("name") if isinstance(item, dict) else None
+    return value_at(item, "name") or value_at(item, "metadata", "name")
 
 
 def _omit_foreign(value: Any, pointer: Pointer, own: Raw, foreign: Raw | None) -> Any:

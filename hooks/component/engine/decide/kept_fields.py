@@ -1,34 +1,93 @@
-"""Adds to a manifest all that an update must keep from the live object."""
+"""Adds to a manifest all that a write must keep from the live object, or from a StatefulSet's predecessor."""
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.autoscaling import with_scaled_replicas
-from hooks.component.engine.decide.ignored_fields import with_live_values
-from hooks.component.engine.decide.protection import with_protected_replicas
+from hooks.component.engine.decide.ignored_fields import ignore_irreversible, with_live_values
 from hooks.component.engine.decide.restarts import with_restart_marks
+from hooks.component.engine.decide.stateful_sets import (
+    WHEN_SCALED,
+    find_protected_fields,
+    reconstruct_predecessor,
+    record_stateful_set,
+)
 from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.decide.volume_growth import SizeChange, size_changes
+from hooks.component.engine.observe.remains import UNKNOWN_REMAINS
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.ignore_rules import Pointer
+from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of, value_at, with_pod_annotations
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import CRD, STATEFUL_SET
+from hooks.component.model.names import DIGEST, WANTED_REPLICAS
+from hooks.component.model.status import Item
 
 
 class KeptManifest(NamedTuple):
     dependent: Dependent
-    remark: str = ""
-    """Tells the user about a change that is not made."""
+    remarks: tuple[str, ...] = ()
+    """Tell the user about changes that are not made."""
 
 
-def with_kept_fields(dependent: Dependent, snapshot: Snapshot) -> KeptManifest:
-    """Keeps ignored fields, the marks of restarts, and replicas that an autoscaler decides or that protect PVCs."""
-    live: Raw | None = snapshot.live.get(dependent.key)
-    dependent = with_restart_marks(dependent, live, snapshot.related.config)
-    if live is None:
-        return KeptManifest(dependent)
-    dependent = with_live_values(with_scaled_replicas(dependent, live, snapshot.related.scale_targets), live)
-    protected = with_protected_replicas(dependent, live, snapshot.policies)
-    if protected is None:
-        return KeptManifest(dependent)
-    remark = (
-        f"{dependent.key} keeps its {live['spec']['replicas']} replicas, because Kubernetes would delete the "
-        "PersistentVolumeClaims of the others: scale it down with kubectl if you do not need their data"
-    )
-    return KeptManifest(with_live_values(protected, live), remark)
+def with_kept_fields(dependent: Dependent, item: Item | None, snapshot: Snapshot) -> KeptManifest:
+    """Keeps ignored fields, the marks of restarts, replicas that an autoscaler decides, and what protects volumes.
+
+    An unchanged manifest also keeps sizes and versions, which a rollback or a person may have left higher. It was
+    Ready with them, and applying it again must not fail.
+    """
+    key, rolls_back = dependent.key, snapshot.policies.rolls_back
+    before = live = snapshot.live.get(key)
+    manifest = with_restart_marks(dependent, live, snapshot.related.config)
+    is_stateful_set = key[:2] == STATEFUL_SET and isinstance(manifest.body.get("spec"), dict)
+    if before is None:
+        if not is_stateful_set:
+            return KeptManifest(manifest)
+        remains = snapshot.related.remains.get(key, UNKNOWN_REMAINS)
+        before = reconstruct_predecessor(manifest.body, item, remains, rolls_back)
+        manifest = _as_replacement(manifest, item, before)
+    kept = wanted = with_live_values(with_scaled_replicas(manifest, before, snapshot.related.scale_targets), before)
+    is_unchanged = live is None or annotations_of(live).get(DIGEST) == manifest.digest
+    if is_unchanged and key[:2] != CRD and (sized := ignore_irreversible(wanted)) is not wanted:
+        kept = with_live_values(sized, before)
+    if not is_stateful_set:
+        return KeptManifest(kept)
+    record = record_stateful_set(item.statefulSet if item else None, manifest, live, rolls_back)
+    protected = find_protected_fields(manifest.body, before, record, rolls_back)
+    remarks = _describe_kept(wanted, before, {*protected} - {*wanted.ignored}, size_changes(wanted.body, kept.body))
+    return KeptManifest(_with_protected(kept, manifest, before, protected), tuple(remarks))
+
+
+def _with_protected(kept: Dependent, manifest: Dependent, before: Raw, fields: tuple[Pointer, ...]) -> Dependent:
+    if REPLICAS in fields:
+        kept = kept.with_annotations({WANTED_REPLICAS: str(len(ordinals_of(manifest.body)))})
+    with_defaults = before | {"spec": before["spec"] | {"ordinals": {"start": ordinals_of(before).start}}}
+    return kept._replace(body=with_live_values(kept._replace(ignored=fields), with_defaults).body)
+
+
+def _as_replacement(manifest: Dependent, item: Item | None, before: Raw) -> Dependent:
+    """Keeps what an update would have kept, because the manifest does not set it."""
+    carried = item.carried if item else None
+    is_scaled = value_at(manifest.body, *REPLICAS) is None and len(ordinals_of(before)) > 1
+    ignored = (REPLICAS,) if is_scaled or (carried and carried.replicas is not None) else ()
+    body = with_pod_annotations(manifest.body, (carried and carried.podAnnotations) or {})
+    return manifest._replace(body=body, ignored=(*manifest.ignored, *ignored))
+
+
+def _describe_kept(wanted: Dependent, before: Raw, fields: set[Pointer], sizes: list[SizeChange]) -> Iterator[str]:
+    key, ordinals = wanted.key, ordinals_of(before)
+    if REPLICAS in fields and value_at(wanted.body, *REPLICAS) is not None:
+        yield (
+            f"{key} keeps its {len(ordinals)} replicas, because Kubernetes would delete the "
+            "PersistentVolumeClaims of the others: scale it down with kubectl if you do not need their data"
+        )
+    if FIRST_ORDINAL in fields:
+        yield (
+            f"{key} keeps {ordinals.start} in spec.ordinals.start, because Kubernetes would otherwise delete "
+            "PersistentVolumeClaims: set that number in the manifest"
+        )
+    if WHEN_SCALED in fields:
+        yield f"{key} keeps whenScaled: Retain until its next update, because it may have more Pods than replicas"
+    for size in sizes:
+        yield f"{key} keeps the size {size.old} of {size.template} in spec.volumeClaimTemplates: set it in the manifest"

@@ -103,12 +103,6 @@ def _is_of_other_tool(entry: Raw, live: Raw) -> bool:
     return manager in HELM_MANAGERS and RELEASE_NAME in (meta.get("annotations") or {})
 
 
-def is_scaled_by_others(live: Raw) -> bool:
-    """Says whether something other than a manifest, such as an autoscaler, has set the current number of replicas."""
-    managers = _managers_of_replicas(live)
-    return bool(managers) and managers.isdisjoint({SAP_OPERATOR_NAME, FLUX_MANAGER, *HELM_MANAGERS})
-
-
 def _managers_of_replicas(live: Raw) -> set[str]:
     entries = live["metadata"].get("managedFields") or ()
     return {str(entry.get("manager")) for entry in entries if "f:replicas" in _fields_at(entry, "spec")}

@@ -15,19 +15,17 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
-from hooks.component.engine.decide.managed_fields import is_scaled_by_others
 from hooks.component.engine.decide.operation import RULES_VERSION
 from hooks.component.engine.decide.shared_crds import user_annotations
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import confirmed_tokens
-from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
 from hooks.component.engine.read.legacy_status import is_legacy_hook
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CONTAINER_KINDS, DATA_KINDS, NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
-from hooks.component.model.names import DIGEST, HOOK, HOOK_RUN, PRUNE, UPDATE_POLICY, WANTED_REPLICAS
+from hooks.component.model.names import HOOK, HOOK_RUN, PRUNE, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, PrunePolicy, UpdatePolicy, read_policy, to_kebab
 from hooks.component.model.status import Item, Key, OperationStage
 
@@ -152,27 +150,6 @@ def _passes_data_rule(
         return not policies.rolls_back and not item.vanished
     # The annotation names the object that has it, but not the PVCs which that object owns.
     return explicit and not (policies.confirms_pruning or policies.rolls_back or _deletes_pvcs(live, pvcs))
-
-
-def with_protected_replicas(dependent: Dependent, live: Raw, policies: DeletePolicies) -> Dependent | None:
-    """Returns the manifest with its replicas ignored, if fewer would delete PVCs and the user has not asked for that.
-
-    The user asks by editing the number in the manifest. A rollback, a reapply or another edit does not count.
-    """
-    if not any(deletes_pvcs(source, "whenScaled") for source in (live, dependent.body)):
-        return None
-    wanted, current = ((source.get("spec") or {}).get("replicas") for source in (dependent.body, live))
-    if wanted is None and not is_scaled_by_others(live):
-        wanted = 1  # the default, which the API server sets when the operator gives up the field
-    if not isinstance(wanted, int) or not isinstance(current, int) or wanted >= current:
-        return None
-    annotations = annotations_of(live)
-    last_wanted = annotations.get(WANTED_REPLICAS)
-    was_edited = last_wanted != str(wanted) if WANTED_REPLICAS in annotations else not is_scaled_by_others(live)
-    if was_edited and annotations.get(DIGEST) != dependent.digest and not policies.rolls_back:
-        return None
-    ignoring = dependent._replace(ignored=(*dependent.ignored, ("spec", "replicas")))
-    return ignoring.with_annotations({WANTED_REPLICAS: str(wanted)})
 
 
 def may_delete_hook(

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import datetime
 
+from hooks.component.engine.decide.stateful_sets import record_stateful_set
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_owned_by
 from hooks.component.engine.read.dependent import Dependent
@@ -28,7 +29,10 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
         # An orphaned object has lost its record, but still has the owner label.
         live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.keeps_history else None
         adopts = live is not None and (key not in previous or not is_owned_by(live, snapshot.owner))
-        records[key] = build_record(dependent, previous.get(key), adopts)
+        item = records[key] = build_record(dependent, previous.get(key), adopts)
+        seen = record_stateful_set(item.statefulSet, dependent, snapshot.live.get(key), snapshot.policies.rolls_back)
+        if seen != item.statefulSet:
+            records[key] = item.model_copy(update={"statefulSet": seen})
     return records
 
 
@@ -62,6 +66,7 @@ def build_record(dependent: Dependent, previous: Item | None = None, adopts: boo
         lastAppliedAt=previous.lastAppliedAt if previous else None,
         due=bool(previous and previous.due) and not dependent.tracks_result,
         carried=previous.carried if previous else None,
+        statefulSet=previous.statefulSet if previous else None,
         adopted=adopts or bool(previous and previous.adopted),
     )
     return previous if previous == item else item

@@ -12,6 +12,7 @@ from hooks.component.engine.decide.protection import DeletePolicies
 from hooks.component.engine.decide.volume_growth import VolumeGrowth
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
+from hooks.component.engine.observe.remains import Remains
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.status import ExistingObjects, Item, Key, ManagedType
 
@@ -58,6 +59,8 @@ class RelatedState(NamedTuple):
     """The new workloads for whose Pods no node has room."""
     growth: Mapping[Key, VolumeGrowth] = MappingProxyType({})
     """The StatefulSets whose manifests change the size of a volume."""
+    remains: Mapping[Key, Remains] = MappingProxyType({})
+    """What the predecessors of the StatefulSets that are about to be created have left."""
 
 
 NOTHING_RELATED = RelatedState()

@@ -5,26 +5,25 @@ old StatefulSet has is stored in its record first, because the new one would del
 Pod annotations.
 """
 
-import re
-from collections.abc import Iterable, Iterator
-from decimal import Decimal
+from collections.abc import Iterable, Iterator, Sequence
 from functools import reduce
 from typing import Any, NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.autoscaling import REPLICAS
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.managed_fields import merge_fields, without_path
 from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.engine.observe.remains import numbered
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.engine.read.workloads import (
     POD_ANNOTATIONS,
+    REPLICAS,
     claim_sizes,
-    parse_quantity,
+    ordinals_of,
     pod_annotations,
-    value_at,
-    with_pod_annotations,
+    quantity_or_zero,
+    requested_size,
 )
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import DIGEST, RESTARTED_FOR, SAP_OPERATOR_NAME
@@ -42,7 +41,7 @@ class SizeChange(NamedTuple):
 
     @property
     def grows(self) -> bool:
-        return _number(self.new) > _number(self.old)
+        return quantity_or_zero(self.new) > quantity_or_zero(self.old)
 
 
 class VolumeGrowth(NamedTuple):
@@ -58,7 +57,9 @@ def size_changes(manifest: Raw, live: Raw) -> list[SizeChange]:
     """Returns the entries of `volumeClaimTemplates` whose size the manifest changes."""
     current = claim_sizes(live)
     sizes = (SizeChange(name, current.get(name), size) for name, size in claim_sizes(manifest).items())
-    return [size for size in sizes if _number(size.old) and _number(size.new) not in (0, _number(size.old))]
+    return [
+        size for size in sizes if (old := quantity_or_zero(size.old)) and quantity_or_zero(size.new) not in (0, old)
+    ]
 
 
 def needs_growth_check(dependent: Dependent, live: Raw) -> bool:
@@ -80,30 +81,20 @@ def describe_shrinking(key: Key, changes: Iterable[SizeChange]) -> str:
     )
 
 
-def claims_to_expand(live: Raw, changes: Iterable[SizeChange], pvcs: Iterable[Raw]) -> Iterator[tuple[Raw, Any]]:
+def claims_to_expand(live: Raw, changes: Iterable[SizeChange], pvcs: Sequence[Raw]) -> Iterator[tuple[Raw, Any]]:
     """Yields the PVCs that are too small, with their new size. Those of removed replicas count: they are used again."""
-    names = {re.escape(f"{change.template}-{live['metadata']['name']}-") + "[0-9]+": change.new for change in changes}
-    for pvc in pvcs:
-        size = next((size for name, size in names.items() if re.fullmatch(name, pvc["metadata"]["name"])), None)
-        if _number(value_at(pvc, "spec", "resources", "requests", "storage")) < _number(size):
-            yield pvc, size
+    for change in changes:
+        for _, pvc in numbered(pvcs, f"{change.template}-{live['metadata']['name']}"):
+            if quantity_or_zero(requested_size(pvc)) < quantity_or_zero(change.new):
+                yield pvc, change.new
 
 
 def carried_fields(manifest: Raw, updated: Raw) -> CarriedFields:
     """Returns what an update in place would keep, but the manifest lacks. `updated` is the result of that update."""
-    own, replicas = pod_annotations(manifest), value_at(updated, *REPLICAS)
+    own, replicas = pod_annotations(manifest), len(ordinals_of(updated))
     annotations = {name: text for name, text in pod_annotations(updated).items() if own.get(name) != text}
-    wanted = value_at(manifest, *REPLICAS)
-    is_wanted = replicas == (1 if wanted is None else wanted)
+    is_wanted = replicas == len(ordinals_of(manifest))
     return CarriedFields(replicas=None if is_wanted else replicas, podAnnotations=annotations or None)
-
-
-def with_carried_fields(dependent: Dependent, carried: CarriedFields | None) -> Dependent:
-    if carried is None or not isinstance(dependent.body.get("spec"), dict):
-        return dependent
-    body = with_pod_annotations(dependent.body, carried.podAnnotations or {})
-    replicas = {} if carried.replicas is None else {"replicas": carried.replicas}
-    return dependent._replace(body=body | {"spec": body["spec"] | replicas})
 
 
 def handover_patch(live: Raw, carried: CarriedFields) -> Raw | None:
@@ -128,8 +119,3 @@ def handover_patch(live: Raw, carried: CarriedFields) -> Raw | None:
 
 def _is_of_operator(entry: Raw) -> bool:
     return entry.get("manager") == SAP_OPERATOR_NAME
-
-
-def _number(quantity: object) -> Decimal:
-    """Returns 0 for an invalid quantity, which the API server refuses."""
-    return parse_quantity(quantity) or Decimal(0)

@@ -13,6 +13,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.engine.decide.drift import due_correction, without_fields_of_controllers
 from hooks.component.engine.decide.early_pruning import with_early_pruning
+from hooks.component.engine.decide.ignored_fields import drops_stored_version
 from hooks.component.engine.decide.kept_fields import with_kept_fields
 from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
 from hooks.component.engine.decide.order import WaveStage, apply_key, is_within_waves
@@ -30,7 +31,7 @@ from hooks.component.engine.decide.records import update_records
 from hooks.component.engine.decide.restarts import has_new_config
 from hooks.component.engine.decide.shared_crds import is_shared_with, join_patch, uses_shared_crd, with_users
 from hooks.component.engine.decide.steps import RETRY_ADVICE, Plan, Snapshot, Step, WriteAction
-from hooks.component.engine.decide.volume_growth import handover_patch, with_carried_fields
+from hooks.component.engine.decide.volume_growth import carried_fields, handover_patch
 from hooks.component.engine.observe.kstatus import CURRENT
 from hooks.component.engine.observe.ownership import (
     NO_PVCS,
@@ -51,7 +52,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import ignores_drift, is_paused
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.engine.read.workloads import config_sources
-from hooks.component.model.kinds import has_ttl
+from hooks.component.model.kinds import STATEFUL_SET, has_ttl
 from hooks.component.model.names import APPLY_ORDER, CONFIRM, DIGEST, OWNER_ID
 from hooks.component.model.policies import DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
@@ -172,8 +173,8 @@ class _WavePlanner(PlanBuilder):
         """Plans an object with its kept fields. A workload that restarts follows the writes of its configuration."""
         if dependent.restarts and any(step.item.key in config_sources(dependent.body) for step in self._steps):
             return
-        dependent, remark = with_kept_fields(dependent, self._snapshot)
-        self.remarks += [remark] if remark else []
+        dependent, remarks = with_kept_fields(dependent, self._records[dependent.key], self._snapshot)
+        self.remarks += remarks
         self._plan_object(dependent)
 
     def _plan_object(self, dependent: Dependent) -> None:
@@ -185,7 +186,8 @@ class _WavePlanner(PlanBuilder):
         elif dependent.tracks_result and _has_run(item):
             self._plan_finished_job(dependent, item, live)
         elif live is None:
-            self._write(WriteAction.CREATE, Phase.CREATING, with_carried_fields(dependent, item.carried))
+            self._write(WriteAction.CREATE, Phase.CREATING, dependent)
+            self._carry_in_last_step(snapshot.dependents[key].body, dependent.body)
         elif uses_shared_crd(dependent, live, snapshot.owner) and not is_deleting(live):
             self._use_shared_crd(dependent, item, live)
         elif is_deleting(live) and has_own_finalizer(live) and is_owned_by(live, snapshot.owner):
@@ -230,6 +232,7 @@ class _WavePlanner(PlanBuilder):
         verdict = may_recreate(dependent, item, live, snapshot.owner, snapshot.policies, pvcs)
         if verdict is Verdict.YES:
             self._write(WriteAction.DELETE, Phase.UPDATING, dependent, live)
+            self._carry_in_last_step(dependent.body, dependent.body)
             return
         if _live_digest(live) == dependent.digest or is_managed_by_other_tool(live):
             dependent = without_fields_of_controllers(dependent, live)
@@ -270,6 +273,13 @@ class _WavePlanner(PlanBuilder):
         item = self._records[dependent.key].model_copy(update=changes | {"due": False})
         self._steps.append(Step(action, item, apply_key(dependent, ()).priority, dependent, live))
 
+    def _carry_in_last_step(self, manifest: Raw, written: Raw) -> None:
+        """Records that the step replaces a StatefulSet, and which fields the new one has beyond its manifest."""
+        step = self._steps[-1]
+        if step.item.key[:2] == STATEFUL_SET:
+            item = step.item.model_copy(update={"carried": carried_fields(manifest, written)})
+            self._steps[-1] = step._replace(item=item)
+
     def _is_in_sync(self, dependent: Dependent, item: Item, live: Raw) -> bool:
         """Says whether the object has the wanted manifest, and whether it is not yet time to apply it again."""
         if _live_digest(live) != dependent.digest or has_new_config(dependent, live):
@@ -280,6 +290,7 @@ class _WavePlanner(PlanBuilder):
                 return True
             return False
         no_reapply = dependent.reconcile is ReconcilePolicy.ONCE or dependent.tracks_result or ignores_drift(live)
+        no_reapply = no_reapply or drops_stored_version(dependent, live)
         return no_reapply or (not item.due and self._snapshot.now < item.lastAppliedAt + dependent.reapply_interval)
 
     def _needs_adoption(self, item: Item, live: Raw) -> bool:

@@ -10,6 +10,8 @@ from hooks.component.model.kinds import CONFIG_MAP, SECRET
 from hooks.component.model.status import Key
 
 CLAIM_SIZES = ("spec", "volumeClaimTemplates", "*", "spec", "resources", "requests", "storage")
+REPLICAS = ("spec", "replicas")
+FIRST_ORDINAL = ("spec", "ordinals", "start")
 POD_ANNOTATIONS = ("spec", "template", "metadata", "annotations")
 _CONFIG_REFERENCES = (
     (CONFIG_MAP, ("volumes", "*", "configMap"), "name"),
@@ -87,7 +89,27 @@ def claim_names(workload: Raw) -> set[str]:
 def claim_sizes(stateful_set: Raw) -> dict[str, Any]:
     """Returns the requested size of each entry of `volumeClaimTemplates`, by its name."""
     templates = values_at(stateful_set, *CLAIM_SIZES[:3])
-    return {str(value_at(entry, "metadata", "name")): value_at(entry, *CLAIM_SIZES[3:]) for entry in templates}
+    return {str(value_at(entry, "metadata", "name")): requested_size(entry) for entry in templates}
+
+
+def requested_size(claim: Any) -> Any:
+    return value_at(claim, *CLAIM_SIZES[3:])
+
+
+def ordinals_of(stateful_set: Raw) -> range:
+    """Returns the ordinals of the Pods. A number that is missing or invalid counts as its default."""
+    start, replicas = (value_at(stateful_set, *path) for path in (FIRST_ORDINAL, REPLICAS))
+    start = int(start) if _is_count(start) else 0
+    return range(start, start + (int(replicas) if _is_count(replicas) else 1))
+
+
+def _is_count(value: Any) -> bool:
+    return isinstance(value, int | float) and 0 <= value < 2**31
+
+
+def quantity_or_zero(quantity: object) -> Decimal:
+    """Returns 0 for an invalid quantity, which the API server refuses."""
+    return parse_quantity(quantity) or Decimal(0)
 
 
 def parse_quantity(value: object) -> Decimal | None:

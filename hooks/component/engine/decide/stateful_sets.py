@@ -1,0 +1,131 @@
+"""Protects the PVCs of a StatefulSet, whether it is created, updated, applied again or rolled back.
+
+With `whenScaled: Delete`, Kubernetes deletes each Pod outside the ordinals of the StatefulSet together with its PVCs,
+also a Pod that it has just adopted. So a manifest is always compared with a predecessor. That is the live object or, if
+there is none, a reconstruction from the inventory and from the Pods and PVCs that remain.
+"""
+
+import json
+from collections.abc import Collection, Iterator
+from typing import Any
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.observe.remains import Remains
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.ignore_rules import Pointer
+from hooks.component.engine.read.workloads import (
+    CLAIM_SIZES,
+    FIRST_ORDINAL,
+    REPLICAS,
+    claim_sizes,
+    ordinals_of,
+    quantity_or_zero,
+    requested_size,
+    value_at,
+    values_at,
+)
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import STATEFUL_SET, deletes_pvcs
+from hooks.component.model.names import DIGEST
+from hooks.component.model.status import Item, StatefulSetRecord
+
+WHEN_SCALED = ("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
+
+
+def record_stateful_set(
+    last: StatefulSetRecord | None, dependent: Dependent, live: Raw | None, rolls_back: bool
+) -> StatefulSetRecord | None:
+    """Returns the new record. After a rollback, neither its manifest nor the one before counts as a scale-down."""
+    if live is None or dependent.key[:2] != STATEFUL_SET:
+        return last
+    replicas, start = (last.manifestReplicas, last.manifestStart) if last else (None, None)
+    if annotations_of(live).get(DIGEST) == dependent.digest:
+        wanted = ordinals_of(dependent.body)
+        replicas = min(replicas or 0, len(wanted)) if rolls_back else len(wanted)
+        start = None if rolls_back and start != wanted.start else wanted.start
+    current, sizes = ordinals_of(live), {name: str(size) for name, size in claim_sizes(live).items()}
+    return StatefulSetRecord(
+        replicas=len(current), start=current.start, sizes=sizes or None, manifestReplicas=replicas, manifestStart=start
+    )
+
+
+def reconstruct_predecessor(manifest: Raw, item: Item | None, remains: Remains, rolls_back: bool) -> Raw:
+    """Returns the manifest with the ordinals and sizes that a StatefulSet which does not exist has left in use.
+
+    If neither its Pods nor its PVCs could be listed, there may be more Pods than the record says. The predecessor then
+    retains its PVCs, which the new StatefulSet continues to do until those Pods are gone.
+    """
+    before: Raw = json.loads(json.dumps(manifest))  # unlike `deepcopy`, this separates what YAML aliases share
+    wanted, ordinals = ordinals_of(manifest), _ordinals_in_use(manifest, item, remains)
+    spec = before["spec"]
+    if len(ordinals) != len(wanted):
+        spec["replicas"] = len(ordinals)
+    if ordinals.start != wanted.start:
+        spec["ordinals"] = {"start": ordinals.start}
+    if remains.pods is None and remains.claims is None and deletes_pvcs(manifest, "whenScaled"):
+        value_at(before, *WHEN_SCALED[:-1])["whenScaled"] = "Retain"
+    for template in values_at(before, *CLAIM_SIZES[:3]):
+        if size := requested_size(template):
+            others = _sizes_in_use(str(value_at(template, "metadata", "name")), item, remains, rolls_back)
+            value_at(template, *CLAIM_SIZES[3:-1])["storage"] = max((size, *others), key=quantity_or_zero)
+    return before
+
+
+def _ordinals_in_use(manifest: Raw, item: Item | None, remains: Remains) -> range:
+    """What remains counts more than the record, because somebody may have scaled the StatefulSet since the last pass.
+
+    A PVC without a Pod is from an earlier scale-down if the record is known to be current: the Pods agree with it, or
+    the operator itself has deleted the StatefulSet.
+    """
+    record, carried = (item.statefulSet, item.carried) if item else (None, None)
+    recorded, pods = ordinals_of(manifest), remains.pods or frozenset()
+    if record:
+        recorded = range(record.start, record.start + record.replicas)
+    elif carried and carried.replicas is not None:  # an older operator has stored only this
+        recorded = range(recorded.start, recorded.start + carried.replicas)
+    if record and remains.pods is not None and (carried or (pods and _span(pods) == recorded)):
+        return _span({*pods, *recorded[:1], *recorded[-1:]}) or recorded
+    claims = remains.claims if deletes_pvcs(manifest, "whenScaled") else None
+    return _span(pods.union(claims or ())) or recorded
+
+
+def _sizes_in_use(template: str, item: Item | None, remains: Remains, rolls_back: bool) -> Iterator[Any]:
+    """A template keeps its size while it has PVCs. A rollback also keeps that of a growth which it has interrupted."""
+    if item and item.statefulSet and (remains.claims is None or template in remains.sizes):
+        yield (item.statefulSet.sizes or {}).get(template)
+    if rolls_back:
+        yield remains.sizes.get(template)
+
+
+def find_protected_fields(
+    manifest: Raw, before: Raw, record: StatefulSetRecord | None, rolls_back: bool
+) -> tuple[Pointer, ...]:
+    """Returns the fields that must keep the predecessor's values, because Kubernetes would otherwise delete PVCs.
+
+    The user asks for their deletion by lowering the replicas in the manifest, or by changing its first ordinal. A
+    rollback, a reapply or another edit does not count, nor does an edit of a StatefulSet that is larger than recorded.
+    """
+    if not any(deletes_pvcs(source, "whenScaled") for source in (before, manifest)):
+        return ()
+    wanted, current = ordinals_of(manifest), ordinals_of(before)
+    fields: list[Pointer] = [WHEN_SCALED] if _may_retain_surplus_pods(before) else []
+    if not current or (wanted.start <= current.start and current.stop <= wanted.stop):
+        return tuple(fields)
+    is_lowered = is_moved = False
+    if record and not rolls_back and len(current) <= record.replicas:
+        is_lowered = value_at(manifest, *REPLICAS) is not None and len(wanted) < (record.manifestReplicas or 0)
+        is_moved = record.manifestStart not in (None, wanted.start)
+    fields += [FIRST_ORDINAL] if wanted.start != current.start and not is_moved else []
+    fields += [REPLICAS] if len(wanted) < len(current) and not is_lowered else []
+    return tuple(fields)
+
+
+def _may_retain_surplus_pods(before: Raw) -> bool:
+    """Says whether Pods may still have to be removed under `Retain`. A switch to `Delete` would take their PVCs."""
+    status = before.get("status") or {}
+    has_surplus = "observedGeneration" not in status or status.get("replicas", 0) > len(ordinals_of(before))
+    return bool(has_surplus and value_at(before, *WHEN_SCALED) == "Retain")
+
+
+def _span(ordinals: Collection[int]) -> range:
+    return range(min(ordinals), max(ordinals) + 1) if ordinals else range(0)
