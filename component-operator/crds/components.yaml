@@ -524,7 +524,7 @@ spec:
                   type: integer
                   format: int64
                 lastObservedAt:
-                  description: When this status last changed.
+                  description: When this status last changed, apart from its message.
                   type: string
                   format: date-time
                 lastAppliedAt:
@@ -751,6 +751,99 @@ spec:
                     required:
                       - type
                       - status
+                details:
+                  description: The parts of the condition's message, for programs.
+                  type: object
+                  properties:
+                    cause:
+                      description: The message without its advice. It is omitted if there is no advice.
+                      type: string
+                    advice:
+                      description: What a person can do. Advice that destroys data is last.
+                      type: array
+                      items:
+                        description: One thing that a person can do.
+                        type: object
+                        properties:
+                          name:
+                            description: Name in the reference of advice.
+                            type: string
+                          action:
+                            description: What to do.
+                            type: string
+                          command:
+                            description: Words of the command.
+                            type: array
+                            items:
+                              type: string
+                          destroysData:
+                            description: Following it deletes or overwrites data.
+                            type: boolean
+                        required:
+                          - name
+                          - action
+                    objects:
+                      description: Other objects that the message is about, such as those that are waited for.
+                      type: array
+                      items:
+                        description: Another object.
+                        type: object
+                        properties:
+                          group:
+                            description: API group.
+                            type: string
+                          kind:
+                            description: Kind.
+                            type: string
+                          namespace:
+                            description: Namespace.
+                            type: string
+                          name:
+                            description: Name.
+                            type: string
+                        required:
+                          - kind
+                          - name
+                waits:
+                  description: Set if that message gives the state of objects.
+                  type: object
+                  properties:
+                    objects:
+                      description: The objects whose state the message gives.
+                      type: array
+                      items:
+                        description: An object that is waited for.
+                        type: object
+                        properties:
+                          group:
+                            description: API group.
+                            type: string
+                          kind:
+                            description: Kind.
+                            type: string
+                          namespace:
+                            description: Namespace.
+                            type: string
+                          name:
+                            description: Name.
+                            type: string
+                          message:
+                            description: What the object waits for.
+                            type: string
+                        required:
+                          - kind
+                          - name
+                    summary:
+                      description: What the message says besides that.
+                      type: string
+                unconfirmed:
+                  description: Values for the confirm annotation, for the first objects whose deletion needs it.
+                  type: array
+                  items:
+                    type: string
+                staleSource:
+                  description: The source fails, so its last version is used.
+                  type: boolean
                 state:
                   description: Overall state.
                   type: string

@@ -42,7 +42,8 @@ class TargetCluster(NamedTuple):
             return await work
         result = await catch_malformed(work)
         if isinstance(result, KubeFailure) and not result.permanent and not result.throttled:
-            return Fault(FaultCause.CLUSTER_UNAVAILABLE, f"cannot continue in cluster {server}: {result.text}")
+            text = f"cannot continue in cluster {server}: {result.text}"
+            return Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=result.code)
         return result
 
 
@@ -126,6 +127,6 @@ class ClusterResolver(NamedTuple):
             if cluster_id.throttled:
                 return cluster_id
             text = f"cluster {remote.server} is not available: {cluster_id.text}. Check the cluster and {secret}"
-            return Fault(FaultCause.CLUSTER_UNAVAILABLE, text)
+            return Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=cluster_id.code)
         digests = {"spec.kubeConfig": checksum(kubeconfig.encode())}
         return TargetCluster(remote.new_client(), local, ClusterLocation(remote.server, cluster_id), digests)

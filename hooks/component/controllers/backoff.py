@@ -59,26 +59,26 @@ class BackoffTracker:
 
     def to_outcome(self, parent: Parent, result: Result) -> Outcome | RetryLater:
         """Returns the outcome for the status, or only a retry if a temporary failure has not lasted long yet."""
-        result = failed(result.text) if isinstance(result, KubeFailure) and result.permanent else result
+        result = failed(result.text, result.code) if isinstance(result, KubeFailure) and result.permanent else result
         if isinstance(result, Outcome):
             if not result.throttled:
                 self._backoffs.pop(parent.metadata.uid, None)
                 return result
             wait: float = self.record_failure(parent, result.throttled).retry_after
-            message = self._with_next_attempt(result.message, wait) if wait > REPORT_AFTER else result.message
-            return result._replace(message=message, requeue_after=wait)
+            result = result.with_sentences(after=self._next_attempt(wait)) if wait > REPORT_AFTER else result
+            return result._replace(requeue_after=wait)
         reply = self.record_failure(parent, result)
         failing_for = self._clock.monotonic() - self._backoffs[parent.metadata.uid].since
         if failing_for < REPORT_AFTER and reply.retry_after <= REPORT_AFTER:
             return reply
         make_outcome = deletion_pending if parent.metadata.deleting else retrying
         wait = reply.retry_after if result.retry_after else RETRY_DELAY
-        return make_outcome(self._with_next_attempt(result.text, wait), wait)
+        return make_outcome(result.text, wait).with_sentences(after=self._next_attempt(wait))
 
-    def _with_next_attempt(self, text: str, wait: float) -> str:
+    def _next_attempt(self, wait: float) -> str:
         """Announces the retry. Only a long wait gets a time, because each new time costs a status write."""
         when = f" at {format_time(self._clock.now() + timedelta(seconds=wait))}" if wait > REPORT_AFTER else ""
-        return f"{text.rstrip('.')}. The operator tries again{when}"
+        return f"The operator tries again{when}"
 
 
 def _request_digest(parent: Parent) -> str:

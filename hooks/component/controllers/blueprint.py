@@ -98,7 +98,9 @@ class BlueprintController:
         if isinstance(components, KubeFailure):
             return self._retry(parent, components)
         if users := sorted({str(ComponentName.of(raw)) for raw in components}):
-            if BLUEPRINT.plural in decorated_plurals(call.controller) and "message" not in (parent.status or {}):
+            # A deletion increments the generation.
+            is_new = (parent.status or {}).get("observedGeneration") != parent.metadata.generation
+            if is_new and BLUEPRINT.plural in decorated_plurals(call.controller):
                 await self.labels.wake(components, (parent.metadata.uid, "deleting"), deadline)
             advice = f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
             message = f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. {advice}"

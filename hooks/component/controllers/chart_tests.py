@@ -12,8 +12,9 @@ from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result, join_messages
+from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result
 from hooks.component.model.helm import TEST
+from hooks.component.model.messages import join_messages
 from hooks.component.model.status import HookResult, RequestedTests, State
 
 POLL_DELAY = 1.0
@@ -38,7 +39,7 @@ async def handle_test_request(component: Component, desired: Desired, outcome: O
         return _with_result(outcome, last, HookResult.FAILED, plan.text) if plan.permanent else plan
     outcome = outcome._replace(hooks=plan.inventory)
     if plan.faults:
-        return _with_result(outcome, last, HookResult.FAILED, join_messages(plan.faults))
+        return _with_result(outcome, last, HookResult.FAILED, join_messages(plan.faults).cause)
     return _with_result(outcome, last, HookResult.SUCCEEDED, "") if plan.done else _continue_soon(outcome, plan)
 
 

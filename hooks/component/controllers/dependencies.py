@@ -7,10 +7,11 @@ from math import inf
 
 from cachetools import LRUCache, TTLCache
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.common.text import list_first
+from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.engine.decide.dependencies import (
     ComponentName,
@@ -23,7 +24,8 @@ from hooks.component.engine.decide.dependencies import (
 )
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import Outcome, deletion_pending, failed, join_messages, retrying
+from hooks.component.engine.report.outcome import Outcome, deletion_pending, failed, retrying
+from hooks.component.model.messages import join_messages
 from hooks.component.model.names import HAS_DEPENDERS
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Artifact
@@ -115,7 +117,8 @@ class DependencyChecker:
         text += ". Delete them, or remove this Component from their spec.dependencies"
         if cycle := find_cycle(name, graph.dependencies):
             text += f". {_describe_cycle(cycle)}: delete all Components in the cycle to remove them"
-        return deletion_pending(text, component.retry_after)._replace(blockers=tuple(map(str, blockers)))
+        message = Message(text, objects=tuple(blocker.object_name for blocker in blockers[:MAX_LISTED]))
+        return deletion_pending(message, component.retry_after)._replace(blockers=tuple(map(str, blockers)))
 
     async def _update_last_graph(
         self, component: Component, deadline: Deadline
@@ -208,8 +211,8 @@ class DependencyChecker:
 def check_dependencies(component: Component, live: LiveDependencies, artifact: Artifact | None) -> Outcome | None:
     """Returns an outcome if a dependency is unmet. Without `artifact`, their source revisions are not compared."""
     reasons = {name: unmet_reason(component.raw, raw, artifact) for name, raw in live.items()}
-    texts = tuple(f"dependency {name} {reason}" for name, reason in reasons.items() if reason)
-    return retrying(join_messages(texts), component.retry_after) if texts else None
+    unmet = [Message(f"dependency {name} {why}", objects=(name.object_name,)) for name, why in reasons.items() if why]
+    return retrying(join_messages(unmet), component.retry_after) if unmet else None
 
 
 def _describe_cycle(cycle: list[ComponentName]) -> str:

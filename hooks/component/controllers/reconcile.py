@@ -17,6 +17,7 @@ pass. All progress is stored in the status, so that any replica can continue wit
 from collections.abc import Awaitable, Callable
 from functools import partial
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.webhook_api.controller import decorated_plurals
@@ -66,6 +67,7 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import SourceStatus
+from hooks.component.sources.resolve import source_objects
 
 
 async def reconcile_component(call: SyncCall, ports: Ports, backoff: BackoffTracker, deadline: Deadline) -> Reply:
@@ -196,7 +198,8 @@ async def apply_component(
     result = result or await _run_in_cluster(component, target, ports, apply)
     assert result is not None, "only a rollback ends without one"
     if isinstance(result, Outcome) and (stale := inputs.source.stale):
-        result = with_stale_source(result, stale.text, stale.revision, stale.outdated)
+        cause = Message(stale.text, objects=source_objects(component.namespace, component.spec.sourceRef))
+        result = with_stale_source(result, cause, stale.revision, stale.outdated)
     attempt = Attempt(inputs.digest, inputs.source.status)
     return result._replace(attempt=attempt) if isinstance(result, Outcome) else result
 

@@ -32,6 +32,7 @@ from hooks.component.engine.report.outcome import (
 )
 from hooks.component.model.faults import Fault
 from hooks.component.model.helm import TEST
+from hooks.component.model.messages import sentences
 from hooks.component.model.names import APPLY_ORDER
 from hooks.component.model.status import HookResult, Key, Operation, OperationStage
 
@@ -222,7 +223,7 @@ class _StageRunner:
         held_back = (
             f"Held back until all objects are ready, because they are {self._post.name} hooks: {hooks}. {advice}"
         )
-        return rollout_outcome(plan._replace(held_back=". ".join(filter(None, (plan.held_back, held_back)))))
+        return rollout_outcome(plan._replace(held_back=sentences(plan.held_back, held_back)))
 
     async def _run_post_hooks(self) -> Result | None:
         runs = (item.hook for item in self.component.hooks if item.hook and item.is_test)

@@ -4,7 +4,9 @@ import json
 from enum import Enum, auto
 from typing import NamedTuple
 
-from hooks.common.text import MAX_LISTED, capitalize, one_line
+from hooks.common.advice import Advice, Message, ObjectName
+from hooks.common.text import MAX_LISTED, one_line
+from hooks.component.model.messages import as_message, sentences
 
 _MAX_VALUE_LENGTH = 60
 
@@ -12,6 +14,7 @@ _MAX_VALUE_LENGTH = 60
 class FaultCause(Enum):
     MISSING = auto()
     """The source or a Secret is not there yet, or not in the version that the spec asks for."""
+    DOWNLOADING = auto()
     VERSION_GONE = auto()
     """The server of the source does not have this version."""
     SOURCE_UNREACHABLE = auto()
@@ -28,21 +31,31 @@ class Fault(NamedTuple):
     text: str
     details: tuple[str, ...] = ()
     """Every fault of a set of manifests. `text` names only the first few."""
+    advice: tuple[Advice, ...] = ()
+    objects: tuple[ObjectName, ...] = ()
+    code: int = 0
+    """The status code of the Kubernetes API, if its answer is the cause."""
+
+    @property
+    def message(self) -> Message:
+        return Message(self.text, self.advice, self.objects)
 
 
 def missing(text: str) -> Fault:
     return Fault(FaultCause.MISSING, text)
 
 
-def refused(text: str) -> Fault:
-    return Fault(FaultCause.REFUSED, text)
+def refused(problem: Message | str, code: int = 0) -> Fault:
+    message = as_message(problem)
+    return Fault(FaultCause.REFUSED, message.cause, (), message.advice, message.objects, code)
 
 
-def invalid(*texts: str) -> Fault:
+def invalid(*problems: Message | str) -> Fault:
     """Returns all faults of a set of manifests, one sentence each."""
-    more = len(texts) - MAX_LISTED
-    end = () if more <= 0 else (f"{more} more {'fault' if more == 1 else 'faults'}",)
-    return Fault(FaultCause.REFUSED, ". ".join((*map(capitalize, texts[:MAX_LISTED]), *end)), texts)
+    more = len(problems) - MAX_LISTED
+    end = "" if more <= 0 else f"{more} more {'fault' if more == 1 else 'faults'}"
+    causes = tuple(as_message(problem).cause for problem in problems)
+    return refused(sentences(*problems[:MAX_LISTED], end))._replace(details=causes)
 
 
 def format_value(value: object) -> str:

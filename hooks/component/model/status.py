@@ -9,6 +9,8 @@ from typing import Annotated, NamedTuple
 
 from pydantic import Field
 
+from hooks.common.advice import ObjectName
+from hooks.common.advice.details import Details, StoredObject
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.helm import TEST
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
@@ -102,9 +104,12 @@ class Key(NamedTuple):
         meta = live["metadata"]
         return cls(live["apiVersion"].rpartition("/")[0], live["kind"], meta.get("namespace", ""), meta["name"])
 
+    @property
+    def object_name(self) -> ObjectName:
+        return ObjectName(self.kind, self.namespace, self.name, self.group)
+
     def __str__(self) -> str:
-        where = f"{self.namespace}/{self.name}" if self.namespace else self.name
-        return f"{self.kind} {where}"
+        return str(self.object_name)
 
 
 class ManagedType(ApiModel):
@@ -329,6 +334,10 @@ class Rollback(ApiModel):
     intent: str = ""
     """Short digest of the spec and annotations. A change ends the rollback."""
 
+    @property
+    def is_automatic(self) -> bool:
+        return self.failure is not None
+
 
 class Operation(ApiModel):
     """The last installation, upgrade, rollback or deletion."""
@@ -397,6 +406,22 @@ class ExistingObjects(ApiModel):
     """When the operator first found exactly these objects."""
 
 
+class ObjectState(StoredObject):
+    """An object that is waited for."""
+
+    message: str = ""
+    """What the object waits for."""
+
+
+class Waits(ApiModel):
+    """The message, divided by object."""
+
+    objects: tuple[ObjectState, ...] = ()
+    """The objects whose state the message gives."""
+    summary: str = ""
+    """What the message says besides that."""
+
+
 class ComponentCondition(ApiModel):
     """A standard Kubernetes condition."""
 
@@ -420,7 +445,7 @@ class ComponentStatus(ApiModel):
     appliedGeneration: int | None = None
     """Last generation for which all objects became ready."""
     lastObservedAt: datetime | None = None
-    """When this status last changed."""
+    """When this status last changed, apart from its message."""
     lastAppliedAt: datetime | None = None
     """When all objects were last ready."""
     lastHandledReconcileAt: str | None = None
@@ -449,6 +474,14 @@ class ComponentStatus(ApiModel):
     """Identifies the random key and UID used to generate passwords. Not secret; needed for a restore."""
     conditions: tuple[ComponentCondition, ...] = ()
     """The Ready condition."""
+    details: Details | None = None
+    """The parts of the condition's message, for programs."""
+    waits: Waits | None = None
+    """Set if that message gives the state of objects."""
+    unconfirmed: tuple[str, ...] = ()
+    """Values for the confirm annotation, for the first objects whose deletion needs it."""
+    staleSource: bool = False
+    """The source fails, so its last version is used."""
     state: State | None = None
     """Overall state."""
     inventory: tuple[Item, ...] = ()

@@ -1,6 +1,5 @@
 """Counts what this replica does. Names with `SAP_PREFIX` are those of SAP's operator, for its dashboards."""
 
-import re
 from typing import Literal
 
 from hooks.common.kube_types.results import KubeFailure
@@ -10,7 +9,6 @@ from hooks.component.model.status import State
 
 SAP_PREFIX = "operator_runtime"
 CONTROLLER = "component"
-_HTTP_STATUS = re.compile(r"Kubernetes API answered ([45][0-9]{2}):")
 
 
 class Counters:
@@ -28,11 +26,11 @@ class Counters:
         self._passes.inc()
 
     def count_error(self, result: Outcome | KubeFailure) -> None:
-        """Counts a failed pass by the first HTTP status of the Kubernetes API that its message names."""
+        """Counts a failed pass by the status code of the Kubernetes API that has caused it."""
         if isinstance(result, Outcome) and result.state is not State.ERROR:
             return
-        status = _HTTP_STATUS.search(result.message if isinstance(result, Outcome) else result.text)
-        self._errors.labels(CONTROLLER, status[1] if status else "other").inc()
+        code = result.error_code if isinstance(result, Outcome) else result.code
+        self._errors.labels(CONTROLLER, str(code or "other")).inc()
 
     def count_request(self, method: str) -> None:
         self._requests.labels(CONTROLLER, method).inc()

@@ -7,11 +7,12 @@ from contextlib import asynccontextmanager
 
 from cachetools import LRUCache
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import DELETED, Result
 from hooks.component.fair_share import FairShareLimiter
-from hooks.component.model.status import State
+from hooks.component.model.status import State, Waits
 
 MAX_INLINE_CHARS = 32 * 2**10
 """With more characters of secrets, redaction runs in a thread. A megabyte can take seconds."""
@@ -47,7 +48,29 @@ class MessageRedactor:
             return result._replace(text=await self.redact(component, result.text))
         if result.state is State.READY or result is DELETED:  # these quote nothing, and an idle pass must be cheap
             return result
-        return result._replace(message=await self.redact(component, result.message))
+        message = await self._redact_message(component, result.message)
+        waits = result.waits and await self._redact_waits(component, result.waits)
+        return result._replace(message=message, waits=waits)
+
+    async def _redact_message(self, component: Component, message: Message) -> Message:
+        """Redacts the cause, and omits the objects with a secret name, together with their advice.
+
+        Advice quotes nothing else from a manifest. Its own words are kept, or a secret such as `json` would break it.
+        """
+        recorded = {item.key.object_name for item in (*component.status.inventory, *component.hooks)}
+        names = {part for name in message.objects if name not in recorded for part in (name.namespace, name.name)}
+        secret = {name for name in sorted(names) if await self.redact(component, name) != name}
+        return Message(
+            await self.redact(component, message.cause),
+            tuple(advice for advice in message.advice if not any(name in str(advice) for name in secret)),
+            tuple(name for name in message.objects if secret.isdisjoint((name.namespace, name.name))),
+        )
+
+    async def _redact_waits(self, component: Component, waits: Waits) -> Waits:
+        """The objects themselves are in the inventory."""
+        texts = [await self.redact(component, item.message) for item in waits.objects]
+        objects = (item.model_copy(update={"message": text}) for item, text in zip(waits.objects, texts, strict=True))
+        return Waits(objects=tuple(objects), summary=waits.summary and await self.redact(component, waits.summary))
 
     @asynccontextmanager
     async def redact_exceptions(self, component: Component) -> AsyncIterator[None]:

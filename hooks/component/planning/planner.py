@@ -8,6 +8,7 @@ from io import StringIO
 
 from cachetools import LRUCache
 
+from hooks.common.advice import Message
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
@@ -30,7 +31,7 @@ from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.read.stored_revision import StoredManifests
-from hooks.component.engine.report.outcome import CLUSTER_CHANGED, REQUEUE_NOW, Outcome, failed
+from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
 from hooks.component.model.names import CONFIRM, SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor
@@ -61,6 +62,8 @@ from hooks.kube.dynamic import DynamicClient
 
 MAX_PASSES = 100
 PASS_TIMEOUT = 300.0
+_Obstacle = tuple[str, Message]
+"""What would happen, and why."""
 ProgressCallback = Callable[[str, int, int], None]
 """Is called with a label, the number of newly finished items, and their total."""
 
@@ -211,11 +214,11 @@ class ComponentPlanner:
         planned = ComponentPlan(ComponentName.of(raw))
         offsets = {server: len(state.writes) for server, state in self._client.states.items()}
         try:
-            outcome, items = await self._run_passes(raw, planned)
+            outcome, items, skipped = await self._run_passes(raw, planned)
         except NoPlanError as fault:
             return ComponentPlan(planned.name, obstacles=[f"No plan: {fault}"], possible=False)
+        planned.obstacles += [f"{effect}: {message}" for effect, message in skipped if message != outcome.message]
         if outcome.state is not State.READY:
-            planned.obstacles = [text for text in planned.obstacles if not text.endswith(outcome.message)]
             planned.obstacles.append(f"Would stop in the state {outcome.state}: {outcome.message}")
         if observed.target is None:
             return planned
@@ -225,7 +228,7 @@ class ComponentPlanner:
             recorded = {item.key for item in outcome.inventory or ()}
             dropped = [item for item in items.values() if item.key not in recorded]
             planned.changes += [change async for change in self._find_orphans(planned.name, dropped, observed.target)]
-        planned.notes += [outcome.consent_message] if outcome.consent_message else []
+        planned.notes += [str(outcome.kept_data)] if outcome.kept_data else []
         changed = {change.key for change in planned.changes if change.verb is not ChangeVerb.ADOPT or change.differs}
         if observed.rendered and outcome.reason is not Reason.ROLLED_BACK:
             namespace = raw["spec"].get("namespace") or planned.name.namespace
@@ -242,16 +245,17 @@ class ComponentPlanner:
         planned.notes += self._random_value_notes(raw, only_adopts) if observed.uses_random else ()
         return planned
 
-    async def _run_passes(self, raw: Raw, planned: ComponentPlan) -> tuple[Outcome, dict[Key, Item]]:
-        """Returns the last outcome, and the last record of each object that the inventory ever had."""
+    async def _run_passes(self, raw: Raw, planned: ComponentPlan) -> tuple[Outcome, dict[Key, Item], list[_Obstacle]]:
+        """Returns the last outcome, the last record of each object, and the obstacles that the passes have skipped."""
         ports = self._ports._replace(wrap_readiness=lambda check: partial(self._client.observed.assume_ready, check))
         items: dict[Key, Item] = {}
+        skipped: list[_Obstacle] = []
         for _ in range(MAX_PASSES):
             component = read_component(raw)
             if not isinstance(component, Component):
-                return failed(component.text), items
+                return failed(component.text), items, skipped
             outcome = await self._run_pass(component._replace(redactor=self.redactor), ports)
-            if outcome.message == CLUSTER_CHANGED.message:
+            if outcome.leaves_cluster:
                 remark = "is left in the previous cluster"
                 planned.changes += [_orphan_change(item, remark) for item in component.status.inventory]
             elif outcome.inventory is not None:
@@ -259,18 +263,18 @@ class ComponentPlanner:
                 items |= {item.key: item for item in records}
             reply = build_reply(component, outcome, self._kube.now())
             raw = raw | {"status": reply.status}
-            if not planned.obstacles:  # those that depend on it must see that it waits
+            if not skipped:  # those that depend on it must see that it waits
                 self._client.state.objects[Key.of(raw)] = raw
-            if outcome.reason is Reason.RETRYING and dependency_names(raw) and not planned.obstacles:
-                planned.obstacles.append(f"Would not start yet: {outcome.message}")
+            if outcome.reason is Reason.RETRYING and dependency_names(raw) and not skipped:
+                skipped.append(("Would not start yet", outcome.message))
                 ports = ports._replace(dependencies=_NoDependencies(self._ports.search))
             elif outcome.takeover_token and outcome.takeover_token not in confirmed_tokens(component):
-                planned.obstacles.append(f"Would stop before the changes above: {outcome.message}")
+                skipped.append(("Would stop before the changes above", outcome.message))
                 raw = _with_consent(component, raw, outcome.takeover_token)
             elif outcome.requeue_at is not None:
                 self._kube.skipped += timedelta(seconds=reply.resyncAfterSeconds)
             elif reply.resyncAfterSeconds > REQUEUE_NOW:
-                return outcome, items
+                return outcome, items, skipped
         raise NoPlanError(f"the templates still produce new objects after {MAX_PASSES} passes: check their lookups")
 
     async def _run_pass(self, component: Component, ports: Ports) -> Outcome:

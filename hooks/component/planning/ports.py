@@ -41,7 +41,6 @@ from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer, ResolveQuery
 from hooks.component.sources.blueprint_archive import STILL_UNPACKING
-from hooks.component.sources.cache import STILL_DOWNLOADING
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.secrets import ObjectGetter
 from hooks.component.sources.source import ResolveResult, source_from_files
@@ -245,7 +244,7 @@ class PlannedSources(SourceResolver):
                 raise NoPlanError(
                     f"{found.text}. If the source is reachable only from the cluster, pass a local copy in --files"
                 )
-            is_downloading = isinstance(found, Fault) and found.text.endswith(STILL_DOWNLOADING)
+            is_downloading = isinstance(found, Fault) and found.cause is FaultCause.DOWNLOADING
             if not is_downloading and found is not STILL_UNPACKING:
                 return found
 

@@ -8,14 +8,14 @@ from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.component.archive import Files
-from hooks.component.model.faults import Fault, FaultCause, missing
+from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.sources.download import ArchiveAddress, Downloader
 from hooks.component.sources.unpacker import IDLE_TTL, REFUSAL_TTL, ContentKey, Unpacked, Unpacker
 from hooks.component.sources.untrusted_http import Throttled
 
 DOWNLOAD_WAIT = 5.0
 """Seconds for which a pass waits. The download continues, and a later pass finds the result."""
-STILL_DOWNLOADING = "waiting for the download to finish"
+STILL_DOWNLOADING = Fault(FaultCause.DOWNLOADING, "waiting for the download to finish")
 MAX_ADDRESSES = 50_000
 
 ArchiveResult = Files | Fault | Throttled
@@ -59,7 +59,7 @@ class ArchiveCache:
             self._running[address] = asyncio.create_task(self._load(address, namespace))
         task = self._running[address]
         await asyncio.wait([task], timeout=min(DOWNLOAD_WAIT, deadline.remaining(self._clock.monotonic())))
-        return task.result() if task.done() else missing(STILL_DOWNLOADING)
+        return task.result() if task.done() else STILL_DOWNLOADING
 
     async def _load(self, address: ArchiveAddress, namespace: str) -> ArchiveResult:
         try:

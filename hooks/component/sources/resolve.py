@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable
 
+from hooks.common.advice import ObjectName
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
@@ -210,6 +211,14 @@ def is_polled(ref: SourceRef, related: Iterable[str]) -> bool:
     Metacontroller keeps the rules for 20 minutes, also if Flux is installed meanwhile (mc §4.1).
     """
     return ref.blueprint is None and not any(f".{flux.GROUP}/" in group for group in related)
+
+
+def source_objects(namespace: str, ref: SourceRef) -> tuple[ObjectName, ...]:
+    """Returns the object that has the files, for a message about it. An archive on a web server is none."""
+    if source := flux.source_of(namespace, ref):
+        return (ObjectName(source.kind, source.namespace, source.name, flux.GROUP),)
+    blueprint = blueprint_of(namespace, ref)
+    return (ObjectName(BLUEPRINT.kind, *blueprint, BLUEPRINT.group),) if blueprint else ()
 
 
 def _source_object(namespace: str, ref: SourceRef) -> tuple[str, str] | None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -89,7 +90,7 @@ async def _delete_inventory(component: Component, propagation: Propagation, port
         return wait_result._replace(inventory=tuple(mark_unneeded(item, now) for item in component.status.inventory))
     if component.foreign_finalizers:
         finalizers = list_first(component.foreign_finalizers)
-        return deletion_blocked(f"the Component still has the finalizers {finalizers} of other controllers")
+        return deletion_blocked(Message(f"the Component still has the finalizers {finalizers} of other controllers"))
     if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):
         return DELETED
     if operation and operation.storedHooks:
@@ -131,7 +132,7 @@ async def _handle_failure(failure: KubeFailure, component: Component, ports: Por
     if all_inside and await namespace_is_terminating(component, ports, deadline):
         error = await release_finalizers(component, ports, deadline)
         return error if error and not error.permanent else DELETED
-    return failed(f"{failure.text}. {ORPHAN_ADVICE}")
+    return failed(f"{failure.text}. {ORPHAN_ADVICE}", failure.code)
 
 
 async def _run_stages(
@@ -182,15 +183,18 @@ async def _await_confirmation(component: Component, rollout: Rollout, ports: Por
     if not effects:
         return None
     return deletion_blocked(
-        "the Lease of this Component is missing, so the operator cannot tell whether --cascade=orphan was used. "
-        f"To keep the objects, set spec.deletePolicy to Orphan. Or, to {' and '.join(effects)}, {confirmation.advice}"
+        Message(
+            "the Lease of this Component is missing, so the operator cannot tell whether --cascade=orphan was used. "
+            f"To keep the objects, set spec.deletePolicy to Orphan. Or, to {' and '.join(effects)}, "
+            f"{confirmation.advice}"
+        )
     )
 
 
 async def _delete_objects(component: Component, rollout: Rollout) -> Result:
     obstacle = await find_foreign_instance(component, rollout.client, rollout.kube, rollout.deadline)
     if obstacle is not None:
-        return obstacle if isinstance(obstacle, KubeFailure) else deletion_blocked(obstacle)
+        return obstacle if isinstance(obstacle, KubeFailure) else deletion_blocked(Message(obstacle))
     plan = await rollout.apply_waves(component, {})
     return plan if isinstance(plan, KubeFailure) else deletion_outcome(plan)
 
@@ -221,7 +225,7 @@ def _protect_hook_crds(component: Component) -> Component:
 
 def _hooks_result(plan: Plan | Fault | KubeFailure) -> Result:
     if isinstance(plan, Fault):
-        return deletion_blocked(f"{plan.text}. {SKIP_HOOKS_ADVICE}")
+        return deletion_blocked(plan.message).with_sentences(after=SKIP_HOOKS_ADVICE)
     return plan if isinstance(plan, KubeFailure) else hook_outcome(plan, deleting=True)
 
 

@@ -10,6 +10,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.legacy_status import is_only_resumed
 from hooks.component.engine.read.sap_status import effective_digest, keep_sap_source_digest
 from hooks.component.model.faults import Fault, invalid, missing
+from hooks.component.sources.resolve import source_objects
 from hooks.component.sources.secrets import ReferencedData, read_secrets
 from hooks.component.sources.source import FetchedSource
 
@@ -31,8 +32,9 @@ async def fetch_inputs(
     sticky = component.sticky_source(ports.clock.now())
     last = component.status.sourceRef
     source = await ports.sources.resolve(component.namespace, component.spec, deadline, sticky, last)
+    objects = source_objects(component.namespace, component.spec.sourceRef)
     if not isinstance(source, FetchedSource):
-        return source
+        return source._replace(objects=objects) if isinstance(source, Fault) else source
     component.redactor.learn_texts(source.sensitive)
     secrets = await load_secrets(component, ports, deadline)
     if not isinstance(secrets, ReferencedData):
@@ -42,7 +44,8 @@ async def fetch_inputs(
     references = {"source": source.status.digest or "", **secrets.digests, **target.digests}
     digest = effective_digest(component.raw, component.status, references)
     if source.stale and source.stale.outdated and digest != component.status.processingDigest:
-        return missing(source.stale.text)  # the change may be meant for the files that are still to come
+        # The change may be meant for the files that are still to come.
+        return missing(source.stale.text)._replace(objects=objects)
     return Inputs(source, secrets, digest, is_only_resumed(component.raw, references))
 
 

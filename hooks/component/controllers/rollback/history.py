@@ -63,8 +63,8 @@ async def record_revision(
         delay = outcome.requeue_after
         if isinstance(stored, KubeFailure):
             delay = min(delay or RETRY_DELAY, RETRY_DELAY)
-        text = f"{outcome.message}. This revision cannot be stored for a rollback: {entry.message}"
-        outcome = outcome._replace(message=text, requeue_after=delay)
+        text = f"This revision cannot be stored for a rollback: {entry.message}"
+        outcome = outcome.with_sentences(after=text)._replace(requeue_after=delay)
     else:
         entry = entry.model_copy(update={"secret": stored[0], "digest": stored[1]})
     # An entry with a Secret is kept until `trim_history` has deleted that Secret.

@@ -7,8 +7,11 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading, keeps_failing, rollback_operation
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome
+from hooks.component.engine.report.status import stored_message
+from hooks.component.model.messages import sentences
 from hooks.component.model.status import Item, Operation, Phase, Reason, State
 
+_MAX_FAILURE_LENGTH = 1000
 _NO_HISTORY = "No rollback is possible, because no earlier revision is stored: deploy or commit the previous files"
 
 
@@ -28,18 +31,20 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
         state=State.PROCESSING, requeue_after=REQUEUE_NOW, waits_for_objects=False, resets_timeout=True
     )
     if (retries := operation.retries + 1) <= policy.retries:
-        message = f"Retrying the upgrade ({retries} of {policy.retries}). {outcome.message}"
+        processing = processing.with_sentences(before=f"Retrying the upgrade ({retries} of {policy.retries})")
         retried = operation.model_copy(update={"retries": retries})
-        return processing._replace(reason=Reason.RETRYING, message=message, operation=retried)
+        return processing._replace(reason=Reason.RETRYING, operation=retried)
     history = component.status.history
     if not history:
-        return outcome._replace(message=f"{outcome.message}. {_NO_HISTORY}")
+        return outcome.with_sentences(after=_NO_HISTORY)
     stored = await ports.history.read_packed(component, history[-1], deadline)
     if not isinstance(stored, bytes):
-        return outcome._replace(message=f"{outcome.message}. No rollback is possible: {stored.text}")
-    message = f"The upgrade failed: {outcome.message.rstrip('.')}. Rolling back to revision {history[-1].revision}"
-    rollback = rollback_operation(history[-1], operation, component, automatic=True)
-    return processing._replace(reason=Reason.ROLLING_BACK, message=message, operation=rollback)
+        return outcome.with_sentences(after=f"No rollback is possible: {stored.text}")
+    # The advice for the upgrade is omitted, because the rollback ends the situation that it is for.
+    target = history[-1]
+    message = sentences(f"The upgrade failed: {outcome.message.cause}", f"Rolling back to revision {target.revision}")
+    rollback = rollback_operation(target, operation, component, stored_message(component).cause[:_MAX_FAILURE_LENGTH])
+    return processing._replace(reason=Reason.ROLLING_BACK, message=message, waits=None, operation=rollback)
 
 
 def _has_advanced(component: Component, outcome: Outcome) -> bool:

@@ -1,5 +1,6 @@
 """Applies a stored revision in place of the source, until something changes. The source is not needed for that."""
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import TargetCluster
@@ -21,6 +22,7 @@ from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result, failed, fault_result
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
+from hooks.component.model.messages import sentences
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import HookResult, Operation, Reason, Rollback, State
 
@@ -54,10 +56,11 @@ async def roll_back(
         return outcome
     outcome = _with_rollback_status(outcome, operation.rollback, component)
     if isinstance(new_render, Fault | KubeFailure):
-        text = f"{outcome.message}. The current version cannot be applied: {new_render.text}"
+        problem = new_render.message if isinstance(new_render, Fault) else Message(new_render.text)
+        note = problem.with_cause(f"The current version cannot be applied: {problem.cause}")
         finished = outcome.reason is Reason.ROLLED_BACK
         delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if finished else outcome.requeue_after
-        return outcome._replace(message=text, requeue_after=delay)
+        return outcome.with_sentences(after=note)._replace(requeue_after=delay)
     return outcome
 
 
@@ -88,9 +91,9 @@ async def _start_rollback(
     return Outcome(
         State.PROCESSING,
         Reason.ROLLING_BACK,
-        f"Rolling back to revision {entry.revision}",
+        Message(f"Rolling back to revision {entry.revision}"),
         REQUEUE_NOW,
-        operation=rollback_operation(entry, last, component, automatic=False),
+        operation=rollback_operation(entry, last, component),
         history=(*(other for other in history if other is not entry), entry),  # where a failed upgrade goes back to
         handled_rollback=request,
     )
@@ -118,7 +121,7 @@ async def _apply_revision(
 
 def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:
     """Rewrites state and message for a rollback. It is never Ready, because the objects differ from the spec."""
-    requested = rollback.failure is None
+    requested = not rollback.is_automatic
     cause = "" if requested else f"The upgrade failed: {rollback.failure}".rstrip(": ")
     target = f"revision {rollback.to}{', as requested' if requested else ''}"
     if outcome.state is not State.READY:
@@ -126,17 +129,13 @@ def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Compo
         failed_runs = (item.hook for item in outcome.hooks or () if item.hook and item.hook.result is HookResult.FAILED)
         hook_failed = any(run.event in ROLLBACK_EVENTS for run in failed_runs)
         advice = "To roll back without hooks, set spec.skipHooks to true" if hook_failed else ""
-        text = _join_sentences(cause, f"Rolling back to {target}", outcome.message, advice)
-        return outcome._replace(reason=reason, message=text)
+        outcome = outcome.with_sentences(before=sentences(cause, f"Rolling back to {target}"), after=advice)
+        return outcome._replace(reason=reason)
     advice = "Correct the source or the values to upgrade again" + ", or use rollback --undo" * requested
     return outcome._replace(
         state=State.PENDING if requested else State.ERROR,
         reason=Reason.ROLLED_BACK,
-        message=_join_sentences(cause, f"Rolled back to {target}", advice, outcome.consent_message),
+        message=sentences(cause, f"Rolled back to {target}", advice, outcome.kept_data),
         requeue_after=component.requeue_interval.total_seconds(),
         resets_timeout=True,
     )
-
-
-def _join_sentences(*sentences: str) -> str:
-    return ". ".join(sentence.rstrip(".") for sentence in sentences if sentence)

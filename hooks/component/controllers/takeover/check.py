@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.text import list_first, one_line
@@ -19,13 +20,14 @@ from hooks.component.engine.decide.managed_fields import FLUX_NAME_LABEL, RELEAS
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.observe.ownership import check_adoption, is_deleting
+from hooks.component.engine.observe.ownership import is_deleting, refuses_adoption
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.engine.report.diff import changed_fields, comparable_content
-from hooks.component.engine.report.outcome import MUST_STORE, Outcome, Result, join_messages
+from hooks.component.engine.report.outcome import MUST_STORE, Outcome, Result
+from hooks.component.model.messages import join_messages
 from hooks.component.model.names import OWNER_ID, PREFIX
 from hooks.component.model.status import Key, Operation, OperationStage, Phase, Reason, State, Takeover
 from hooks.component.render.process import RenderResult
@@ -81,7 +83,7 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
     key, owner = dependent.key, existing.owner
     resource = existing.resources.find(key.group, key.kind, dependent.version)
     must_skip = dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)
-    if must_skip or check_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
+    if must_skip or refuses_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
         return ""
     if resource is None or live["apiVersion"] != resource.api_version:
         return f"move {key} to the API version {dependent.version}"
@@ -137,4 +139,4 @@ def _blocked_outcome(differences: list[str], confirmation: Confirmation) -> Outc
         "`aruba-hooks plan` to see the values. Correct the source, the values or spec.postBuild (set its syntax to "
         f"Flux to build as Flux does). Or, to apply the differences, {confirmation.advice}"
     )
-    return Outcome(State.ERROR, Reason.TAKEOVER_BLOCKED, message, takeover_token=confirmation.token)
+    return Outcome(State.ERROR, Reason.TAKEOVER_BLOCKED, Message(message), takeover_token=confirmation.token)

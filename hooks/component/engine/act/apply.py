@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import NamedTuple, Protocol
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
@@ -21,6 +22,7 @@ from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import NAMESPACE
+from hooks.component.model.messages import about
 from hooks.component.model.names import DIGEST, FINALIZERS, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.resources import NAMESPACES
@@ -34,10 +36,11 @@ class ApplyResult:
     """The records of the objects that were written."""
     live: dict[Key, Raw | None] = field(default_factory=dict)
     """The objects as the API server returned them; None for those that no longer exist."""
-    waits: list[str] = field(default_factory=list)
+    waits: list[Message] = field(default_factory=list)
     """What must happen before a step can be executed."""
-    faults: list[str] = field(default_factory=list)
+    faults: list[Message] = field(default_factory=list)
     """What the API server refused."""
+    error_code: int = 0
 
 
 class StaleObject(NamedTuple):
@@ -255,9 +258,10 @@ def _with_metadata(body: Raw, **fields: str) -> Raw:
 def _record_result(applied: ApplyResult, step: Step, result: StepResult) -> None:
     key = step.item.key
     if isinstance(result, Blocked):
-        applied.waits.append(result.text)
+        applied.waits.append(Message(result.text))
     elif isinstance(result, KubeFailure):
-        applied.faults.append(f"cannot {step.action.value} {key}: {result.text.rstrip('.')}")
+        applied.faults.append(about(key, f"cannot {step.action.value} {key}: {result.text.rstrip('.')}"))
+        applied.error_code = applied.error_code or result.code
     elif isinstance(result, Kept):
         applied.items[key] = step.item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     elif isinstance(result, StaleObject):

@@ -11,7 +11,7 @@ from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.waves import may_recreate
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.live import read_live_objects
-from hooks.component.engine.observe.ownership import OwnerId, check_adoption, is_owned_by
+from hooks.component.engine.observe.ownership import OwnerId, is_owned_by, refuses_adoption
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST
@@ -63,7 +63,7 @@ def _predict_verb(
     if uses_shared_crd(dependent, live, owner) or is_paused(live) or already_created:
         return ""
     if not is_owned_by(live, owner):
-        return "refuse to adopt" if check_adoption(live, owner, dependent.adoption) else "adopt"
+        return "refuse to adopt" if refuses_adoption(live, owner, dependent.adoption) else "adopt"
     if (live["metadata"].get("annotations") or {}).get(DIGEST) != dependent.digest:
         recreates = item and may_recreate(dependent, item, live, owner, policies) is Verdict.YES
         return "re-create" if recreates else "update"

@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
@@ -35,6 +36,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.faults import Fault
 from hooks.component.model.kinds import DATA_KINDS, RUN_KINDS, STATEFUL_SET, may_hold_data
+from hooks.component.model.messages import about
 from hooks.component.model.names import GROUP, OBJECT_NAME, OWNER_ID
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
@@ -146,7 +148,7 @@ class Rollout(NamedTuple):
         while True:
             planned = await self._next_plan(partial(planner, inventory), snapshot, build_check, pvc_finder, related)
             if not isinstance(planned, Plan):
-                return Plan(tuple(inventory), faults=(planned.text,)) if isinstance(planned, Fault) else planned
+                return Plan(tuple(inventory), faults=(planned.message,)) if isinstance(planned, Fault) else planned
             if planned.faults:
                 remarks = await _describe_deleted_owner(snapshot, self)
                 return _with_workloads(planned._replace(faults=(*remarks, *planned.faults)), snapshot)
@@ -162,7 +164,9 @@ class Rollout(NamedTuple):
             faults = (*applied.faults, *_describe_reverted(write_counts))
             if faults or applied.waits:
                 waits, throttled = (*planned.waits, *applied.waits), writer.throttled
-                plan = Plan(tuple(inventory), waits=waits, faults=faults, throttled=throttled)
+                plan = Plan(
+                    tuple(inventory), waits=waits, faults=faults, throttled=throttled, error_code=applied.error_code
+                )
                 return _with_workloads(plan._replace(waves_ready=planned.waves_ready), snapshot)
 
     async def _next_plan(
@@ -228,8 +232,9 @@ def _with_workloads(plan: Plan, snapshot: Snapshot) -> Plan:
     return plan._replace(workloads={key: uid for key, uid in owned.items() if not is_deleting(snapshot.live[key])})
 
 
-def _describe_reverted(write_counts: Mapping[tuple[Key, WriteAction], int]) -> list[str]:
-    return [f"{key} {REVERTED_MESSAGE}" for (key, _), count in write_counts.items() if count > MAX_REPEATED_WRITES]
+def _describe_reverted(write_counts: Mapping[tuple[Key, WriteAction], int]) -> list[Message]:
+    keys = (key for (key, _), count in write_counts.items() if count > MAX_REPEATED_WRITES)
+    return [about(key, f"{key} {REVERTED_MESSAGE}") for key in keys]
 
 
 def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
@@ -248,7 +253,7 @@ def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
     ]
 
 
-async def _describe_deleted_owner(snapshot: Snapshot, rollout: Rollout) -> tuple[str, ...]:
+async def _describe_deleted_owner(snapshot: Snapshot, rollout: Rollout) -> tuple[Message, ...]:
     """Returns a message if the owner of the first conflicting object no longer exists, and so cannot give it up."""
     owner, found = snapshot.owner, (snapshot.live[key] for key in snapshot.dependents if key in snapshot.live)
     live = next((obj for obj in found if is_foreign(obj, owner) and not is_shared_with(obj, owner)), None)
@@ -259,7 +264,7 @@ async def _describe_deleted_owner(snapshot: Snapshot, rollout: Rollout) -> tuple
         return ()
     if await rollout.kube.get_shared(COMPONENT.plural, parts[1], parts[2], rollout.deadline) is not None:
         return ()
-    return (f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind",)
+    return (Message(f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind"),)
 
 
 async def find_foreign_instance(

@@ -6,9 +6,11 @@ from collections import deque
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+from hooks.common.advice import ObjectName
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import OBJECT_NAME
+from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Artifact, State
 
 
@@ -28,6 +30,10 @@ class ComponentName(NamedTuple):
     def short_id(self) -> str:
         """Stands for the name in labels, which have room for only 63 characters."""
         return short_digest(*self)
+
+    @property
+    def object_name(self) -> ObjectName:
+        return ObjectName(COMPONENT.kind, self.namespace, self.name, COMPONENT.group)
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}"

@@ -17,6 +17,7 @@ from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteActio
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.workloads import claim_names, pod_spec, value_at, values_at
 from hooks.component.model.kinds import DEPLOYMENT, HPA, SERVING_KINDS, is_custom
+from hooks.component.model.messages import sentences
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
 _CLOCK_SKEW = timedelta(minutes=1)
@@ -43,7 +44,7 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
         return plan
     names = list_first([str(item.key) for item in workloads])
     advice = f"Still running until then: {names}. If the new Pods cannot start beside the old ones, scale those to 0"
-    return plan._replace(held_back=". ".join(filter(None, (plan.held_back, advice))))
+    return plan._replace(held_back=sentences(plan.held_back, advice))
 
 
 def find_successors(plan: Plan, snapshot: Snapshot) -> list[Raw]:

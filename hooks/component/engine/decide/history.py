@@ -11,7 +11,6 @@ from hooks.component.model.status import Operation, OperationStage, OperationTyp
 
 FAILURE_GRACE = timedelta(seconds=30)
 """How long an upgrade must have been failing. An admission webhook that it restarts refuses objects only briefly."""
-_MAX_FAILURE_LENGTH = 1000
 _IGNORED_ANNOTATIONS = frozenset({CONFIRM, DIGEST, TEST_AT, "kubectl.kubernetes.io/last-applied-configuration"})
 """These do not end a rollback: a confirmation, a test, and what others change together with `spec.suspend`."""
 
@@ -71,11 +70,14 @@ def keeps_failing(component: Component, now: datetime) -> bool:
     return since is not None and now >= since + min(FAILURE_GRACE, component.timeout)
 
 
-def rollback_operation(target: Revision, last: Operation, component: Component, automatic: bool) -> Operation:
-    """Returns a rollback operation. It keeps the stored Helm hooks of the last operation until it stores its own."""
-    status = component.status
-    message = next((condition.message or "" for condition in status.conditions), "")
-    failure = message[:_MAX_FAILURE_LENGTH] if automatic else None
+def rollback_operation(
+    target: Revision, last: Operation, component: Component, failure: str | None = None
+) -> Operation:
+    """Returns a rollback, which is automatic if there is a `failure`.
+
+    It keeps the stored Helm hooks of the last operation until it stores its own.
+    """
+    status, automatic = component.status, failure is not None
     changes = {
         "type": OperationType.ROLLBACK,
         "stage": OperationStage.PRE_HOOKS,
@@ -92,7 +94,7 @@ def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
     rollback = operation.rollback
     if rollback is None or operation.stage is OperationStage.DONE:
         return operation
-    automatic = rollback.failure is not None
+    automatic = rollback.is_automatic
     if rollback.intent != _intent_digest(component, automatic, skipHooks=False):
         return operation
     continued = rollback.model_copy(update={"intent": _intent_digest(component, automatic)})
@@ -103,7 +105,7 @@ def is_superseded(operation: Operation, component: Component, inputs: str) -> bo
     """Says whether a change ends the rollback. `inputs` is the digest of the current values and files."""
     rollback = operation.rollback
     assert rollback is not None, "only a rollback gets here"
-    return inputs != operation.digest or rollback.intent != _intent_digest(component, rollback.failure is not None)
+    return inputs != operation.digest or rollback.intent != _intent_digest(component, rollback.is_automatic)
 
 
 def _intent_digest(component: Component, automatic: bool, **overrides: object) -> str:

@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import one_line
 from hooks.component.engine.decide.protection import may_delete_hook
@@ -20,13 +21,14 @@ from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.steps import RETRY_ADVICE, Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.kstatus import CURRENT, ReadinessResult, in_progress
 from hooks.component.engine.observe.ownership import (
-    check_adoption,
+    describe_conflicts,
     describe_deletion,
     describe_owner,
     has_own_finalizer,
     is_deleting,
     is_foreign,
     is_owned_by,
+    refuses_adoption,
 )
 from hooks.component.engine.observe.readiness import without_deletion
 from hooks.component.engine.read.dependent import Dependent
@@ -36,6 +38,7 @@ from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model import helm, names
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import CRD, POD, RUN_KINDS, has_ttl
+from hooks.component.model.messages import about
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy
 from hooks.component.model.status import HookResult, HookRun, Item, Phase, Readiness
 
@@ -100,7 +103,8 @@ class _HookPlanner:
         ended = _run_of(item).result is not None or state.ready or state.readiness is Readiness.FAILED
         active = not ended and not is_deleting(live) and not self._snapshot.deleting and self._is_active(item, live)
         if active and item.lastAppliedAt and self._snapshot.now < item.lastAppliedAt + self._event.timeout:
-            return self._plan_wait(f"the hook {item.key} of an earlier operation is still running: wait, or delete it")
+            text = f"the hook {item.key} of an earlier operation is still running: wait, or delete it"
+            return self._plan_wait(about(item.key, text))
         if has_own_finalizer(live):
             return self._plan_step(WriteAction.RELEASE, item, live)
         if ended:
@@ -205,7 +209,9 @@ class _HookPlanner:
             return self._build_plan(store=True)
         if is_deleting(live):  # a person has stopped it, and it starts again
             return self._start(hook, item, live)
-        return self._plan_wait(f"the {self._event.name} hook {hook.key} has not finished: {state.text}")
+        return self._plan_wait(
+            about(hook.key, f"the {self._event.name} hook {hook.key} has not finished: {state.text}")
+        )
 
     def _start(self, hook: Dependent, item: Item, live: Raw | None) -> Plan:
         changes = {"phase": Phase.CREATING, "status": Readiness.IN_PROGRESS, "lastAppliedAt": self._snapshot.now}
@@ -217,7 +223,7 @@ class _HookPlanner:
         if is_owned and has_own_finalizer(live) and hook.tracks_result:
             return self._plan_step(WriteAction.RELEASE, item, live)
         if is_deleting(live):
-            return self._plan_wait(f"{describe_deletion(live)}; then the {self._event.name} hook creates it again")
+            return self._plan_wait(describe_deletion(live, f"the {self._event.name} hook creates it again"))
         if conflict := self._find_conflict(hook, live):
             return self._build_plan(faults=(conflict,))
         replaces = hook.tracks_result or (is_owned and helm.BEFORE_CREATION in _delete_policies(hook.body))
@@ -226,16 +232,20 @@ class _HookPlanner:
             return self._plan_step(WriteAction.DELETE, item, live, hook)
         return self._plan_step(WriteAction.UPDATE, started, live, hook)
 
-    def _find_conflict(self, hook: Dependent, live: Raw) -> str | None:
+    def _find_conflict(self, hook: Dependent, live: Raw) -> Message | None:
         """Describes an ownership conflict. An unowned Job or Pod would be deleted, so it must be a Helm hook."""
         is_unrelated = not is_owned_by(live, self._snapshot.owner) and names.HOOK not in annotations_of(live)
         if hook.tracks_result and is_unrelated and hook.adoption is not AdoptionPolicy.ALWAYS:
-            return f"{hook.key} already exists and is not a hook, so the hook of that name cannot be created: delete it"
-        conflict = check_adoption(live, self._snapshot.owner, hook.adoption)
+            return Message(
+                f"{hook.key} already exists and is not a hook, so the hook of that name cannot be created: delete it"
+            )
+        conflict = refuses_adoption(live, self._snapshot.owner, hook.adoption)
         if conflict and hook.tracks_result and names.HOOK_RUN in annotations_of(live) and not has_own_finalizer(live):
             other = describe_owner(live, self._snapshot.owner)
-            return f"{hook.key} was left behind by {other}, so the hook of that name cannot be created: delete it"
-        return conflict
+            return Message(
+                f"{hook.key} was left behind by {other}, so the hook of that name cannot be created: delete it"
+            )
+        return describe_conflicts([live], self._snapshot.owner)[0] if conflict else None
 
     def _is_shared_crd(self, hook: Dependent, live: Raw) -> bool:
         """Says whether the Helm hook is a CRD that another Component owns. Only that Component updates it."""
@@ -265,9 +275,9 @@ class _HookPlanner:
                 self._update_record(item, {}, **changes)
         return None
 
-    def _failure_message(self, item: Item) -> str:
+    def _failure_message(self, item: Item) -> Message:
         failure = f"the {self._event.name} hook {item.key} failed ({_run_of(item).message})"
-        return failure if self._event.request else f"{failure}: {RETRY_ADVICE}"
+        return about(item.key, failure if self._event.request else f"{failure}: {RETRY_ADVICE}")
 
     def _object_of_run(self, item: Item) -> Raw | None:
         """Returns the object that the recorded run has created. A run from before run IDs is matched by its digest."""
@@ -294,10 +304,10 @@ class _HookPlanner:
     def _plan_step(self, action: WriteAction, item: Item, live: Raw | None, hook: Dependent | None = None) -> Plan:
         return self._build_plan()._replace(steps=(Step(action, item, dependent=hook, live=live),))
 
-    def _plan_wait(self, text: str) -> Plan:
-        return self._build_plan()._replace(waits=(text,))
+    def _plan_wait(self, message: Message) -> Plan:
+        return self._build_plan()._replace(waits=(message,))
 
-    def _build_plan(self, faults: tuple[str, ...] = (), store: bool = False) -> Plan:
+    def _build_plan(self, faults: tuple[Message, ...] = (), store: bool = False) -> Plan:
         return Plan(tuple(self._records.values()), faults=faults, must_store=store)
 
 

@@ -1,5 +1,6 @@
 """The base class of the planners in `waves` and `pruning`."""
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
@@ -13,9 +14,9 @@ class PlanBuilder:
         self._records = records
         self._snapshot = snapshot
         self._steps: list[Step] = []
-        self._waits: list[str] = []
-        self._faults: list[str] = []
-        self.remarks: list[str] = []
+        self._waits: list[Message] = []
+        self._faults: list[Message] = []
+        self.remarks: list[Message] = []
         defined = (managed for item in records.values() for managed in item.managedTypes)
         self._managed_types = (*snapshot.additional_types, *defined)
 

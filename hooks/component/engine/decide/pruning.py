@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import datetime
 from itertools import groupby
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
@@ -19,6 +20,7 @@ from hooks.component.engine.observe.ownership import (
     is_owned_by,
 )
 from hooks.component.model.kinds import CONTAINER_KINDS, NAMESPACE, covers_kind
+from hooks.component.model.messages import about
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
@@ -40,7 +42,7 @@ class PrunePlanner(PlanBuilder):
             live = self._snapshot.live.get(item.key)
             if live and not is_deleting(live) and self._verdict(item, live) is Verdict.AFTER_CONSENT:
                 self._unconfirmed[item.key] = consent_token(live)
-                self.remarks += self._consent_remarks(item, live)
+                self.remarks += map(Message, self._consent_remarks(item, live))
         ordered = sorted(unneeded, key=lambda item: delete_key(item, self._managed_types))
         for _, batch in groupby(ordered, key=lambda item: delete_key(item, self._managed_types)[:2]):
             for item in batch:
@@ -88,7 +90,7 @@ class PrunePlanner(PlanBuilder):
         elif self._verdict(item, live) is Verdict.AFTER_UPGRADE:
             self._postponed = True
         elif item.key[:2] == NAMESPACE and (inner := next(self._remaining_in(item.name), None)):
-            self._waits.append(f"{item.key} is deleted after {inner}")
+            self._waits.append(about(item.key, f"{item.key} is deleted after {inner}"))
         else:
             self._delete(item, Phase.DELETING, live)
 

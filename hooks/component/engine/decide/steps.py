@@ -6,6 +6,7 @@ from enum import Enum
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.protection import DeletePolicies
@@ -101,9 +102,9 @@ class Plan(NamedTuple):
     inventory: tuple[Item, ...]
     steps: tuple[Step, ...] = ()
     """Writes that can be made now, in this order."""
-    waits: tuple[str, ...] = ()
+    waits: tuple[Message, ...] = ()
     """What must happen before the next step."""
-    faults: tuple[str, ...] = ()
+    faults: tuple[Message, ...] = ()
     """What a person must change before anything is written."""
     must_store: bool = False
     """The inventory must be stored before the next step."""
@@ -111,13 +112,15 @@ class Plan(NamedTuple):
     """When the record of an object that is gone can be removed."""
     unconfirmed: tuple[str, ...] = ()
     """The tokens with which a person can confirm the pruning of objects. Nothing else waits for that."""
-    remarks: tuple[str, ...] = ()
+    remarks: tuple[Message, ...] = ()
     """Sentences about data that is kept, although the manifests no longer ask for it."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes."""
+    error_code: int = 0
+    """The status code of the first write that the API server has refused."""
     waves_ready: bool = False
     """All waves up to `Snapshot.last_wave` are ready. The pruning may not be over."""
-    held_back: str = ""
+    held_back: Message = Message()
     """Says which objects come only after the waits, and why."""
     unready: tuple[Item, ...] = ()
     """The objects of earlier passes that must become ready, if the waits are about nothing else."""

@@ -8,6 +8,7 @@ deleted (docs/background/component-inventory.md).
 from collections.abc import Iterable, Sequence
 from itertools import groupby
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
@@ -37,7 +38,6 @@ from hooks.component.engine.observe.ownership import (
     NO_PVCS,
     OwnedPvcs,
     OwnerId,
-    check_adoption,
     describe_conflicts,
     describe_deletion,
     has_own_finalizer,
@@ -45,6 +45,7 @@ from hooks.component.engine.observe.ownership import (
     is_deleting,
     is_foreign,
     is_owned_by,
+    refuses_adoption,
 )
 from hooks.component.engine.observe.readiness import without_deletion
 from hooks.component.engine.read.annotations import own_delete_policy
@@ -53,6 +54,7 @@ from hooks.component.engine.read.gitops_annotations import ignores_drift, is_pau
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model.kinds import STATEFUL_SET, has_ttl
+from hooks.component.model.messages import about, object_wait
 from hooks.component.model.names import APPLY_ORDER, CONFIRM, DIGEST, OWNER_ID
 from hooks.component.model.policies import DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
@@ -66,10 +68,10 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     new = [dependent for key, dependent in snapshot.dependents.items() if key not in recorded]
     live, owner = snapshot.live, snapshot.owner
     existing = (obj for obj in new if obj.key in live and not uses_shared_crd(obj, live[obj.key], owner))
-    conflicts = (live[obj.key] for obj in existing if check_adoption(live[obj.key], owner, obj.adoption))
+    conflicts = (live[obj.key] for obj in existing if refuses_adoption(live[obj.key], owner, obj.adoption))
     if faults := describe_conflicts(conflicts, snapshot.owner):
         return Plan(tuple(inventory), faults=faults)
-    if faults := tuple(filter(None, (growth.refusal for growth in snapshot.related.growth.values()))):
+    if faults := tuple(about(key, growth.refusal) for key, growth in snapshot.related.growth.items() if growth.refusal):
         return Plan(tuple(inventory), faults=faults)
     records = update_records(inventory, snapshot)
     planner = _WavePlanner(records, snapshot)
@@ -118,20 +120,20 @@ class _WavePlanner(PlanBuilder):
         has_new_purges = self._schedule_purges(reached, last_order, final=not self.stops_for_hooks)
         return self.build(store=True) if has_new_purges else None
 
-    def _describe_held_back(self, later: Sequence[Dependent], order: int) -> str:
+    def _describe_held_back(self, later: Sequence[Dependent], order: int) -> Message:
         """Names the next objects that are still unwritten, because the unready objects may be waiting for them."""
         unwritten = [obj for obj in later if self._records[obj.key].phase is Phase.SCHEDULED_FOR_APPLICATION]
         if not unwritten:
-            return ""
+            return Message()
         first = unwritten[0]
         next_stage = self._wave_and_stage(first)
         names = list_first([str(obj.key) for obj in unwritten if self._wave_and_stage(obj) == next_stage])
         if first.apply_order > order:
-            return f"Held back until wave {order} is ready: {names}"
+            return Message(f"Held back until wave {order} is ready: {names}")
         needs_server = next_stage[1] is WaveStage.API_SERVICES
         cause = "an APIService needs its server" if needs_server else "this Component defines the kind"
         advice = f"If an object needs one of them to become ready, give that object a higher {APPLY_ORDER}"
-        return f"Held back until then, because {cause}: {names}. {advice}"
+        return Message(f"Held back until then, because {cause}: {names}. {advice}")
 
     def _record_job_results(self) -> bool:
         """Records the results of finished Jobs with a TTL. A Job keeps its finalizer until its result is stored."""
@@ -174,7 +176,7 @@ class _WavePlanner(PlanBuilder):
         if dependent.restarts and any(step.item.key in config_sources(dependent.body) for step in self._steps):
             return
         dependent, remarks = with_kept_fields(dependent, self._records[dependent.key], self._snapshot)
-        self.remarks += remarks
+        self.remarks += map(Message, remarks)
         self._plan_object(dependent)
 
     def _plan_object(self, dependent: Dependent) -> None:
@@ -194,7 +196,7 @@ class _WavePlanner(PlanBuilder):
             self._remove_finalizer(item, live)
         elif is_deleting(live):
             self._update_record(key, status=Readiness.TERMINATING)
-            self._waits.append(f"{describe_deletion(live)}; then it is created again")
+            self._waits.append(describe_deletion(live, "it is created again"))
         elif growth := snapshot.related.growth.get(key):
             self._write(WriteAction.RESIZE, Phase.UPDATING, dependent, live)
             self._steps[-1] = self._steps[-1]._replace(growth=growth)
@@ -210,7 +212,7 @@ class _WavePlanner(PlanBuilder):
             self._record_readiness(live)
         elif not dependent.create_only and self._is_in_sync(dependent, item, live):
             self._correct_or_assess(dependent, live)
-        elif self._needs_adoption(item, live) and check_adoption(live, snapshot.owner, dependent.adoption):
+        elif self._needs_adoption(item, live) and refuses_adoption(live, snapshot.owner, dependent.adoption):
             self._conflicts.append(live)
         elif dependent.create_only:
             self._adopt_unchanged(item, live)
@@ -250,15 +252,15 @@ class _WavePlanner(PlanBuilder):
             if live is None:
                 self._update_record(item.key, phase=Phase.COMPLETED, status=None)
         elif item.failedIn == self._snapshot.attempt_id:
-            self._waits.append(f"{item.key} failed: {RETRY_ADVICE}")
+            self._waits.append(about(item.key, f"{item.key} failed: {RETRY_ADVICE}"))
         elif live is None:
             self._write(WriteAction.CREATE, Phase.CREATING, dependent)
         elif is_deleting(live):
-            self._waits.append(f"{describe_deletion(live)}; then it is created again")
+            self._waits.append(describe_deletion(live, "it is created again"))
         elif is_owned_by(live, self._snapshot.owner) and own_delete_policy(live) in (None, DeletePolicy.DELETE):
             self._steps.append(Step(WriteAction.DELETE, item, apply_key(dependent, ()).priority, dependent, live))
         else:
-            self._waits.append(f"{item.key} failed, and will run again after it is deleted")
+            self._waits.append(about(item.key, f"{item.key} failed, and will run again after it is deleted"))
 
     def _use_shared_crd(self, dependent: Dependent, item: Item, live: Raw) -> None:
         if is_shared_with(live, self._snapshot.owner):
@@ -310,11 +312,11 @@ class _WavePlanner(PlanBuilder):
         is_late = key in self._snapshot.related.late_claims
         found = CURRENT if is_late else self._snapshot.readiness(live, self._snapshot.now)
         if isinstance(found, HintFault):
-            self._faults.append(f"{key}: {found.text}")
+            self._faults.append(about(key, f"{key}: {found.text}"))
             return
         self._update_record(key, status=found.readiness, due=False, **({"phase": Phase.READY} if found.ready else {}))
         if not found.ready:
-            self._waits.append(f"{key} is not ready: {found.text}")
+            self._waits.append(object_wait(key, f"{key} is not ready: {found.text}", found.text))
             # Metacontroller cannot cancel a late poll, but merges an early one with the event of a write.
             if self._records[key].lastAppliedAt != self._snapshot.now:
                 self._unready.append(self._records[key])
@@ -327,7 +329,7 @@ class _WavePlanner(PlanBuilder):
         elif has_own_finalizer(live):
             self._remove_finalizer(item, live)
         elif is_deleting(live):
-            self._waits.append(f"{item.key} is being deleted")
+            self._waits.append(describe_deletion(live))
         elif may_delete(DeleteReason.PURGE, item, live, self._snapshot.policies, dependent.body, pvcs) is Verdict.YES:
             self._delete(item, Phase.COMPLETING, live)
         else:

@@ -5,8 +5,10 @@ from collections.abc import Iterable
 from hashlib import sha256
 from typing import Any, NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
+from hooks.component.model.messages import ObjectWait, object_wait
 from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, MOVED, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
@@ -79,19 +81,19 @@ def describe_owner(live: Raw, viewer: OwnerId) -> str:
             return f"the Component with the ID {owner_of(live)}"
 
 
-def check_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> str | None:
-    """Says why the Component may not adopt an existing object that is new to its inventory; None if it may."""
+def refuses_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> bool:
+    """Says whether the Component may not adopt an existing object that is new to its inventory."""
     if is_owned_by(live, owner) or policy is AdoptionPolicy.ALWAYS:
-        return None
-    return describe_conflicts([live], owner)[0] if has_owner(live) or policy is AdoptionPolicy.NEVER else None
+        return False
+    return has_owner(live) or policy is AdoptionPolicy.NEVER
 
 
-def describe_conflicts(refused: Iterable[Raw], owner: OwnerId) -> tuple[str, ...]:
-    """Returns one message for each owner of the objects that `check_adoption` has refused."""
+def describe_conflicts(refused: Iterable[Raw], owner: OwnerId) -> tuple[Message, ...]:
+    """Returns one message for each owner of the objects that may not be adopted."""
     by_owner: dict[str, list[str]] = {}
     for live in refused:
         by_owner.setdefault(describe_owner(live, owner) if has_owner(live) else "", []).append(str(Key.of(live)))
-    return tuple(_conflict_message(names, holder) for holder, names in by_owner.items())
+    return tuple(Message(_conflict_message(names, holder)) for holder, names in by_owner.items())
 
 
 def _conflict_message(names: list[str], other_owner: str) -> str:
@@ -117,9 +119,11 @@ def has_own_finalizer(live: Raw) -> bool:
     return any(name in FINALIZERS for name in live["metadata"].get("finalizers") or ())
 
 
-def describe_deletion(live: Raw) -> str:
-    names = live["metadata"].get("finalizers") or ()
-    return f"{Key.of(live)} is being deleted" + (f" and waits for its finalizers {', '.join(names)}" if names else "")
+def describe_deletion(live: Raw, afterwards: str = "") -> ObjectWait:
+    key, names = Key.of(live), live["metadata"].get("finalizers") or ()
+    state = "is being deleted" + (f" and waits for its finalizers {', '.join(names)}" if names else "")
+    state += f"; then {afterwards}" if afterwards else ""
+    return object_wait(key, f"{key} {state}", f"it {state}")
 
 
 def _owner_value(live: Raw, part: str) -> Any:

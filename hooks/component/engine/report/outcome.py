@@ -1,33 +1,40 @@
 """The outcome of a pass, and constructors for the usual outcomes."""
 
+from __future__ import annotations
+
 from collections.abc import Mapping
 from datetime import datetime
 from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
-from hooks.common.text import MAX_LISTED, capitalize
+from hooks.common.text import one_line
 from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import ClusterLocation, check_move, has_moved
 from hooks.component.model.faults import Fault, FaultCause
+from hooks.component.model.messages import ObjectWait, first_listed, join_messages, sentences
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import (
     ExistingObjects,
     Item,
     Key,
+    ObjectState,
     Operation,
     Reason,
     RequestedTests,
     Revision,
     SourceStatus,
     State,
+    Waits,
 )
 
 REQUEUE_NOW = 0.01
 """The delay in seconds before a pass that only needs the stored status. Metacontroller ignores 0."""
 _MAX_CONSENT_TOKENS = 10
 """This many tokens fit into one message, even with the longest names."""
+_MAX_STATE_LENGTH = 400
 RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
 SKIP_HOOKS_ADVICE = "To delete the Component without its hooks, set spec.skipHooks to true"
@@ -43,7 +50,7 @@ class Attempt(NamedTuple):
 class Outcome(NamedTuple):
     state: State
     reason: Reason
-    message: str
+    message: Message
     requeue_after: float | None = None
     """Seconds until the next pass; None if they follow from the state."""
     requeue_at: datetime | None = None
@@ -71,8 +78,14 @@ class Outcome(NamedTuple):
     """The dependents with `drift: correct`."""
     fingerprint: str | None = None
     """The fingerprint of the seed that the render used; None to keep the stored fingerprint."""
-    consent_message: str = ""
-    """Says which objects wait for consent before they are pruned."""
+    kept_data: Message = Message()
+    """The part of the message about data that is kept, although the manifests no longer ask for it."""
+    unconfirmed: tuple[str, ...] = ()
+    """The tokens that the message offers for the deletion of such data."""
+    waits: Waits | None = None
+    error_code: int = 0
+    """The status code of the Kubernetes API, if its answer is the cause of an error."""
+    leaves_cluster: bool = False
     takeover_token: str = ""
     """The value of the annotation `confirm` that would end a blocked takeover."""
     throttled: KubeFailure | None = None
@@ -87,26 +100,33 @@ class Outcome(NamedTuple):
     """A workload is restarted when its ConfigMaps or Secrets change."""
     has_stale_source: bool = False
 
+    def with_sentences(self, *, before: Message | str = "", after: Message | str = "") -> Outcome:
+        """Returns the outcome with a longer message."""
+        waits = self.waits
+        if waits is not None:
+            waits = waits.model_copy(update={"summary": sentences(before, waits.summary, after).cause})
+        return self._replace(message=sentences(before, self.message, after), waits=waits)
+
 
 Result = Outcome | KubeFailure
 
-SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, "Nothing is applied while spec.suspend is true")
-_RESTARTING_MESSAGE = "The Component or something that it refers to has changed"
+SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, Message("Nothing is applied while spec.suspend is true"))
+_RESTARTING_MESSAGE = Message("The Component or something that it refers to has changed")
 RESTARTING = Outcome(State.PROCESSING, Reason.RESTARTING, _RESTARTING_MESSAGE, REQUEUE_NOW)
-_CLUSTER_CHANGED_MESSAGE = "The objects in the previous cluster are left behind"
-CLUSTER_CHANGED = RESTARTING._replace(message=_CLUSTER_CHANGED_MESSAGE, inventory=(), hooks=())
-_MUST_STORE_MESSAGE = "Recording the objects in the inventory before applying them"
+_CLUSTER_CHANGED_MESSAGE = Message("The objects in the previous cluster are left behind")
+CLUSTER_CHANGED = RESTARTING._replace(message=_CLUSTER_CHANGED_MESSAGE, inventory=(), hooks=(), leaves_cluster=True)
+_MUST_STORE_MESSAGE = Message("Recording the objects in the inventory before applying them")
 MUST_STORE = Outcome(State.PROCESSING, Reason.PROCESSING, _MUST_STORE_MESSAGE, REQUEUE_NOW)
-DELETED = Outcome(State.DELETING, Reason.DELETION_PROCESSING, "All objects are deleted")
+DELETED = Outcome(State.DELETING, Reason.DELETION_PROCESSING, Message("All objects are deleted"))
 
 
-def failed(text: str) -> Outcome:
-    return Outcome(State.ERROR, Reason.ERROR, capitalize(text))
+def failed(message: Message | str, code: int = 0) -> Outcome:
+    return Outcome(State.ERROR, Reason.ERROR, sentences(message), error_code=code)
 
 
-def retrying(text: str, after: float) -> Outcome:
+def retrying(message: Message | str, after: float) -> Outcome:
     """Returns the outcome of a pass for which something is missing that the Component refers to."""
-    return Outcome(State.PENDING, Reason.RETRYING, capitalize(text), after)
+    return Outcome(State.PENDING, Reason.RETRYING, sentences(message), after)
 
 
 def fault_result(fault: Fault | KubeFailure) -> Result:
@@ -114,20 +134,20 @@ def fault_result(fault: Fault | KubeFailure) -> Result:
     if isinstance(fault, KubeFailure):
         return fault
     if fault.cause is FaultCause.REFUSED:
-        return failed(fault.text)
+        return failed(fault.message, fault.code)
     if fault.cause is FaultCause.CLUSTER_UNAVAILABLE:
-        return failed(fault.text)._replace(requeue_after=RETRY_DELAY)
-    return retrying(fault.text, RETRY_DELAY)
+        return failed(fault.message, fault.code)._replace(requeue_after=RETRY_DELAY)
+    return retrying(fault.message, RETRY_DELAY)
 
 
-def with_stale_source(outcome: Outcome, cause: str, revision: str, outdated: bool) -> Outcome:
+def with_stale_source(outcome: Outcome, cause: Message, revision: str, outdated: bool) -> Outcome:
     """Adds a note that the last version of the source was used. If that is outdated, Ready becomes Pending."""
-    message = f"The source is stale, so revision {revision} remains in use: {cause}. {outcome.message}"
+    note = cause.with_cause(f"The source is stale, so revision {revision} remains in use: {cause.cause}")
     if outdated and outcome.state is State.READY:
         outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
     must_poll = outdated and outcome.state is not State.PROCESSING
     delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if must_poll else outcome.requeue_after
-    return outcome._replace(message=message, requeue_after=delay, has_stale_source=True)
+    return outcome.with_sentences(before=note)._replace(requeue_after=delay, has_stale_source=True)
 
 
 def check_cluster_change(component: Component, location: ClusterLocation) -> Outcome | None:
@@ -141,9 +161,9 @@ def check_cluster_change(component: Component, location: ClusterLocation) -> Out
     return CLUSTER_CHANGED._replace(operation=NO_OPERATION.model_copy(update={"storedHooks": stored}))
 
 
-def deletion_pending(text: str, after: float) -> Outcome:
+def deletion_pending(message: Message | str, after: float) -> Outcome:
     """Returns the outcome of a deletion that waits for something outside of its own objects."""
-    return Outcome(State.DELETION_PENDING, Reason.DELETION_RETRYING, capitalize(text), after)
+    return Outcome(State.DELETION_PENDING, Reason.DELETION_RETRYING, sentences(message), after)
 
 
 def rollout_outcome(plan: Plan) -> Outcome:
@@ -151,24 +171,28 @@ def rollout_outcome(plan: Plan) -> Outcome:
     if plan.done:
         count = sum(item.is_needed for item in plan.inventory)
         text = "The manifests have no objects" if not count else f"All objects are ready ({count})"
-        outcome = Outcome(State.READY, Reason.READY, text)
+        outcome = Outcome(State.READY, Reason.READY, Message(text))
     else:
         outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
-    if text := _describe_kept_data(plan, "pruned"):
-        outcome = outcome._replace(message=f"{outcome.message}. {text}", consent_message=text)
+    if kept := _describe_kept_data(plan, "pruned"):
+        outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=_offered_tokens(plan))
     return outcome._replace(inventory=plan.inventory, existing=plan.existing)
 
 
-def _describe_kept_data(plan: Plan, verb: str) -> str:
-    """Says which data is kept, and how to confirm its deletion. The text ends with the value for the annotation."""
-    sentences, tokens = [join_messages(plan.remarks)] if plan.remarks else [], plan.unconfirmed
+def _offered_tokens(plan: Plan) -> tuple[str, ...]:
+    return plan.unconfirmed[:_MAX_CONSENT_TOKENS]
+
+
+def _describe_kept_data(plan: Plan, verb: str) -> Message:
+    """Says which data is kept, and how to confirm its deletion."""
+    tokens, request = _offered_tokens(plan), ""
     if tokens:
-        more = f" ({len(tokens) - _MAX_CONSENT_TOKENS} more follow)" if len(tokens) > _MAX_CONSENT_TOKENS else ""
-        sentences.append(
+        more = f" ({count} more follow)" if (count := len(plan.unconfirmed) - len(tokens)) else ""
+        request = (
             f"Objects with data need your confirmation before they are {verb}{more}. To delete them with their data, "
-            f"annotate the Component with {CONFIRM}={','.join(tokens[:_MAX_CONSENT_TOKENS])}"
+            f"annotate the Component with {CONFIRM}={','.join(tokens)}"
         )
-    return ". ".join(sentences)
+    return sentences(join_messages(plan.remarks), request)
 
 
 def deletion_outcome(plan: Plan) -> Outcome:
@@ -176,7 +200,8 @@ def deletion_outcome(plan: Plan) -> Outcome:
     if plan.done:
         if not plan.unconfirmed:
             return DELETED
-        return deletion_blocked(_describe_kept_data(plan, "deleted"))._replace(inventory=plan.inventory)
+        blocked = deletion_blocked(_describe_kept_data(plan, "deleted"))
+        return blocked._replace(inventory=plan.inventory, unconfirmed=_offered_tokens(plan))
     return _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan)._replace(inventory=plan.inventory)
 
 
@@ -185,34 +210,40 @@ def hook_outcome(plan: Plan, deleting: bool = False) -> Outcome:
     if not deleting:
         return _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)._replace(hooks=plan.inventory)
     if plan.faults:
-        text = f"{join_messages(plan.faults).rstrip('.')}. {SKIP_HOOKS_ADVICE}"
-        outcome = deletion_blocked(text)._replace(throttled=plan.throttled)
+        outcome = deletion_blocked(join_messages(plan.faults))._replace(throttled=plan.throttled)
     else:
-        advised = plan._replace(held_back=SKIP_HOOKS_ADVICE)
-        outcome = _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, advised)
+        outcome = _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan)
+    if plan.faults or outcome.waits_for_objects:
+        outcome = outcome.with_sentences(after=SKIP_HOOKS_ADVICE)
     return outcome._replace(hooks=plan.inventory)
 
 
-def deletion_blocked(text: str) -> Outcome:
+def deletion_blocked(obstacle: Message) -> Outcome:
     """Returns the outcome of a pass that may not delete anything yet."""
-    return Outcome(State.DELETING, Reason.DELETION_BLOCKED, f"Deletion blocked: {text}")
+    return Outcome(State.DELETING, Reason.DELETION_BLOCKED, obstacle.with_cause(f"Deletion blocked: {obstacle.cause}"))
 
 
 def _unfinished_outcome(state: State, reason: Reason, plan: Plan) -> Outcome:
     if plan.faults:
-        return failed(join_messages(plan.faults))._replace(throttled=plan.throttled)
-    if plan.throttled:
-        return Outcome(state, reason, capitalize(join_messages(plan.waits)), throttled=plan.throttled)
-    if plan.must_store:
+        return failed(join_messages(plan.faults), plan.error_code)._replace(throttled=plan.throttled)
+    if plan.must_store and not plan.throttled:
         return MUST_STORE._replace(state=state, reason=reason)
-    if plan.waits:
-        text = ". ".join(filter(None, (capitalize(join_messages(plan.waits)).rstrip("."), plan.held_back)))
-        return Outcome(state, reason, text, waits_for_objects=True, unready=plan.unready)
-    text = "Waiting to confirm that the deleted objects do not reappear"
-    return Outcome(state, reason, text, requeue_at=plan.settled_at)
+    if not plan.waits:
+        message = Message("Waiting to confirm that the deleted objects do not reappear")
+        return Outcome(state, reason, message, requeue_at=plan.settled_at)
+    outcome = Outcome(state, reason, sentences(join_messages(plan.waits)), waits=_divide_waits(plan.waits))
+    if plan.throttled:
+        return outcome._replace(throttled=plan.throttled)
+    return outcome.with_sentences(after=plan.held_back)._replace(waits_for_objects=True, unready=plan.unready)
 
 
-def join_messages(texts: tuple[str, ...]) -> str:
-    texts = tuple(dict.fromkeys(texts))
-    more = len(texts) - MAX_LISTED
-    return "; ".join((*texts[:MAX_LISTED], *((f"and {more} more",) if more > 0 else ())))
+def _divide_waits(waits: tuple[Message, ...]) -> Waits | None:
+    """Covers only what the message lists, so that nothing else causes a write of the status."""
+    listed, _ = first_listed(waits)
+    states = tuple(
+        ObjectState(**wait.objects[0]._asdict(), message=one_line(wait.state, _MAX_STATE_LENGTH))
+        for wait in listed
+        if isinstance(wait, ObjectWait)
+    )
+    others = sentences(join_messages(wait for wait in listed if not isinstance(wait, ObjectWait)))
+    return Waits(objects=states, summary=others.cause) if states else None

@@ -6,6 +6,9 @@ If there is nothing new, the status is unchanged, so that no write triggers othe
 from datetime import datetime, timedelta
 from typing import Any
 
+from hooks.common.advice import Message
+from hooks.common.advice.details import details_of, read_message
+from hooks.common.advice.message import MAX_MESSAGE_LENGTH
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile.requeue import jitter
@@ -18,9 +21,10 @@ from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.spec import ApiModel
 from hooks.component.model.status import Phase, Reason, State
 
-MAX_MESSAGE_LENGTH = 4096
 MAX_POLL_DELAY = 10.0
 _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
+_REPORT_FIELDS = ("details", "waits", "unconfirmed", "staleSource")
+"""The fields that change with the message. No pass reads them."""
 
 
 def build_reply(
@@ -38,7 +42,7 @@ def build_reply(
     if isinstance(component, Component):
         outcome = _apply_timeout(outcome, parse_time(since), component.timeout, now)
     changes["observedGeneration"] = component.raw["metadata"].get("generation", 0)
-    changes |= {"state": str(outcome.state), "conditions": [_ready_condition(stored, outcome, now)]}
+    changes |= {"state": str(outcome.state)} | _report_fields(stored, outcome, now)
     if outcome.fingerprint is not None:
         changes["keyFingerprint"] = outcome.fingerprint
     if outcome.location is not None:
@@ -47,7 +51,7 @@ def build_reply(
     if outcome.state is State.READY:
         changes |= _applied_fields(component.raw, {**stored, **changes})
     status = {name: value for name, value in {**stored, **changes}.items() if value is not None}
-    if status != stored:
+    if _without_report(status) != _without_report(stored):
         status["lastObservedAt"] = format_precise(now)
         if outcome.existing:  # not worth a write of its own: without it, a deletion only takes longer
             status["existingObjects"] = _dump(outcome.existing)
@@ -125,18 +129,41 @@ def _apply_timeout(outcome: Outcome, since: datetime | None, timeout: timedelta,
     if since is None or now < since + timeout or outcome.state is State.READY:
         return outcome
     state = State.PENDING if outcome.state is State.PENDING else State.ERROR
-    message = f"Not finished within {format_duration(timeout)}. {outcome.message}"
-    return outcome._replace(state=state, reason=Reason.TIMEOUT, message=message)
+    outcome = outcome.with_sentences(before=f"Not finished within {format_duration(timeout)}")
+    return outcome._replace(state=state, reason=Reason.TIMEOUT)
+
+
+def _report_fields(stored: Raw, outcome: Outcome, now: datetime) -> Raw:
+    message, waits = outcome.message.fitted(), outcome.waits
+    if waits is not None:
+        waits = waits.model_copy(update={"summary": one_line(waits.summary, MAX_MESSAGE_LENGTH)})
+    return {
+        "conditions": [_ready_condition(stored, outcome, now) | {"message": str(message)}],
+        "details": details_of(message),
+        "waits": waits and _dump(waits),
+        "unconfirmed": list(outcome.unconfirmed) or None,
+        "staleSource": outcome.has_stale_source or None,
+    }
+
+
+def _without_report(status: Raw) -> Raw:
+    """Returns the facts. The time of the next pass follows from their last change, and so not from a message."""
+    facts = {name: value for name, value in status.items() if name not in _REPORT_FIELDS}
+    return facts | {"conditions": [condition | {"message": ""} for condition in status.get("conditions") or ()]}
+
+
+def stored_message(component: Component) -> Message:
+    """Returns the message of the last pass, for a report that quotes it."""
+    text = next((condition.message or "" for condition in component.status.conditions), "")
+    return read_message(component.raw.get("status") or {}, text)
 
 
 def _ready_condition(stored: Raw, outcome: Outcome, now: datetime) -> Raw:
     old = conditions_by_type(stored.get("conditions")).get("Ready", {})
     status = _READY_STATUS.get(outcome.state, "Unknown")
     since = old.get("status") == status and old.get("lastTransitionTime")
-    reason = str(outcome.reason)
-    message = one_line(outcome.message, MAX_MESSAGE_LENGTH)
     changed_at = since or format_time(now)
-    return {"type": "Ready", "status": status, "reason": reason, "message": message, "lastTransitionTime": changed_at}
+    return {"type": "Ready", "status": status, "reason": str(outcome.reason), "lastTransitionTime": changed_at}
 
 
 def _applied_fields(raw: Raw, status: Raw) -> Raw:

@@ -6,8 +6,8 @@ import re
 
 import pytest
 
-from hooks.component.engine.observe.ownership import check_adoption, is_owned_by, owner_id
-from hooks.component.model.names import ADOPTION_POLICY, MOVED, OWNER_ID
+from hooks.component.engine.observe.ownership import describe_conflicts, is_owned_by, owner_id, refuses_adoption
+from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 
 OURS = owner_id("c1", "team", "shop")
@@ -37,32 +37,28 @@ def test_the_label_decides_whose_an_object_is():
 
 @pytest.mark.parametrize("policy", AdoptionPolicy)
 def test_an_object_of_the_same_component_is_always_taken_over(policy):
-    assert check_adoption(live(OURS), OURS, policy) is None
+    assert not refuses_adoption(live(OURS), OURS, policy)
 
 
-def test_cs_66_an_object_without_owner():
-    assert check_adoption(live(), OURS, AdoptionPolicy.IF_UNOWNED) is None
-    assert check_adoption(live(), OURS, AdoptionPolicy.ALWAYS) is None
-    conflict = check_adoption(live(), OURS, AdoptionPolicy.NEVER) or ""
-    for part in ("ConfigMap home/a", "without an owner", "never", "rename it", f"{ADOPTION_POLICY} to if-unowned"):
-        assert part in conflict
+@pytest.mark.parametrize("policy", AdoptionPolicy)
+def test_cs_66_an_object_without_owner(policy):
+    assert refuses_adoption(live(), OURS, policy) is (policy is AdoptionPolicy.NEVER)
 
 
-@pytest.mark.parametrize("policy", [AdoptionPolicy.IF_UNOWNED, AdoptionPolicy.NEVER])
+@pytest.mark.parametrize("policy", AdoptionPolicy)
 def test_cs_67_an_object_of_another_component(policy):
-    assert check_adoption(live(OTHER), OURS, AdoptionPolicy.ALWAYS) is None
-    assert check_adoption(live(OTHER), OURS, policy) == (
-        f"ConfigMap home/a already exists and is owned by Component team/bank: to move it, add the annotation {MOVED} "
-        f"to its manifest in that Component, or set its annotation {ADOPTION_POLICY} to always, which overwrites it"
-    )
+    assert refuses_adoption(live(OTHER), OURS, policy) is (policy is not AdoptionPolicy.ALWAYS)
+
+
+def conflict(found):
+    return describe_conflicts([found], OURS)[0].cause
 
 
 def test_an_owner_without_annotation_is_named_by_its_label():
     found = live(OTHER)
     found["metadata"]["annotations"] = None
-    assert OTHER.label in str(check_adoption(found, OURS, AdoptionPolicy.IF_UNOWNED))
+    assert OTHER.label in conflict(found)
 
 
 def test_cs_68_components_of_one_name_in_two_clusters_are_two_owners():
-    refusal = check_adoption(live(owner_id("c2", "team", "shop")), OURS, AdoptionPolicy.IF_UNOWNED)
-    assert "Component team/shop of the cluster c2" in str(refusal)
+    assert "Component team/shop of the cluster c2" in conflict(live(owner_id("c2", "team", "shop")))

@@ -79,7 +79,7 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
     server.put("/large", DATA)
     server.put("/small", small)
     await server.files()
-    assert (await server.files("/large")).cause is FaultCause.MISSING
+    assert (await server.files("/large")).cause is FaultCause.DOWNLOADING
     assert await server.files("/small", digest_of(small)) == {"b": b""}
     server.put("/other", DATA)
     assert await server.files("/other", namespace="blue") == FILES

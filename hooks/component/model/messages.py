@@ -1,0 +1,45 @@
+"""Builds the messages of a Component from their parts."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from hooks.common.advice import Advice, Message
+from hooks.common.text import MAX_LISTED, capitalize
+from hooks.component.model.status import Key
+
+
+@dataclass(frozen=True)
+class ObjectWait(Message):
+    """The state of one object that is waited for. The status repeats it for the commands that show each object."""
+
+    state: str = ""
+
+
+def about(key: Key, cause: str, *advice: Advice) -> Message:
+    return Message(cause, advice, (key.object_name,))
+
+
+def object_wait(key: Key, cause: str, state: str) -> ObjectWait:
+    return ObjectWait(cause, (), (key.object_name,), state)
+
+
+def as_message(part: Message | str) -> Message:
+    return Message(part) if isinstance(part, str) else part
+
+
+def first_listed(parts: Iterable[Message | str]) -> tuple[list[Message], int]:
+    """Returns the parts that a message has room for, and the number of the others."""
+    distinct = list(dict.fromkeys(map(as_message, parts)))
+    return distinct[:MAX_LISTED], len(distinct[MAX_LISTED:])
+
+
+def join_messages(parts: Iterable[Message | str]) -> Message:
+    """Returns one sentence with the first parts."""
+    listed, more = first_listed(parts)
+    return Message.join([*listed, Message(f"and {more} more" if more else "")])
+
+
+def sentences(*parts: Message | str) -> Message:
+    """Returns a message with one sentence for each part that is not empty."""
+    messages = map(as_message, parts)
+    return Message.join((part.with_cause(capitalize(part.cause).rstrip(".")) for part in messages), ". ")
