@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import pytest
 import yaml
+from starlette.responses import JSONResponse
 
 from hooks.component.model.names import API_VERSION, RECONCILE_AT, ROLLBACK
 from tests.component.test_transitions import HISTORY, roll_back
 from tests.support.component.app import GROUP, AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
-from tests.support.component.running import running_user
+from tests.support.component.running import BEHIND, running_components, running_user
 from tests.support.component.scenarios_protection import change, deploy, uid
-from tests.support.component.scenarios_transitions import delete_with, reapply
+from tests.support.component.scenarios_transitions import delete_with, marked, reapply
 from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database, scale, size_of
 from tests.support.component.user import Object, component, definition
 from tests.support.rights import binding, role, rule
@@ -41,7 +42,7 @@ async def leave(user: AppUser, claims: object = (), pods: object = (), size: str
     pod = {"containers": [{"name": "main", "image": "db"}]}
     for text in (
         *(manifest(PVC, f"data-db-{ordinal}", spec=claim_spec(size)) for ordinal in claims),
-        *(manifest("Pod", f"db-{ordinal}", spec=pod) for ordinal in pods),
+        *(marked(manifest("Pod", f"db-{ordinal}", spec=pod), "labels", app="db") for ordinal in pods),
     ):
         await user.apply(text)
 
@@ -58,12 +59,11 @@ async def replace_unseen(user: AppUser) -> None:
     await user.until_live("StatefulSet", "db")
 
 
-async def forget_record(user: AppUser) -> None:
+async def forget_record(user: AppUser, **fields: Object) -> None:
     """Makes the inventory look as if the previous release had written it."""
     path = f"/apis/{API_VERSION}/namespaces/default/components/app/status"
-    remove = [{"op": "remove", "path": "/status/inventory/0/statefulSet"}]
-    answer = await user.client.patch(path, json=remove, headers={"Content-Type": "application/json-patch+json"})
-    assert answer.is_success, answer.text
+    item = {name: value for name, value in (await user.item("db")).items() if name != "statefulSet"}
+    assert (await user.client.patch(path, json={"status": {"inventory": [item | fields]}}, headers=MERGE)).is_success
 
 
 REPLACEMENTS = {
@@ -75,6 +75,9 @@ REPLACEMENTS = {
     "lowered in the manifest": (db(3), db(2), range(3), range(3), range(2)),
     "lowered, but scaled up unseen": (db(3), db(2), range(4), range(4), range(4)),
     "a PVC of an earlier scale-down": (db(2), db(2), (0, 1, 7), range(2), range(2)),
+    "a gap and a copy": (db(1), db(1), (0, 3, 2024), (), range(4)),
+    "replicas removed from the manifest": (db(3), database(**SCALED), range(3), range(3), range(3)),
+    "replaced by an older operator": (database(replicas=1), database(replicas=1), (), (), range(3)),
     "another first ordinal": (db(2, start=5), db(2, start=5), range(5, 8), (), range(5, 8)),
     "moved unseen": (db(2), db(2), (1, 2), (1, 2), range(1, 3)),
     "moved in the manifest": (db(2), db(2, start=1), range(2), range(2), range(1, 3)),
@@ -95,6 +98,8 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(case: str) ->
         await user.provide(after)
         if case == "no record":
             await forget_record(user)
+        if case == "replaced by an older operator":
+            await forget_record(user, carried={"replicas": 3})
         if case == "no status":
             await user.patch("Component", "app", {"spec": {"deletePolicy": "Orphan"}})
             await delete_with(user, "app", "Orphan")
@@ -104,7 +109,7 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(case: str) ->
         assert await ordinals(user) == expected
         await user.until_shown("Ready")
         await reapply(user, "app")
-        assert await ordinals(user) == expected
+        assert await ordinals(user) == (range(1) if case == "replaced by an older operator" else expected)
 
 
 async def test_a_scale_down_that_no_pass_has_seen_is_not_undone() -> None:
@@ -113,9 +118,40 @@ async def test_a_scale_down_that_no_pass_has_seen_is_not_undone() -> None:
         await scale(user, "statefulsets", "db", 4)
         await reapply(user, "app")
         await suspend(user)
-        await leave(user, range(2), range(2))
+        await leave(user, range(4), range(2))
+        await user.apply(manifest("Pod", "db-9", spec={"containers": [{"name": "other"}]}))
+        await user.patch(PVC, "data-db-2", {"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}})
+        await user.delete(PVC, "data-db-2")
+        owner = {"apiVersion": "v1", "kind": "Pod", "name": "db-3", "uid": "terminating"}
+        await user.patch(PVC, "data-db-3", {"metadata": {"ownerReferences": [owner]}})
         await replace_unseen(user)
         assert await ordinals(user) == range(2)
+
+
+async def test_nothing_is_created_while_a_listing_fails() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await deploy(user, "app", db(1))
+        await leave(user, range(3))
+        failures = iter(range(3))
+
+        async def serve(scope: Object, *channels: object) -> None:
+            fails = scope["path"].endswith("/persistentvolumeclaims") and next(failures, None) is not None
+            await (JSONResponse({"kind": "Status", "code": 503}, 503) if fails else cluster.api.app)(scope, *channels)
+
+        await suspend(user)
+        cluster.net.hosts[BEHIND] = serve
+        await replace_unseen(user)
+        assert await ordinals(user) == range(3)
+
+
+async def test_kept_replicas_are_no_drift() -> None:
+    async with running_user() as user:
+        await deploy(user, "app", database(**SCALED), annotations={"drift": "correct"})
+        await scale(user, "statefulsets", "db", 3)
+        before = (await user.item("db"))["lastAppliedAt"]
+        await user.clock.sleep(700)
+        assert (await user.item("db"))["lastAppliedAt"] == before
 
 
 async def test_an_autoscaler_outside_the_manifests_keeps_the_recorded_replicas_of_a_replacement() -> None:
@@ -152,7 +188,7 @@ async def test_without_the_permission_to_list_the_claims_are_retained_until_surp
 @pytest.mark.parametrize("policy", ["Recreate", "Replace", "SsaOverride"])
 async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(policy: str) -> None:
     async with running_user() as user:
-        await deploy(user, "app", database(**SCALED), updatePolicy=policy)
+        await deploy(user, "app", db(2), updatePolicy=policy)
         await user.client.patch(f"{PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE)
         await leave(user, (0, 1, 2, 7))
         await change(user, "app", database(minReadySeconds=1, **SCALED))
@@ -171,6 +207,8 @@ async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down() -> N
         await change(user, "app", db(3, minReadySeconds=3), text="keeps its 5 replicas")
         await change(user, "app", db(2))
         assert await ordinals(user) == range(2)
+        await roll_back(user, (await user.status())["history"][-2]["revision"])
+        await change(user, "app", db(2, minReadySeconds=4), text="keeps its 3 replicas")
 
 
 async def test_a_rollback_keeps_the_first_ordinal() -> None:
@@ -180,6 +218,8 @@ async def test_a_rollback_keeps_the_first_ordinal() -> None:
         assert "it keeps its first ordinal 0" in await Commands(user)("component rollback app --dry-run")
         assert "keeps 0 in spec.ordinals.start" in await roll_back(user)
         assert await ordinals(user) == range(2)
+        await user.patch("StatefulSet", "db", {"spec": {"ordinals": {"start": 1}}})
+        await change(user, "app", db(2, minReadySeconds=1), text="keeps 1 in spec.ordinals.start")
 
 
 @pytest.mark.quick

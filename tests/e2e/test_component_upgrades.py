@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from hooks.component.model.names import ROLLBACK
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import CONTROLLERS, Cluster
 from tests.e2e.controlplane.kubelet import kubelet
@@ -39,6 +40,7 @@ from tests.support.rendering import chart
 pytestmark = pytest.mark.real_time
 
 RANDOM = "{{ randAlphaNum 8 | lower }}"
+DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
 NEVER = "3s"
 """Helm's timeout for what never becomes ready."""
 
@@ -59,15 +61,13 @@ class Release:
         self.is_helm = namespace.startswith("helm-")
         self._cluster, self._folder = cluster, folder / namespace
         self._count = 0
+        self.spec: Object = {}
 
     async def deploy(self, *manifests: str, helm_timeout: str = "", **annotations: str) -> str:
         """Installs or upgrades a chart with these templates. Returns the error, or an empty text."""
-        self._count += 1
-        files = chart(**{f"t{number}": text for number, text in enumerate(manifests)})
-        files["values.yaml"] = f"run: {self._count}\n"
         if not self.is_helm:
-            return await self._with_component(files, annotations)
-        folder = self._folder / str(self._count)
+            return await self._with_component(await self.provide(*manifests), annotations)
+        files, folder = self._next_chart(manifests), self._folder / str(self._count)
         for name, text in files.items():
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             (folder / name).write_text(text)
@@ -81,10 +81,26 @@ class Release:
         error = (await process.communicate())[1].decode()
         return error if process.returncode else ""
 
-    async def _with_component(self, files: Object, annotations: Object) -> str:
+    def _next_chart(self, manifests: tuple[str, ...]) -> Object:
+        self._count += 1
+        files = chart(**{f"t{number}": text for number, text in enumerate(manifests)})
+        return files | {"values.yaml": f"run: {self._count}\n"}
+
+    async def provide(self, *manifests: str) -> Object:
+        """Writes the Blueprint, and returns it."""
+        meta, files = {"name": "app", "namespace": self.namespace}, self._next_chart(manifests)
+        return await self.user.apply(blueprint("app") | {"metadata": meta, "spec": {"files": files}})
+
+    async def suspend(self, suspend: bool) -> None:
+        async def is_shown() -> bool:
+            return ((await self.get("Component", "app"))["status"]["conditions"][0]["reason"] == "Suspended") == suspend
+
+        await self.user.patch("Component", "app", {"spec": {"suspend": suspend}}, self.namespace)
+        await until(is_shown)
+
+    async def _with_component(self, source: Object, annotations: Object) -> str:
         meta = {"name": "app", "namespace": self.namespace}
-        source = await self.user.apply(blueprint("app") | {"metadata": meta, "spec": {"files": files}})
-        await self.user.apply(component("app") | {"metadata": meta | {"annotations": annotations}})
+        await self.user.apply(component("app", **self.spec) | {"metadata": meta | {"annotations": annotations}})
 
         async def result() -> list[str] | None:
             status = (await self.get("Component", "app")).get("status", {})
@@ -142,16 +158,12 @@ async def new_autoscaler(release: Release) -> object:
 
 
 async def _with_database(release: Release, class_name: str) -> Callable[[str], Awaitable[str]]:
-    retention = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
-
     def deploy(size: str) -> Awaitable[str]:
-        return release.deploy(database(size, class_name, **retention), config_map("conf", text=size))
+        return release.deploy(database(size, class_name, **DELETES_CLAIMS), config_map("conf", text=size))
 
     assert not await deploy("2Gi")
     await scale(release.user, "statefulsets", "db", 2, release.namespace)
-    await release.until_pods(2)
-    for name in ("data-db-0", "data-db-1"):
-        await set_phase(release.user, name, "Bound", release.namespace)
+    await _with_bound_claims(release, 2)
     return deploy
 
 
@@ -194,6 +206,67 @@ async def chart_tests(release: Release) -> object:
     return "All tests passed (1)" in printed
 
 
+async def _with_bound_claims(release: Release, count: int) -> set[str]:
+    await release.until_pods(count)
+    for ordinal in range(count):
+        await set_phase(release.user, f"data-db-{ordinal}", "Bound", release.namespace)
+    return await release.uids("persistentvolumeclaims")
+
+
+async def _claims_of_successor(release: Release, old_uid: str) -> set[str]:
+    """Returns the PVCs, once the controller has processed a new StatefulSet."""
+
+    async def is_settled() -> bool:
+        live = await release.user.get("StatefulSet", "db", release.namespace)
+        is_new = live and live["metadata"]["uid"] != old_uid and "observedGeneration" in live["status"]
+        return bool(is_new) and live["status"]["replicas"] == live["spec"]["replicas"]
+
+    await until(is_settled, lambda: f"{release.namespace} has no new StatefulSet")
+    return await release.uids("persistentvolumeclaims")
+
+
+async def advised_replacement(release: Release) -> None:
+    """The Component is suspended, so that no pass sees the third replica."""
+    user, namespace = release.user, release.namespace
+    assert not await release.deploy(database(replicas=1, **DELETES_CLAIMS))
+    assert "--cascade=orphan" in await release.deploy(database(replicas=1, serviceName="other", **DELETES_CLAIMS))
+    await release.suspend(True)
+    await scale(user, "statefulsets", "db", 3, namespace)
+    before, old = await _with_bound_claims(release, 3), await release.get("StatefulSet", "db")
+    path = f"/apis/apps/v1/namespaces/{namespace}/statefulsets/db"
+    (await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})).raise_for_status()
+    await release.suspend(False)
+    claims = await _claims_of_successor(release, old["metadata"]["uid"])
+    assert (claims, (await release.get("StatefulSet", "db"))["spec"]["replicas"]) == (before, 3)
+
+
+async def rollback_during_a_growth(release: Release) -> None:
+    """A finalizer holds the old StatefulSet until the rollback is requested."""
+    user, namespace = release.user, release.namespace
+    release.spec = {"rollback": {"history": 5, "automatic": False}}
+    for replicas in (2, 4):
+        assert not await release.deploy(database("1Gi", "expands", replicas=replicas, **DELETES_CLAIMS))
+    before, old = await _with_bound_claims(release, 4), await release.get("StatefulSet", "db")
+    first = (await release.get("Component", "app"))["status"]["history"][0]["revision"]
+    await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}}, namespace)
+    await release.provide(database("2Gi", "expands", replicas=4, **DELETES_CLAIMS))
+
+    async def is_orphaned() -> bool:
+        meta = (await release.get("StatefulSet", "db"))["metadata"]
+        return "deletionTimestamp" in meta and "orphan" not in meta["finalizers"]
+
+    await until(is_orphaned)
+    await release.suspend(True)
+    await user.patch("StatefulSet", "db", {"metadata": {"finalizers": None}}, namespace)
+    await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: str(first)}}}, namespace)
+    await release.suspend(False)
+    claims = await _claims_of_successor(release, old["metadata"]["uid"])
+    spec = (await release.get("StatefulSet", "db"))["spec"]
+    assert (claims, spec["replicas"], size_of(spec["volumeClaimTemplates"][0])) == (before, 4, "2Gi")
+
+
+REPLACEMENTS = (advised_replacement, rollback_during_a_growth)
+"""Cases that Helm does not have."""
 CASES = {
     random_triggers: ((2, True), (2, True)),
     renamed_under_a_quota: ((["", ""], 1), (["", ""], 1)),
@@ -222,5 +295,6 @@ async def test_upgrades_beside_helm(with_quotas: Cluster, tmp_path: Path) -> Non
             storage_class("late", volumeBindingMode="WaitForFirstConsumer"),
         )
         both = (asyncio.gather(play(case, "helm"), play(case, "ours"), return_exceptions=True) for case in CASES)
-        results = dict(zip(CASES, map(tuple, await asyncio.gather(*both)), strict=True))
+        found, *_ = await asyncio.gather(asyncio.gather(*both), *(play(case, "ours") for case in REPLACEMENTS))
+        results = dict(zip(CASES, map(tuple, found), strict=True))
     assert {case.__name__: found for case, found in results.items() if found != CASES[case]} == {}

@@ -16,7 +16,12 @@ LABEL, TEXT = "example.org/compared", "example.org/text"
 """Each object has the label, and its content in the annotation."""
 KEEP, POLICY = "helm.sh/resource-policy", "helm.sh/hook-delete-policy"
 HEAD = "{{- $step := max .Values.files .Values.values | int }}\n"
-VERSIONS = {"Job": "batch/v1", "Deployment": "apps/v1", "Widget": "{{ .Release.Namespace }}.example.org/v1"}
+VERSIONS = {
+    "Job": "batch/v1",
+    "Deployment": "apps/v1",
+    "StatefulSet": "apps/v1",
+    "Widget": "{{ .Release.Namespace }}.example.org/v1",
+}
 
 
 def files_of(story: Story, namespace: str, number: int) -> dict[str, str]:
@@ -70,10 +75,15 @@ def _body(thing: Thing) -> Object:
     ttl = {} if thing.ttl is None else {"ttlSecondsAfterFinished": thing.ttl}
     strategy = {"strategy": {"type": "Recreate"}} if "$step" in thing.name else {}
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    pods = {"selector": {"matchLabels": {"app": thing.name}}, "template": template}
+    # The API server adds defaults to this immutable field, and stores the size as 1Gi.
+    volumes = [{"metadata": {"name": "data"}, "spec": claim | {"resources": {"requests": {"storage": "1024Mi"}}}}]
+    retention = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
     return {
         "Pod": {"spec": pod},
         "Job": {"spec": {"backoffLimit": 0, **ttl, "template": template}},
-        "Deployment": {"spec": {**strategy, "selector": {"matchLabels": {"app": thing.name}}, "template": template}},
+        "Deployment": {"spec": {**strategy, **pods}},
+        "StatefulSet": {"spec": {"serviceName": thing.name, **pods, **retention, "volumeClaimTemplates": volumes}},
         "ConfigMap": {"data": {"text": "{{ $text }}"}},
         "Secret": {"data": {"text": "{{ b64enc $text }}"}},
         "PersistentVolumeClaim": {"spec": claim},

@@ -23,7 +23,9 @@ PATHS = {
     "Pod": "/api/v1/pods",
     "Job": "/apis/batch/v1/jobs",
     "Deployment": "/apis/apps/v1/deployments",
+    "StatefulSet": "/apis/apps/v1/statefulsets",
 }
+SERVING = ("Deployment", "StatefulSet")
 
 
 class Change(NamedTuple):
@@ -48,7 +50,7 @@ class Past(NamedTuple):
     objects: dict[str, Object]
     creations: Counter[str]
     rollouts: Counter[str]
-    """How often the Pod template of a Deployment has changed."""
+    """How often the Pod template of a workload has changed."""
 
 
 class Journal:
@@ -69,7 +71,7 @@ class Journal:
             if item is None:
                 continue
             past.creations[key] += before is None
-            if before and item["kind"] == "Deployment":
+            if before and item["kind"] in SERVING:
                 past.rollouts[key] += before["spec"]["template"] != item["spec"]["template"]
             if is_hook(item) and (before is None or text_of(before) != text_of(item)):
                 beside = {name: _state(one) for name, one in sorted(past.objects.items()) if lasting(one)}
@@ -111,7 +113,7 @@ def lasting(item: Object) -> bool:
 
 def progress(item: Object) -> str:
     status = item.get("status", {})
-    if item["kind"] == "Deployment":
+    if item["kind"] in SERVING:
         current = status.get("observedGeneration") == item["metadata"]["generation"]
         counts = {status.get(name) for name in ("replicas", "updatedReplicas", "availableReplicas")}
         return "ready" if current and counts == {1} else "starting"

@@ -19,7 +19,7 @@ from tests.e2e.histories import differences
 from tests.e2e.histories.chart import files_of
 from tests.e2e.histories.journal import Journal, is_hook, lasting, progress, stable_name, text_of
 from tests.e2e.histories.kills import Router
-from tests.e2e.histories.sides import FAILED, Side, WithComponent, WithHelm
+from tests.e2e.histories.sides import DONE, FAILED, Side, WithComponent, WithHelm
 from tests.e2e.histories.story import Story, story_of
 from tests.e2e.installed import PATHS
 from tests.e2e.waiting import PATIENCE, until
@@ -111,16 +111,19 @@ class Match:
             title = f"step {step.number}, through the {step.through}"
             if lines := await self._both(title, self._ours.take(step), self._helm.take(step, *place)):
                 return lines
+            # What is Ready stays Ready when it is applied again, and remains equal to what Helm has left.
+            if self._helm.outcome == DONE and (lines := await self._both("reapply", self._ours.reapply(step))):
+                return lines
         self._deleted = True
         lines = await self._both("delete", self._ours.delete(hooks=True), self._helm.delete(*place, hooks=True))
         if lines or self._helm.outcome != FAILED:
             return lines
         return await self._both("skip hooks", self._ours.delete(hooks=False), self._helm.delete(*place, hooks=False))
 
-    async def _both(self, title: str, ours: Awaitable[None], helm: Awaitable[None]) -> list[str]:
+    async def _both(self, title: str, *actions: Awaitable[None]) -> list[str]:
         """Waits until the Component is where Helm has ended. What it does too late shows in the next step."""
-        await ours
-        await helm
+        for action in actions:
+            await action
         self._history.append(f"{title}: {self._helm.outcome}")
         began = changed = time.monotonic()
         last = None

@@ -14,7 +14,7 @@ from typing import Any
 import yaml
 
 from hooks.common.http import AsyncClient
-from hooks.component.model.names import API_VERSION
+from hooks.component.model.names import API_VERSION, RECONCILE_AT
 from hooks.component.model.status import Reason, State
 from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.controlplane.cluster import Cluster, apply
@@ -112,6 +112,7 @@ class WithComponent(Side):
     _generation = 0
     _revision = ""
     _deleted = False
+    _request: str | None = None
 
     async def take(self, step: Step) -> None:
         files, values = self._advance(step)
@@ -119,6 +120,12 @@ class WithComponent(Side):
         made = await apply(self._kube, self._path("components"), component(NAME, values=values))
         self._revision = f"generation:{source['metadata']['generation']}"
         self._generation = made["metadata"]["generation"]
+
+    async def reapply(self, step: Step) -> None:
+        self._request = f"after step {step.number}"
+        change = {"metadata": {"annotations": {RECONCILE_AT: self._request}}}
+        path = f"{self._path('components')}/{NAME}"
+        (await self._kube.patch(path, json=change, headers={"Content-Type": MERGE_PATCH})).raise_for_status()
 
     async def delete(self, *, hooks: bool) -> None:
         path, self._deleted = f"{self._path('components')}/{NAME}", True
@@ -148,6 +155,11 @@ class WithComponent(Side):
             return ""
         if self._deleted:
             return FAILED if self.status["conditions"][0]["reason"] == Reason.DELETION_BLOCKED else ""
+        is_due = self.status["state"] == State.READY and any(
+            item.get("due") for item in self.status.get("inventory", ())
+        )
+        if is_due or self.status.get("lastHandledReconcileAt") != self._request:
+            return ""
         return {State.READY: DONE, State.ERROR: FAILED}.get(self.status["state"], "")
 
     def _path(self, plural: str) -> str:

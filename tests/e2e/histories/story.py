@@ -74,6 +74,7 @@ _UPGRADE_CASES = (
     Thing("Deployment", "rolling", text=CONSTANT, rolls=True),
     Thing("Job", RANDOM_PREFIX + "{{ randAlphaNum 8 | lower }}"),
     Thing("Deployment", "renamed-{{ $step }}", lasts="300ms"),
+    Thing("StatefulSet", "db"),
 )
 
 

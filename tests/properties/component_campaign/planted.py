@@ -93,6 +93,18 @@ TRANSITION_FAULTS = {
         "PVC data-.*(has not scaled it down|only asked for a rollback)",
         "48",
     ),
+    "a new StatefulSet ignores the PVCs that remain": Planted(
+        "engine.observe.remains:find_remains",
+        lambda remains, *_: remains._replace(claims=frozenset()),
+        "PVC data-.*has not scaled it down",
+        "72",
+    ),
+    "a reapply sends a size that a rollback has kept": Planted(
+        "engine.decide.kept_fields:_with_irreversible",
+        lambda _, wanted, *__: wanted,
+        "was Ready, but is Error after a reapply",
+        "69",
+    ),
     "data is pruned before the upgrade has succeeded": Planted(
         "engine.decide.protection:may_delete",
         lambda verdict, *_: Verdict.YES if verdict is Verdict.AFTER_UPGRADE else verdict,

@@ -13,6 +13,7 @@ from tests.properties.campaign.traffic import Traffic
 from tests.properties.component_campaign.chaos import Chaos
 from tests.properties.component_campaign.keeper import FAVOURITES, Keeper
 from tests.properties.component_campaign.order import Order
+from tests.properties.component_campaign.reapply import check_reapply
 from tests.properties.component_campaign.setup import Setup
 from tests.properties.component_campaign.transitions import trial as transitions
 from tests.properties.component_campaign.upgrader import Upgrader
@@ -92,3 +93,5 @@ async def _live(
             await cluster.until(settled, within=PATIENCE)
         except AssertionError as late:
             result.problems.append(f"{work.__name__}: not settled {user.missing()}\n{late}")
+        for name in user.ready():
+            result.problems += await check_reapply(cluster, "default", name)

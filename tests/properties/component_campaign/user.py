@@ -68,6 +68,11 @@ class User:
     async def all_ready(self) -> bool:
         return not self.missing()
 
+    def ready(self) -> list[str]:
+        """Returns the names of the Components that are Ready."""
+        components = self._observer.components.values()
+        return sorted(item["metadata"]["name"] for item in components if item.get("status", {}).get("state") == "Ready")
+
     async def all_gone(self) -> bool:
         return not self._observer.components
 

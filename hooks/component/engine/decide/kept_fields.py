@@ -32,11 +32,7 @@ class KeptManifest(NamedTuple):
 
 
 def with_kept_fields(dependent: Dependent, item: Item | None, snapshot: Snapshot) -> KeptManifest:
-    """Keeps ignored fields, the marks of restarts, replicas that an autoscaler decides, and what protects volumes.
-
-    An unchanged manifest also keeps sizes and versions, which a rollback or a person may have left higher. It was
-    Ready with them, and applying it again must not fail.
-    """
+    """Keeps ignored fields, the marks of restarts, replicas that an autoscaler decides, and what protects volumes."""
     key, rolls_back = dependent.key, snapshot.policies.rolls_back
     before = live = snapshot.live.get(key)
     manifest = with_restart_marks(dependent, live, snapshot.related.config)
@@ -47,16 +43,24 @@ def with_kept_fields(dependent: Dependent, item: Item | None, snapshot: Snapshot
         remains = snapshot.related.remains.get(key, UNKNOWN_REMAINS)
         before = reconstruct_predecessor(manifest.body, item, remains, rolls_back)
         manifest = _as_replacement(manifest, item, before)
-    kept = wanted = with_live_values(with_scaled_replicas(manifest, before, snapshot.related.scale_targets), before)
+    wanted = with_live_values(with_scaled_replicas(manifest, before, snapshot.related.scale_targets), before)
     is_unchanged = live is None or annotations_of(live).get(DIGEST) == manifest.digest
-    if is_unchanged and key[:2] != CRD and (sized := ignore_irreversible(wanted)) is not wanted:
-        kept = with_live_values(sized, before)
+    kept = _with_irreversible(wanted, before) if is_unchanged else wanted
     if not is_stateful_set:
         return KeptManifest(kept)
     record = record_stateful_set(item.statefulSet if item else None, manifest, live, rolls_back)
     protected = find_protected_fields(manifest.body, before, record, rolls_back)
     remarks = _describe_kept(wanted, before, {*protected} - {*wanted.ignored}, size_changes(wanted.body, kept.body))
     return KeptManifest(_with_protected(kept, manifest, before, protected), tuple(remarks))
+
+
+def _with_irreversible(unchanged: Dependent, before: Raw) -> Dependent:
+    """Keeps the sizes and versions that a rollback or a person has left higher, so that a reapply does not fail.
+
+    The schema of a CRD is still restored.
+    """
+    ignoring = ignore_irreversible(unchanged)
+    return unchanged if ignoring is unchanged or unchanged.key[:2] == CRD else with_live_values(ignoring, before)
 
 
 def _with_protected(kept: Dependent, manifest: Dependent, before: Raw, fields: tuple[Pointer, ...]) -> Dependent:

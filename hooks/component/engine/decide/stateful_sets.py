@@ -30,6 +30,8 @@ from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, StatefulSetRecord
 
 WHEN_SCALED = ("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
+MAX_GAP = 10
+"""The largest distance between the ordinals of two PVCs that count as those of one StatefulSet."""
 
 
 def record_stateful_set(
@@ -86,7 +88,17 @@ def _ordinals_in_use(manifest: Raw, item: Item | None, remains: Remains) -> rang
     if record and remains.pods is not None and (carried or (pods and _span(pods) == recorded)):
         return _span({*pods, *recorded[:1], *recorded[-1:]}) or recorded
     claims = remains.claims if deletes_pvcs(manifest, "whenScaled") else None
-    return _span(pods.union(claims or ())) or recorded
+    return _span(pods | _without_strays(claims or (), {*pods, recorded.start, recorded.stop})) or recorded
+
+
+def _without_strays(claims: Collection[int], known: Collection[int]) -> set[int]:
+    """Leaves out the numbers that are far from all others. A copy named data-db-2024 must not add 2024 replicas."""
+    lowest, highest = min(known), max(known)
+    for ordinal in sorted(claims):
+        highest = ordinal if highest < ordinal <= highest + MAX_GAP else highest
+    for ordinal in sorted(claims, reverse=True):
+        lowest = ordinal if lowest - MAX_GAP <= ordinal < lowest else lowest
+    return {ordinal for ordinal in claims if lowest <= ordinal <= highest}
 
 
 def _sizes_in_use(template: str, item: Item | None, remains: Remains, rolls_back: bool) -> Iterator[Any]:

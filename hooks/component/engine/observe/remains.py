@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.workloads import claim_sizes, quantity_or_zero, requested_size
+from hooks.component.engine.read.workloads import claim_sizes, quantity_or_zero, requested_size, value_at
 from hooks.component.model.kinds import POD, STATEFUL_SET
 
 
@@ -26,7 +26,8 @@ UNKNOWN_REMAINS = Remains()
 def find_remains(manifest: Raw, pods: Iterable[Raw] | None, pvcs: Iterable[Raw] | None) -> Remains:
     """`pods` and `pvcs` are those of the Namespace. What Kubernetes is about to delete does not count."""
     name = manifest["metadata"]["name"]
-    ordinals = None if pods is None else frozenset(ordinal for ordinal, _ in numbered(filter(_survives, pods), name))
+    adopted = (pod for pod in pods or () if _survives(pod) and _is_selected(pod, manifest))
+    ordinals = None if pods is None else frozenset(ordinal for ordinal, _ in numbered(adopted, name))
     if pvcs is None:
         return Remains(ordinals)
     pvcs = list(filter(_survives, pvcs))
@@ -43,6 +44,11 @@ def numbered(objects: Iterable[Raw], prefix: str) -> Iterator[tuple[int, Raw]]:
     """Yields the objects that are named `PREFIX-ORDINAL`, each after its ordinal."""
     pattern = re.compile(re.escape(prefix) + "-(0|[1-9][0-9]{0,8})")
     return ((int(found[1]), obj) for obj in objects if (found := pattern.fullmatch(obj["metadata"]["name"])))
+
+
+def _is_selected(pod: Raw, manifest: Raw) -> bool:
+    wanted = value_at(manifest, "spec", "selector", "matchLabels")
+    return not isinstance(wanted, dict) or wanted.items() <= (pod["metadata"].get("labels") or {}).items()
 
 
 def _survives(obj: Raw) -> bool:

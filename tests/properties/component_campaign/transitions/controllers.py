@@ -5,7 +5,8 @@ from __future__ import annotations
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.kubernetes.registry.lifecycle import WriteOptions
 from hooks.fakes.kubernetes.registry.store import StoreEvent
-from tests.properties.component_campaign.transitions.source import CLAIM_SPEC, NAMESPACE, PVC, Part
+from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Part
+from tests.support.component.upgrades import claim_spec
 from tests.support.component.user import Object
 
 CLAIMS = "persistentvolumeclaims"
@@ -19,21 +20,26 @@ class VolumeControllers:
         self._life = api._workload_controller._lifecycle
         self._claims = api._workload_controller._catalog.require("", "v1", CLAIMS)
         self._stateful_sets = api._workload_controller._catalog.require("apps", "v1", "statefulsets")
+        self._orphaned: dict[str, int] = {}
+        """The number of Pods that a deleted StatefulSet has left, and that the next one of its name adopts."""
         self._store.observers.append(self._observe)
 
     def _observe(self, _table: str, change: StoreEvent) -> None:
         live, kind = change.new, change.new.get("kind")
+        if kind == "StatefulSet" and "orphan" in live["metadata"].get("finalizers", ()):
+            self._orphaned[live["metadata"]["name"]] = live["spec"]["replicas"]
         if change.verb == "DELETED" or "deletionTimestamp" in live["metadata"]:
             return
         if kind == "Database" and change.old is None:
             self._create_database(live)
         elif kind == "StatefulSet" and (change.old is None or change.old["spec"] != live["spec"]):
-            self._scale(live, change.old["spec"]["replicas"] if change.old else 0)
+            adopted = 0 if change.old else self._orphaned.pop(live["metadata"]["name"], 0)
+            self._scale(live, change.old["spec"]["replicas"] if change.old else adopted)
 
     def _create_database(self, database: Object) -> None:
         name = database["metadata"]["name"]
         if not database["spec"]["throughStatefulSet"]:
-            self._create_claim(f"data-{name}-0", database)
+            self._create_claim(f"data-{name}-0", database, claim_spec())
             return
         manifest = Part(name, "StatefulSet", when_deleted="Delete").manifest()
         manifest["metadata"]["ownerReferences"] = [_reference(database)]
@@ -42,15 +48,16 @@ class VolumeControllers:
     def _scale(self, live: Object, before: int) -> None:
         name, replicas = live["metadata"]["name"], live["spec"]["replicas"]
         policy = live["spec"]["persistentVolumeClaimRetentionPolicy"]
+        owner = live if policy.get("whenDeleted") == "Delete" else None
         for ordinal in range(replicas):
-            self._create_claim(f"data-{name}-{ordinal}", live if policy.get("whenDeleted") == "Delete" else None)
+            self._create_claim(f"data-{name}-{ordinal}", owner, live["spec"]["volumeClaimTemplates"][0]["spec"])
         for ordinal in range(replicas, before) if policy.get("whenScaled") == "Delete" else ():
             self._life.delete(self._claims, (NAMESPACE, f"data-{name}-{ordinal}"), WriteOptions(), {})
 
-    def _create_claim(self, name: str, owner: Object | None) -> None:
+    def _create_claim(self, name: str, owner: Object | None, spec: Object) -> None:
         if self._store.get(CLAIMS, (NAMESPACE, name)) is None:
             meta = {"name": name} | ({"ownerReferences": [_reference(owner)]} if owner else {})
-            manifest = {"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": CLAIM_SPEC}
+            manifest = {"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": spec}
             self._life.create(self._claims, NAMESPACE, manifest, WriteOptions(manager="kube-controller-manager"))
 
 

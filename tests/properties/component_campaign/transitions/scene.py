@@ -6,13 +6,13 @@ from collections.abc import Callable
 
 from hooks.common.clock import Random
 from hooks.component.model.names import API_VERSION, CONFIRM
+from tests.properties.component_campaign.reapply import COMPONENTS
 from tests.properties.component_campaign.transitions.observer import Observer, Request
 from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Part, Version, draw_part, is_kept
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import Object, User, blueprint, component
 
 PATIENCE = 900.0
-COMPONENTS = "components.core.cs.sap.com"
 
 
 class NotSettled(Exception):

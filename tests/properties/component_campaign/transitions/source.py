@@ -11,12 +11,12 @@ from hooks.common.clock import Random
 from hooks.component.model.names import DELETE_POLICY, MOVED, RESOURCE_POLICY, UPDATE_POLICY
 from tests.support.component.app import deployment, job
 from tests.support.component.runs import hook_job
+from tests.support.component.upgrades import claim_spec
 from tests.support.component.user import Object, config_map
 from tests.support.rendering import chart
 
 NAMESPACE = "shop"
 PVC = "PersistentVolumeClaim"
-CLAIM_SPEC = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 DATABASES = "databases.example"
 """The API group of the kind Database."""
 SWITCH = "switch"
@@ -36,6 +36,7 @@ class Part(NamedTuple):
     kind: str
     edition: int = 1
     replicas: int = 1
+    gibibytes: int = 1
     when_deleted: str = "Retain"
     when_scaled: str = "Retain"
     through_stateful_set: bool = False
@@ -52,7 +53,7 @@ class Part(NamedTuple):
         if self.moved:
             return {"apiVersion": "v1", "kind": PVC, "metadata": {"name": self.name, "annotations": {MOVED: "true"}}}
         if self.kind == PVC:
-            return {"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": CLAIM_SPEC}
+            return {"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": claim_spec(f"{self.gibibytes}Gi")}
         if self.kind == "Database":
             spec = {"release": self.edition, "throughStatefulSet": self.through_stateful_set}
             return {"apiVersion": f"{DATABASES}/v1", "kind": self.kind, "metadata": meta, "spec": spec}
@@ -62,7 +63,7 @@ class Part(NamedTuple):
             "replicas": self.replicas,
             "selector": {"matchLabels": labels},
             "template": {"metadata": {"labels": labels}, "spec": {"containers": containers}},
-            "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": CLAIM_SPEC}],
+            "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim_spec(f"{self.gibibytes}Gi")}],
             "persistentVolumeClaimRetentionPolicy": {"whenDeleted": self.when_deleted, "whenScaled": self.when_scaled},
         }
         return {"apiVersion": "apps/v1", "kind": self.kind, "metadata": meta, "spec": spec}

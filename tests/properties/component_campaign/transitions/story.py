@@ -5,7 +5,9 @@ from __future__ import annotations
 import json
 from collections.abc import Callable
 
+from hooks.common.clock import Random
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
+from tests.properties.component_campaign.reapply import check_reapply
 from tests.properties.component_campaign.transitions.observer import IN_FLIGHT
 from tests.properties.component_campaign.transitions.scene import Scene
 from tests.properties.component_campaign.transitions.source import KEEP, NAMESPACE, PVC, SWITCH, Part
@@ -16,7 +18,8 @@ from tests.support.component.user import blueprint, component, secret
 class Story:
     """Calls `arm` before each step, so that faults accompany it."""
 
-    def __init__(self, scene: Scene, arm: Callable[[], None]) -> None:
+    def __init__(self, scene: Scene, arm: Callable[[], None], volume_chance: Random) -> None:
+        self._volume_chance = volume_chance
         self._scene = scene
         self._arm = arm
         self._chance = scene.chance
@@ -35,6 +38,8 @@ class Story:
             self._arm()
             await step()
             await self._sleep(self._chance.choice((0.0, 2.0, 30.0, 70.0)))
+        if step := self._volume_chance.choice((None, None, self._replace_by_hand, self._revert_growth)):
+            await step()
         if self._chance.random() < 0.6:
             await self._settle()
         self._arm()
@@ -80,7 +85,7 @@ class Story:
         await self._scene.write_spec()
 
     async def _settle(self) -> None:
-        """Repairs the source. The Component must then be Ready, and must have pruned what the user has removed."""
+        """Repairs the source. The Component must then be Ready, prune what was removed, and survive a reapply."""
         scene = self._scene
         if self._needs_repair:
             self._needs_repair = False
@@ -92,6 +97,7 @@ class Story:
         # A PVC that the switch has removed from the render waits for consent.
         removed = {name for name, part in scene.known.items() if part.unless != SWITCH} - scene.version.parts.keys()
         await scene.until(lambda: not scene.leftovers(removed, deleting=False), f"{sorted(removed)} are pruned")
+        self._observer.problems += await check_reapply(scene.cluster, NAMESPACE, "app")
         await self._sleep(IN_FLIGHT)
 
     async def _keep_by_hand(self) -> None:
@@ -108,6 +114,36 @@ class Story:
             await self._settle()
             await scale_up(self._scene, self._chance.choice(stateful_sets).name)
             await self._scene.annotate(RECONCILE_AT, str(self._scene.cluster.clock.monotonic()))
+
+    async def _replace_by_hand(self) -> None:
+        """Scales a StatefulSet, and deletes it as the status advises before any pass has seen the new number."""
+        if stateful_sets := self._parts(lambda part: part.kind == "StatefulSet"):
+            await self._settle()
+            self._arm()
+            name = self._volume_chance.choice(stateful_sets).name
+            await scale_up(self._scene, name)
+            self._scene.note(f"{name} is deleted with --cascade=orphan")
+            path = f"/apis/apps/v1/namespaces/{NAMESPACE}/statefulsets/{name}"
+            await self._scene.cluster.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})
+            await self._scene.until(lambda: ("StatefulSet", name) in self._observer.objects, f"{name} is created again")
+
+    async def _revert_growth(self) -> None:
+        """Grows a volume, rolls back during or after the growth, and then reverts the source."""
+        scene = self._scene
+        growing = self._parts(lambda part: part.kind != "Database" and not part.recreate and not part.unless)
+        if growing and "rollback" in scene.spec and scene.spec.get("updatePolicy") != "Recreate":
+            await self._settle()
+            self._arm()
+            part, parts = self._volume_chance.choice(growing), scene.version.parts
+            revision = scene.component()["status"]["history"][-1]["revision"]
+            scene.note(f"{part.name} grows")
+            await scene.publish(parts | {part.name: part._replace(gibibytes=2)})
+            await self._sleep(self._volume_chance.choice((0.2, 2.0, 30.0)))
+            self._observer.amend(rolls_back=True)
+            await scene.annotate(ROLLBACK, f"{revision}@growth")
+            await scene.until(lambda: scene.condition().get("reason") == "RolledBack", "the rollback completes")
+            await scene.publish(parts)
+            await self._settle()
 
     async def _flip_switch(self) -> None:
         """Removes PVCs from the render without any edit."""

@@ -33,7 +33,7 @@ async def trial(seed: int) -> Result:
     await scene.kubectl.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
     faults = Faults(cluster, delivery, seeded_random(seed), note)
     try:
-        await Story(scene, faults.arm).play()
+        await Story(scene, faults.arm, seeded_random(seed + 2 * 10**9)).play()
     except NotSettled as late:
         scene.observer.problems.append(str(late))
     finally:
