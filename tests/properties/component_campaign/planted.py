@@ -103,7 +103,7 @@ TRANSITION_FAULTS = {
         "engine.decide.kept_fields:_with_irreversible",
         lambda _, wanted, *__: wanted,
         "was Ready, but is Error after a reapply",
-        "69",
+        "102",
     ),
     "data is pruned before the upgrade has succeeded": Planted(
         "engine.decide.protection:may_delete",

@@ -88,7 +88,8 @@ def _ordinals_in_use(manifest: Raw, item: Item | None, remains: Remains) -> rang
     if record and remains.pods is not None and (carried or (pods and _span(pods) == recorded)):
         return _span({*pods, *recorded[:1], *recorded[-1:]}) or recorded
     claims = remains.claims if deletes_pvcs(manifest, "whenScaled") else None
-    return _span(pods | _without_strays(claims or (), {*pods, recorded.start, recorded.stop})) or recorded
+    found = _span(pods | _without_strays(claims or (), {*pods, recorded.start, recorded.stop})) or recorded
+    return range(recorded.start, found.stop) if found.start in recorded else found  # the first replica may be lost
 
 
 def _without_strays(claims: Collection[int], known: Collection[int]) -> set[int]:
